@@ -1,4 +1,4 @@
-# Builds the images from a built checkout (docs/installing.md):
+# Builds the images from a built checkout, on a base image of your choice (docs/releasing.md):
 #   docker build --target agent -t REGISTRY/qonnect-agent:VERSION .
 # Each chart has its own image, so that edge clusters do not pull the libraries of leads and Streams.
 
@@ -24,6 +24,11 @@ CMD ["qonnect-agent"]
 FROM java AS control
 COPY routes/target/lib routes/target/lib
 COPY streams/target/lib streams/target/lib
+COPY cli/target/lib cli/target/lib
+COPY cli/src/main/jvm cli/src/main/jvm
+COPY cli/target/*.jar cli/target/
+COPY qonnect ./
+ENV PATH=/opt/qonnect:$PATH QONNECT_SKIP_BUILD=1
 COPY routes/src/main/jvm routes/src/main/jvm
 COPY streams/src/main/jvm streams/src/main/jvm
 COPY routes/target/*.jar routes/target/classes.lst routes/target/

@@ -11,6 +11,7 @@
   <modules>
     <module>kb-topics</module>
     <module>qos</module>
+    <module>telemetry</module>
     <module>streams</module>
     <module>routes</module>
     <module>agent-sidecar</module>
@@ -43,11 +44,15 @@
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-bom</artifactId><version>2.0.20</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>6.1.3</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.apache.camel</groupId><artifactId>camel-bom</artifactId><version>4.22.0</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-bom</artifactId><version>1.18.0</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-bom</artifactId><version>1.10.0</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-bom</artifactId><version>1.68.0</version><type>pom</type><scope>import</scope></dependency>
 
       <!-- modules of this project -->
       <dependency><groupId>io.qonnect</groupId><artifactId>kb-topics</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.qonnect</groupId><artifactId>kb-topics</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.qonnect</groupId><artifactId>qos</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.qonnect</groupId><artifactId>telemetry</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.qonnect</groupId><artifactId>streams</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.qonnect</groupId><artifactId>routes</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.qonnect</groupId><artifactId>agent-sidecar</artifactId><version>${project.version}</version></dependency>
@@ -57,7 +62,9 @@
 
       <!-- direct dependencies -->
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.version}</version></dependency>
-      <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-streams</artifactId><version>${kafka.version}</version></dependency>
+      <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-streams</artifactId><version>${kafka.version}</version>
+        <!-- all stores are in memory, and RocksDB has 70 MB -->
+        <exclusions><exclusion><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId></exclusion></exclusions></dependency>
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-streams-test-utils</artifactId><version>${kafka.version}</version></dependency>
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>${kafka.version}</version></dependency>
       <dependency><groupId>org.bitbucket.b_c</groupId><artifactId>jose4j</artifactId><version>0.9.6</version></dependency>
@@ -79,6 +86,8 @@
       <dependency><groupId>com.marcnuri.helm-java</groupId><artifactId>helm-java</artifactId><version>0.0.21</version>
         <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></exclusion></exclusions></dependency>
       <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers-kafka</artifactId><version>2.0.5</version></dependency>
+      <!-- the tests decode the spans that processes send -->
+      <dependency><groupId>io.opentelemetry.proto</groupId><artifactId>opentelemetry-proto</artifactId><version>1.11.0-alpha</version></dependency>
       <!-- coverage-guided fuzzing of decoders -->
       <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer</artifactId><version>0.24.0</version></dependency>
 
@@ -174,6 +183,14 @@
   </build>
 
   <profiles>
+    <!-- a build to run, as `./qonnect` and releases make it: without tests and checks, which take most of the time -->
+    <profile><id>quick</id>
+      <properties><skipTests>true</skipTests><spotless.check.skip>true</spotless.check.skip></properties>
+      <build><plugins>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
+          <configuration><compilerArgs combine.self="override" /><annotationProcessorPaths combine.self="override" /><proc>none</proc></configuration></plugin>
+      </plugins></build>
+    </profile>
     <!-- line and branch coverage of each module by its own tests: target/site/jacoco; `.ci/coverage` prints the table -->
     <profile><id>coverage</id>
       <build><plugins>

@@ -7,6 +7,7 @@
 
   <dependencies>
     <dependency><groupId>io.qonnect</groupId><artifactId>kb-topics</artifactId></dependency>
+    <dependency><groupId>io.qonnect</groupId><artifactId>telemetry</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <!-- used only to read kubeconfigs: the models of all kinds are excluded, as the names of their 9,000 class files alone would take memory in each cluster -->
     <dependency><groupId>io.kubernetes</groupId><artifactId>client-java</artifactId><exclusions>

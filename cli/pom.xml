@@ -8,6 +8,11 @@
   <dependencies>
     <dependency><groupId>io.qonnect</groupId><artifactId>kb-topics</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>qos</artifactId></dependency>
+    <!-- for the first span of a trace; the command line has no metrics -->
+    <dependency><groupId>io.qonnect</groupId><artifactId>telemetry</artifactId><exclusions>
+      <exclusion><groupId>io.micrometer</groupId><artifactId>*</artifactId></exclusion>
+      <exclusion><groupId>io.prometheus</groupId><artifactId>*</artifactId></exclusion>
+    </exclusions></dependency>
     <!-- the lead's planner, for dry runs; it needs none of the lead's libraries -->
     <dependency><groupId>io.qonnect</groupId><artifactId>routes</artifactId>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>

@@ -4,11 +4,12 @@
   <parent><groupId>io.qonnect</groupId><artifactId>qonnect</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>integration-tests</artifactId>
   <name>QONNECT integration tests</name>
-  <properties><slow.tests>faults</slow.tests><jvms>2</jvms></properties>
+  <properties><slow.tests>slow</slow.tests><jvms>2</jvms></properties>
 
   <dependencies>
     <dependency><groupId>io.qonnect</groupId><artifactId>kb-topics</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>qos</artifactId></dependency>
+    <dependency><groupId>io.qonnect</groupId><artifactId>telemetry</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>streams</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>routes</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>agent-sidecar</artifactId></dependency>
@@ -18,6 +19,7 @@
     <dependency><groupId>io.qonnect</groupId><artifactId>agent-sidecar</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>com.marcnuri.helm-java</groupId><artifactId>helm-java</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers-kafka</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.opentelemetry.proto</groupId><artifactId>opentelemetry-proto</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit6</artifactId><scope>test</scope></dependency>
   </dependencies>
@@ -27,6 +29,7 @@
       <!-- Marked tests run concurrently, and classes run in two JVMs, because many tests mostly wait. -->
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><configuration>
         <forkCount>${jvms}</forkCount>
+        <excludedGroups>${slow.tests}</excludedGroups>
         <properties><configurationParameters>junit.jupiter.execution.parallel.enabled=true</configurationParameters></properties>
       </configuration></plugin>
       <!-- Integration tests run concurrently, too. Those of the lead measure failover times, so they run only beside each other. The test that
@@ -55,8 +58,8 @@
   </build>
 
   <profiles>
-    <!-- Also runs the slow fault tests, see docs/verification.md. -->
-    <profile><id>faults</id><properties><slow.tests /></properties></profile>
+    <!-- Also runs the slow tests, see docs/verification.md. -->
+    <profile><id>slow</id><properties><slow.tests /></properties></profile>
     <!-- -Dit.test applies to every execution regardless of its includes, so only the first one may run tests. -->
     <profile><id>named</id><activation><property><name>it.test</name></property></activation>
       <properties><jvms>1</jvms></properties>

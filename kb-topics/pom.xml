@@ -23,6 +23,7 @@
   <build>
     <plugins>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
+        <configuration><archive><manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest></archive></configuration>
         <executions><execution><id>test-jar</id><goals><goal>test-jar</goal></goals>
           <configuration><excludes><exclude>logback-test.xml</exclude></excludes></configuration></execution></executions></plugin>
     </plugins>
@@ -42,8 +43,8 @@
           </configuration></plugin>
       </plugins></build>
     </profile>
-    <!-- a few seconds of fuzzing for each decoder after the tests, when CI is set -->
-    <profile><id>fuzz-in-ci</id><activation><property><name>env.CI</name></property></activation>
+    <!-- a few seconds of fuzzing for each decoder after the tests -->
+    <profile><id>slow</id>
       <dependencies>
         <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer</artifactId><scope>test</scope></dependency>
       </dependencies>

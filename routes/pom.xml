@@ -7,6 +7,7 @@
 
   <dependencies>
     <dependency><groupId>io.qonnect</groupId><artifactId>kb-topics</artifactId></dependency>
+    <dependency><groupId>io.qonnect</groupId><artifactId>telemetry</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>qos</artifactId></dependency>
     <dependency><groupId>org.apache.camel</groupId><artifactId>camel-main</artifactId></dependency>
     <dependency><groupId>org.apache.camel</groupId><artifactId>camel-core-engine</artifactId></dependency>

@@ -19,6 +19,7 @@ import io.qonnect.agent.reconcile.ApiFailure;
 import io.qonnect.agent.reconcile.LinkApplier;
 import io.qonnect.agent.reconcile.ObjectLabels;
 import io.qonnect.agent.reconcile.Reconciler;
+import io.qonnect.kb.record.ProductVersion;
 import io.qonnect.kb.report.Heartbeat;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -58,6 +59,7 @@ final class Agent implements AutoCloseable {
     private static final long KIND_SEARCH_MILLIS = 10_000;
 
     private final AgentSettings settings;
+    private final AgentMetrics metrics;
 
     private final LoopThreads threads = new LoopThreads(WORKERS);
     private final KubeMemberApi api;
@@ -94,8 +96,9 @@ final class Agent implements AutoCloseable {
     /** Whether the cluster was restored to an earlier state, so that a new agent has to replace this one. */
     private volatile boolean clusterRestored;
 
-    Agent(AgentSettings settings) throws IOException {
+    Agent(AgentSettings settings, AgentMetrics metrics) throws IOException {
         this.settings = settings;
+        this.metrics = metrics;
         this.clients = KubeClients.of(settings.kubeconfig());
         this.api = new KubeMemberApi(clients.calls());
         this.activeAgents = new ActiveAgentStore(clients.calls());
@@ -146,6 +149,7 @@ final class Agent implements AutoCloseable {
 
     private void acknowledged(long sequence, long sentNanos) {
         fencing.acknowledged(sequence, sentNanos);
+        metrics.heartbeatAcknowledged();
         firstAcknowledgement.countDown();
     }
 
@@ -175,6 +179,7 @@ final class Agent implements AutoCloseable {
         firstAcknowledgement.await();
         if (closed.getCount() > 0) {
             LOG.info("agent is ready cluster={}", settings.cluster());
+            metrics.acts(isActive());
             ready.make();
         }
     }
@@ -336,6 +341,7 @@ final class Agent implements AutoCloseable {
             threads.close();
             reports.close();
             ready.remove();
+            metrics.acts(false);
         }
     }
 
@@ -344,6 +350,7 @@ final class Agent implements AutoCloseable {
     }
 
     private void sendHeartbeat() {
+        metrics.heartbeatOffered();
         reports.heartbeat(heartbeat(false));
     }
 
@@ -355,7 +362,8 @@ final class Agent implements AutoCloseable {
                 leaves,
                 fencing.fenceMillis(),
                 api.missingKinds(),
-                true);
+                true,
+                ProductVersion.CURRENT);
     }
 
     @Override
@@ -372,6 +380,7 @@ final class Agent implements AutoCloseable {
 
     private void shutDown() {
         active = false;
+        metrics.acts(false);
         commands.close();
         watch.close();
         links.close();

@@ -6,7 +6,7 @@ import io.qonnect.agent.kubernetes.KubeLeases;
 import io.qonnect.agent.kubernetes.KubeLeases.Watching;
 import io.qonnect.agent.reconcile.ApiFailure;
 import io.qonnect.agent.reconcile.ExclusivePermit;
-import io.qonnect.kb.report.Heard;
+import io.qonnect.kb.report.ReportPosition;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +45,7 @@ final class FenceClient implements ExclusivePermit {
     }
 
     @Override
-    public synchronized boolean isAnswered(@Nullable Heard heard) {
+    public synchronized boolean isAnswered(@Nullable ReportPosition heard) {
         return keeper.isAnswered(heard, System.nanoTime());
     }
 

@@ -1,7 +1,12 @@
 package io.qonnect.agent;
 
+import io.qonnect.kb.record.ProductVersion;
+import io.qonnect.telemetry.Health;
+import io.qonnect.telemetry.Telemetry;
 import java.io.IOException;
 import java.net.BindException;
+import java.util.ArrayList;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,8 +23,11 @@ public final class Main {
         Logging.set();
         AgentSettings.Read read = AgentSettings.of(System.getenv());
         AgentSettings settings = read.settings();
-        if (settings == null) {
-            read.problems().forEach(problem -> LOG.error("{}", problem));
+        Health health = new Health();
+        List<String> problems = new ArrayList<>(read.problems());
+        problems.addAll(Telemetry.start(System.getenv(), "agent", ProductVersion.CURRENT, health));
+        if (settings == null || !problems.isEmpty()) {
+            problems.forEach(problem -> LOG.error("{}", problem));
             System.exit(2);
             return;
         }
@@ -29,9 +37,10 @@ public final class Main {
             Runtime.getRuntime().halt(1);
         });
         try {
+            AgentMetrics metrics = new AgentMetrics(health);
             boolean anew = true;
             while (anew) {
-                Agent agent = new Agent(settings);
+                Agent agent = new Agent(settings, metrics);
                 Thread stop = new Thread(agent::close, "stop");
                 Runtime.getRuntime().addShutdownHook(stop);
                 anew = agent.run();

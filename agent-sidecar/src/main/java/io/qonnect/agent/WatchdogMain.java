@@ -1,5 +1,8 @@
 package io.qonnect.agent;
 
+import io.qonnect.kb.record.ProductVersion;
+import io.qonnect.telemetry.Health;
+import io.qonnect.telemetry.Telemetry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,8 +24,11 @@ public final class WatchdogMain {
         Logging.set();
         WatchdogSettings.Read read = WatchdogSettings.of(System.getenv());
         WatchdogSettings settings = read.settings();
-        if (settings == null) {
-            read.problems().forEach(problem -> LOG.error("{}", problem));
+        Health health = new Health();
+        List<String> problems = new ArrayList<>(read.problems());
+        problems.addAll(Telemetry.start(System.getenv(), "watchdog", ProductVersion.CURRENT, health));
+        if (settings == null || !problems.isEmpty()) {
+            problems.forEach(problem -> LOG.error("{}", problem));
             System.exit(2);
             return;
         }
@@ -47,6 +53,7 @@ public final class WatchdogMain {
         threads.forEach(Thread::start);
         started.await();
         LOG.info("the watchdog is running clusters={} fence={}", threads.size(), settings.fence());
+        health.follow(() -> true, () -> true);
         new ReadyFile(settings.readyFile()).make();
     }
 }

@@ -1,8 +1,13 @@
 package io.qonnect.routes;
 
 import io.qonnect.kb.access.kafka.Refusal;
+import io.qonnect.kb.record.ProductVersion;
 import io.qonnect.routes.config.Config;
 import io.qonnect.routes.config.Environment;
+import io.qonnect.telemetry.Health;
+import io.qonnect.telemetry.Telemetry;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
@@ -26,8 +31,11 @@ public final class Main {
         SLF4JBridgeHandler.install();
         Environment environment = new Environment(System.getenv());
         Optional<Config> config = environment.replica();
-        if (config.isEmpty()) {
-            environment.problems().forEach(LOG::error);
+        Health health = new Health();
+        List<String> problems = new ArrayList<>(environment.problems());
+        problems.addAll(Telemetry.start(System.getenv(), "lead", ProductVersion.CURRENT, health));
+        if (config.isEmpty() || !problems.isEmpty()) {
+            problems.forEach(LOG::error);
             System.exit(USAGE);
             return;
         }
@@ -40,6 +48,7 @@ public final class Main {
             }
         });
         Replica replica = new Replica(config.get(), failure -> fail(ending, failure));
+        health.follow(replica::isLive, replica::isReady);
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(
                         () -> {

@@ -1,6 +1,6 @@
 package io.qonnect.routes;
 
-import io.qonnect.kb.access.Complaint;
+import io.qonnect.kb.access.LogThrottle;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.topic.TopicFinding;
 import io.qonnect.kb.topic.Topics;
@@ -12,10 +12,12 @@ import io.qonnect.routes.kafka.DecisionLogWriter;
 import io.qonnect.routes.kafka.InputReader;
 import io.qonnect.routes.kafka.KafkaOutbox;
 import io.qonnect.routes.kafka.KafkaSettings;
+import io.qonnect.routes.kafka.StreamsLag;
 import io.qonnect.routes.lead.Input;
 import io.qonnect.routes.process.Adapters;
 import io.qonnect.routes.process.LeadLoop;
 import io.qonnect.routes.process.Mailbox;
+import io.qonnect.telemetry.Telemetry;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,8 +53,10 @@ public final class Replica implements AutoCloseable {
     private final CamelRuntime camel;
     private final EtcdLease lease;
     private final LeadLoop loop;
+    private final StreamsLag streamsLag;
     private final Thread thread;
     private final CountDownLatch closed = new CountDownLatch(1);
+    private volatile boolean standby;
 
     /** @param fatal called once when the replica cannot continue; its process must then end and be restarted */
     public Replica(Config config, Consumer<Throwable> fatal) {
@@ -79,7 +83,8 @@ public final class Replica implements AutoCloseable {
         loop = new LeadLoop(
                 config.settings(),
                 mailbox,
-                new Adapters(log, new BothReaders(reader, members), giveUp, outbox, camel.carrier()));
+                new Adapters(log, new BothReaders(reader, members), giveUp, outbox, camel.output()));
+        streamsLag = new StreamsLag(admin);
         thread = new Thread(() -> loop.runOr(fatal), "lead");
     }
 
@@ -92,15 +97,30 @@ public final class Replica implements AutoCloseable {
         reader.start();
         members.start();
         awaitHot();
+        loop.hot();
+        if (Telemetry.hasMetrics()) {
+            streamsLag.start();
+        }
         sendReadyEvent();
         lease.start();
         awaitContended();
+        standby = true;
         Path ready = config.readyFile();
         if (ready != null && closed.getCount() > 0) {
             ReadyFile.make(ready);
         }
         LOG.info("The replica is a hot standby. name={}", config.settings().name());
         checkMembersTopics();
+    }
+
+    /** Returns false when the replica is stuck, so that only a restart helps. */
+    public boolean isLive() {
+        return !loop.isStuck();
+    }
+
+    /** Returns whether the replica has become a hot standby and is not stopping. */
+    public boolean isReady() {
+        return standby && closed.getCount() > 0;
     }
 
     /** Sends an event. This also loads and connects the producer before the first term. */
@@ -131,7 +151,7 @@ public final class Replica implements AutoCloseable {
 
     private void checkTopics() throws InterruptedException {
         TopicAdmin topics = new TopicAdmin(admin, TOPICS_TIMEOUT);
-        Complaint complaint = new Complaint();
+        LogThrottle throttle = new LogThrottle();
         while (closed.getCount() > 0) {
             try {
                 topics.ensure(Topics.shared());
@@ -139,7 +159,7 @@ public final class Replica implements AutoCloseable {
                 return;
             } catch (IllegalStateException e) {
                 String why = String.valueOf(e.getMessage());
-                if (complaint.isDue(why, System.nanoTime())) {
+                if (throttle.isDue(why, System.nanoTime())) {
                     LOG.warn("The Kafka topics cannot be checked yet; retrying. why={}", why);
                 }
                 if (closed.await(1, TimeUnit.SECONDS)) {
@@ -222,6 +242,7 @@ public final class Replica implements AutoCloseable {
         loop.stop();
         lease.close();
         LOG.info("The lease was released. name={}", config.settings().name());
+        streamsLag.close();
         reader.close();
         members.close();
         camel.close();

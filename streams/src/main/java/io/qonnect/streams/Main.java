@@ -1,8 +1,13 @@
 package io.qonnect.streams;
 
 import io.qonnect.kb.access.kafka.Refusal;
+import io.qonnect.kb.record.ProductVersion;
 import io.qonnect.streams.kafka.StreamsProcess;
 import io.qonnect.streams.kafka.StreamsSettings;
+import io.qonnect.telemetry.Health;
+import io.qonnect.telemetry.Telemetry;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,8 +27,11 @@ public final class Main {
     public static void main(String[] args) throws InterruptedException {
         StreamsSettings.Read read = StreamsSettings.of(System.getenv());
         StreamsSettings settings = read.settings();
-        if (settings == null) {
-            read.problems().forEach(problem -> LOG.error("Invalid environment variable problem={}", problem));
+        Health health = new Health();
+        List<String> problems = new ArrayList<>(read.problems());
+        problems.addAll(Telemetry.start(System.getenv(), "streams", ProductVersion.CURRENT, health));
+        if (settings == null || !problems.isEmpty()) {
+            problems.forEach(problem -> LOG.error("Invalid environment variable problem={}", problem));
             System.exit(USAGE);
             return;
         }
@@ -37,6 +45,7 @@ public final class Main {
         });
         LOG.info("Starting Streams name={} brokers={}", settings.name(), settings.kafka());
         StreamsProcess process = StreamsProcess.start(settings, Main::fail);
+        health.follow(() -> true, process::isReady);
         CountDownLatch stopped = new CountDownLatch(1);
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(

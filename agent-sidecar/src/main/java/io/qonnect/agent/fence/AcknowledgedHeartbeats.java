@@ -1,6 +1,6 @@
 package io.qonnect.agent.fence;
 
-import io.qonnect.kb.report.Heard;
+import io.qonnect.kb.report.ReportPosition;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +50,7 @@ public final class AcknowledgedHeartbeats {
     }
 
     /** Returns whether a command that the lead decided after reading this report may start an exclusive component. */
-    public boolean isAnswered(@Nullable Heard heard, long now) {
+    public boolean isAnswered(@Nullable ReportPosition heard, long now) {
         return heard != null
                 && isHeard(now)
                 && heard.incarnation().equals(incarnation)

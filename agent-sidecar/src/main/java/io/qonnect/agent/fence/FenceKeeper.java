@@ -1,6 +1,6 @@
 package io.qonnect.agent.fence;
 
-import io.qonnect.kb.report.Heard;
+import io.qonnect.kb.report.ReportPosition;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +67,7 @@ public final class FenceKeeper {
     /**
      * Returns whether a command that the lead decided after reading this report may start a workload that does not run.
      */
-    public boolean isAnswered(@Nullable Heard heard, long now) {
+    public boolean isAnswered(@Nullable ReportPosition heard, long now) {
         return isHeard(now) && hearing.isAnswered(heard, now);
     }
 

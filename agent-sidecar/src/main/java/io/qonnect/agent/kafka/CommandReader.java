@@ -2,7 +2,7 @@ package io.qonnect.agent.kafka;
 
 import io.qonnect.agent.link.LinkListener;
 import io.qonnect.agent.reconcile.PendingCommands;
-import io.qonnect.kb.access.Complaint;
+import io.qonnect.kb.access.LogThrottle;
 import io.qonnect.kb.access.kafka.KafkaAccess;
 import io.qonnect.kb.access.kafka.Refusal;
 import io.qonnect.kb.command.Command;
@@ -60,7 +60,7 @@ public final class CommandReader implements Runnable, AutoCloseable {
     private final Map<AppKey, Links> pendingLinks = new TreeMap<>();
     private @Nullable Peers pendingPeers;
     private final CountDownLatch closed = new CountDownLatch(1);
-    private final Complaint complaint = new Complaint();
+    private final LogThrottle throttle = new LogThrottle();
     private boolean starting = true;
 
     /** Decides when the first command may be executed. */
@@ -177,7 +177,7 @@ public final class CommandReader implements Runnable, AutoCloseable {
     private void logFailure(KafkaException unanswered) {
         Optional<String> refusal = Refusal.of(unanswered);
         String why = refusal.orElse(String.valueOf(unanswered.getMessage()));
-        if (complaint.isDue(why, System.nanoTime())) {
+        if (throttle.isDue(why, System.nanoTime())) {
             LOG.warn(
                     "the command topic cannot be read and is tried again{} topic={} why={}",
                     refusal.isPresent() ? "" : "; `qonnect join` makes it",
@@ -245,7 +245,7 @@ public final class CommandReader implements Runnable, AutoCloseable {
                 return;
             }
             RecordHeaders.trace(record.headers())
-                    .ifPresent(trace -> traces.heard(command.component(), command.stamp(), trace));
+                    .ifPresent(trace -> traces.heard(command.component(), command.stamp(), trace, starting));
             pending.add(command);
         } catch (UnreadableRecord unreadable) {
             LOG.warn("dropped an unreadable command offset={} why={}", record.offset(), unreadable.getMessage());

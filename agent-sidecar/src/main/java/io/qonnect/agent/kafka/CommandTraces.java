@@ -2,31 +2,72 @@ package io.qonnect.agent.kafka;
 
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.telemetry.Traces;
+import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the {@code traceparent} of the newest command for each component, so that the reports about this command
- * continue its trace. Thread safe.
+ * Continues the trace of each component's newest command in the reports about it. The command gets a span {@code apply}
+ * until its first report, and a Run command a span {@code start pods} from there until the copy is no longer
+ * Progressing. Thread safe.
  */
 public final class CommandTraces {
     private final Map<ComponentKey, Trace> newest = new ConcurrentHashMap<>();
 
-    private record Trace(Stamp stamp, String parent) {}
-
-    void heard(ComponentKey component, Stamp stamp, String parent) {
-        newest.merge(
-                component,
-                new Trace(stamp, parent),
-                (known, read) -> read.stamp().isBelow(known.stamp()) ? known : read);
+    /** The steps of a command. */
+    private enum Step {
+        APPLY,
+        START,
+        DONE
     }
 
-    /** Returns the trace of a command; null = it had none, or it is not the newest command. */
+    /** @param since when the step began */
+    private record Trace(Stamp stamp, String parent, Step step, Instant since) {}
+
+    /** @param old whether the command was there when the agent started, so that an earlier agent had its spans */
+    void heard(ComponentKey component, Stamp stamp, String parent, boolean old) {
+        newest.merge(
+                component,
+                new Trace(stamp, parent, old ? Step.DONE : Step.APPLY, Instant.now()),
+                (known, read) -> read.stamp().isAbove(known.stamp()) ? read : known);
+    }
+
+    /** Returns the trace for a report; null = its command had none, or is not the newest command. */
     @Nullable
-    String of(ComponentKey component, Stamp stamp) {
-        Trace trace = newest.get(component);
-        return trace != null && trace.stamp().equals(stamp) ? trace.parent() : null;
+    String of(String cluster, ComponentReport report) {
+        Trace trace = newest.computeIfPresent(
+                report.component(),
+                (key, known) -> known.stamp().equals(report.stamp()) ? advance(known, cluster, report) : known);
+        return trace != null && trace.stamp().equals(report.stamp()) ? trace.parent() : null;
+    }
+
+    private static Trace advance(Trace trace, String cluster, ComponentReport report) {
+        boolean progressing = report.condition() == CopyCondition.Progressing;
+        if (trace.step() == Step.DONE || (trace.step() == Step.START && progressing)) {
+            return trace;
+        }
+        String name = trace.step() == Step.APPLY
+                ? "apply"
+                : report.condition() == CopyCondition.Gone ? "stop pods" : "start pods";
+        String span = Traces.span(
+                name,
+                trace.parent(),
+                trace.since(),
+                Map.of(
+                        "application", report.component().application().toString(),
+                        "component", report.component().component(),
+                        "cluster", cluster,
+                        "condition", report.condition().name()));
+        return new Trace(
+                trace.stamp(),
+                Objects.requireNonNullElse(span, trace.parent()),
+                progressing ? Step.START : Step.DONE,
+                Instant.now());
     }
 
     void forget(ComponentKey component) {

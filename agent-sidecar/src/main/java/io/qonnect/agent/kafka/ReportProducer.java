@@ -1,7 +1,7 @@
 package io.qonnect.agent.kafka;
 
 import io.qonnect.agent.loop.ReportSink;
-import io.qonnect.kb.access.Complaint;
+import io.qonnect.kb.access.LogThrottle;
 import io.qonnect.kb.access.kafka.KafkaAccess;
 import io.qonnect.kb.access.kafka.Refusal;
 import io.qonnect.kb.name.AppKey;
@@ -65,8 +65,8 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
     private final String incarnation;
     private final Acknowledged heartbeats;
     private final CommandTraces traces;
-    private final String source;
-    private final Complaint complaint = new Complaint();
+    private final String cluster;
+    private final LogThrottle throttle = new LogThrottle();
     private final Map<String, LongFunction<@Nullable Report>> waiting = new LinkedHashMap<>();
     private final Set<String> inFlight = new HashSet<>();
 
@@ -112,7 +112,7 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
             CommandTraces traces) {
         this.producer = producer;
         this.traces = traces;
-        this.source = "agent-" + cluster;
+        this.cluster = cluster;
         this.topic = Topics.reports(cluster);
         this.incarnation = incarnation;
         this.heartbeats = heartbeats;
@@ -139,7 +139,7 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
     }
 
     private void logNotTaken(String why) {
-        if (complaint.isDue(why, System.nanoTime())) {
+        if (throttle.isDue(why, System.nanoTime())) {
             LOG.warn("Kafka does not accept reports yet, so this agent stays inactive topic={} why={}", topic, why);
         }
     }
@@ -305,10 +305,11 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
                 new ProducerRecord<>(topic, key, said == null ? null : Json.bytes(said));
         ComponentReport component = said == null ? null : said.component();
         if (said != null && component != null) {
-            String trace = traces.of(component.component(), component.stamp());
+            String trace = traces.of(cluster, component);
             String id = said.incarnation() + "/" + said.sequence();
             RecordHeaders.addTo(
-                    record.headers(), RecordHeaders.of("io.qonnect.report.v1", source, id, Instant.now(), trace));
+                    record.headers(),
+                    RecordHeaders.of("io.qonnect.report.v1", "agent-" + cluster, id, Instant.now(), trace));
         }
         return record;
     }
@@ -338,7 +339,7 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
         }
         String why = Refusal.why(failure);
         boolean first = unsent.isEmpty();
-        if (complaint.isDue(why, System.nanoTime()) || first) {
+        if (throttle.isDue(why, System.nanoTime()) || first) {
             LOG.warn("reports cannot be sent and will be repeated key={} why={}", key, why);
         }
         if (leaving && key.equals(Report.HEARTBEAT_KEY)) {

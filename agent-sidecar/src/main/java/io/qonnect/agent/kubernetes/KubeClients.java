@@ -69,6 +69,7 @@ public record KubeClients(KubeHttp calls, KubeHttp watches) {
     private static KubeHttp http(KubeAccess access, Duration timeout) {
         OkHttpClient client = access.client()
                 .newBuilder()
+                .addInterceptor(new RequestCounter())
                 .connectTimeout(Duration.ofSeconds(5))
                 .readTimeout(timeout)
                 .writeTimeout(WRITE_TIMEOUT)

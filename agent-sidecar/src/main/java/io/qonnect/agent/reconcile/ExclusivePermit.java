@@ -1,6 +1,6 @@
 package io.qonnect.agent.reconcile;
 
-import io.qonnect.kb.report.Heard;
+import io.qonnect.kb.report.ReportPosition;
 import org.jspecify.annotations.Nullable;
 
 /** Tells whether exclusive components may be touched now. Called by workers. */
@@ -13,7 +13,7 @@ public interface ExclusivePermit {
         }
 
         @Override
-        public boolean isAnswered(@Nullable Heard heard) {
+        public boolean isAnswered(@Nullable ReportPosition heard) {
             return true;
         }
     };
@@ -24,5 +24,5 @@ public interface ExclusivePermit {
     /**
      * Returns whether a command that the lead decided after reading this report may start a workload that does not run.
      */
-    boolean isAnswered(@Nullable Heard heard);
+    boolean isAnswered(@Nullable ReportPosition heard);
 }

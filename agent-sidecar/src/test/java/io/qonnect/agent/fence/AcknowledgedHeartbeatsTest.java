@@ -2,7 +2,7 @@ package io.qonnect.agent.fence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.kb.report.Heard;
+import io.qonnect.kb.report.ReportPosition;
 import org.junit.jupiter.api.Test;
 
 class AcknowledgedHeartbeatsTest {
@@ -21,15 +21,15 @@ class AcknowledgedHeartbeatsTest {
     void acceptsOnlyCommandsThatAnswerAReportSinceTheGap() {
         hearing.acknowledged(4, 100, 101);
         hearing.acknowledged(7, 108, 109);
-        assertThat(hearing.isAnswered(new Heard("me", 4), 112)).isTrue();
-        assertThat(hearing.isAnswered(new Heard("me", 3), 112)).isFalse();
-        assertThat(hearing.isAnswered(new Heard("another", 9), 112)).isFalse();
+        assertThat(hearing.isAnswered(new ReportPosition("me", 4), 112)).isTrue();
+        assertThat(hearing.isAnswered(new ReportPosition("me", 3), 112)).isFalse();
+        assertThat(hearing.isAnswered(new ReportPosition("another", 9), 112)).isFalse();
         assertThat(hearing.isAnswered(null, 112)).isFalse();
 
         hearing.acknowledged(9, 117, 119);
-        assertThat(hearing.isAnswered(new Heard("me", 7), 119))
+        assertThat(hearing.isAnswered(new ReportPosition("me", 7), 119))
                 .as("11 went by between a heartbeat and the next acknowledgement")
                 .isFalse();
-        assertThat(hearing.isAnswered(new Heard("me", 9), 119)).isTrue();
+        assertThat(hearing.isAnswered(new ReportPosition("me", 9), 119)).isTrue();
     }
 }

@@ -2,7 +2,7 @@ package io.qonnect.agent.fence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.kb.report.Heard;
+import io.qonnect.kb.report.ReportPosition;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -68,13 +68,13 @@ class FenceKeeperTest {
     @Test
     void acceptsOnlyCommandsFromAfterTheGap() {
         run(5_000, true);
-        Heard before = new Heard("a", sequence);
+        ReportPosition before = new ReportPosition("a", sequence);
         assertThat(keeper.isAnswered(before, now)).isTrue();
         run(4_000, false);
         run(3_000, true);
         assertThat(keeper.isAnswered(before, now)).isFalse();
-        assertThat(keeper.isAnswered(new Heard("a", sequence), now)).isTrue();
-        assertThat(keeper.isAnswered(new Heard("b", sequence), now)).isFalse();
+        assertThat(keeper.isAnswered(new ReportPosition("a", sequence), now)).isTrue();
+        assertThat(keeper.isAnswered(new ReportPosition("b", sequence), now)).isFalse();
     }
 
     @Test

@@ -97,8 +97,9 @@ class ReportProducerTest {
     @Test
     void continuesTheTraceOfTheCommand() {
         String trace = RecordHeaders.newTrace();
-        traces.heard(FRONT, new Stamp(1, 1), trace);
-        traces.heard(BACK, new Stamp(1, 2), RecordHeaders.newTrace());
+        traces.heard(FRONT, new Stamp(1, 1), trace, false);
+        String newer = RecordHeaders.newTrace();
+        traces.heard(BACK, new Stamp(1, 2), newer, false);
 
         reports.component(report(FRONT, CopyCondition.Available));
         reports.component(report(BACK, CopyCondition.Available));
@@ -111,7 +112,7 @@ class ReportProducerTest {
         assertThat(RecordHeaders.trace(kafka.history().get(1).headers()))
                 .as("a trace of its own, since its command is not the newest")
                 .isPresent()
-                .isNotEqualTo(Optional.ofNullable(traces.of(BACK, new Stamp(1, 2))));
+                .isNotEqualTo(Optional.of(newer));
         assertThat(kafka.history().get(2).headers()).isEmpty();
     }
 

@@ -13,7 +13,7 @@ import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
-import io.qonnect.kb.report.Heard;
+import io.qonnect.kb.report.ReportPosition;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -65,6 +65,13 @@ class FencedComponentTest {
                 .put(Command.EXCLUSIVE, "true");
         object.withObject("/spec").put("replicas", 2);
         return new Command(
-                WEB, new Stamp(7, seq), 1, Command.Action.Run, 2, new Heard("agent", seq), List.of(object), false);
+                WEB,
+                new Stamp(7, seq),
+                1,
+                Command.Action.Run,
+                2,
+                new ReportPosition("agent", seq),
+                List.of(object),
+                false);
     }
 }

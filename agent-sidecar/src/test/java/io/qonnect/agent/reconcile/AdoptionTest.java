@@ -10,7 +10,7 @@ import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.reader.StrictReader;
-import io.qonnect.kb.report.Heard;
+import io.qonnect.kb.report.ReportPosition;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -95,7 +95,15 @@ class AdoptionTest {
     void labelsThePodsOfExclusiveComponents() {
         Command plain = command(1, true, deployment("web:1"));
         Command exclusive = new Command(
-                WEB, plain.stamp(), 1, Command.Action.Run, 1, new Heard("agent", 1), plain.objects(), false, true);
+                WEB,
+                plain.stamp(),
+                1,
+                Command.Action.Run,
+                1,
+                new ReportPosition("agent", 1),
+                plain.objects(),
+                false,
+                true);
 
         assertThat(reconciler
                         .reconcile(exclusive, api.inventory(WEB.application()))

@@ -9,7 +9,7 @@ import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.reader.StrictReader;
-import io.qonnect.kb.report.Heard;
+import io.qonnect.kb.report.ReportPosition;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -132,7 +132,7 @@ class AtomicUpdateTest {
 
     @Test
     void stopsExclusiveWorkloadsBeforeReplacingThem() {
-        Heard heard = new Heard("agent", 1);
+        ReportPosition heard = new ReportPosition("agent", 1);
         String exclusive = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, namespace: shop, labels:"
                 + " {qonnect.io/exclusive: 'true'}}, spec: {replicas: 1, selector: {matchLabels: {app: %s}}}}";
         reconciler.reconcile(command(1, heard, exclusive.formatted("web")), api.inventory(SHOP.application()));
@@ -214,7 +214,7 @@ class AtomicUpdateTest {
         return reconciler.reconcile(command(seq, null, objects), api.inventory(SHOP.application()));
     }
 
-    private static Command command(long seq, @Nullable Heard heard, String... objects) {
+    private static Command command(long seq, @Nullable ReportPosition heard, String... objects) {
         List<JsonNode> manifests = List.of(objects).stream()
                 .map(text -> StrictReader.read(text.getBytes(StandardCharsets.UTF_8))
                         .orElseThrow()

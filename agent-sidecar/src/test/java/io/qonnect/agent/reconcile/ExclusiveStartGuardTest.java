@@ -11,7 +11,7 @@ import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
-import io.qonnect.kb.report.Heard;
+import io.qonnect.kb.report.ReportPosition;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +30,7 @@ class ExclusiveStartGuardTest {
         }
 
         @Override
-        public boolean isAnswered(@Nullable Heard to) {
+        public boolean isAnswered(@Nullable ReportPosition to) {
             return heard && to != null && to.sequence() >= since;
         }
     });
@@ -51,7 +51,14 @@ class ExclusiveStartGuardTest {
 
     private Outcome act(long seq, long answers) {
         Command command = new Command(
-                WEB, new Stamp(7, seq), 1, Command.Action.Run, 2, new Heard("me", answers), List.of(workload()), false);
+                WEB,
+                new Stamp(7, seq),
+                1,
+                Command.Action.Run,
+                2,
+                new ReportPosition("me", answers),
+                List.of(workload()),
+                false);
         return reconciler.reconcile(command, api.inventory(WEB.application()));
     }
 
@@ -90,7 +97,7 @@ class ExclusiveStartGuardTest {
         ObjectNode renamed = workload();
         renamed.withObject("/metadata").put("name", "web-v2");
         Command command = new Command(
-                WEB, new Stamp(7, 2), 1, Command.Action.Run, 2, new Heard("me", 10), List.of(renamed), false);
+                WEB, new Stamp(7, 2), 1, Command.Action.Run, 2, new ReportPosition("me", 10), List.of(renamed), false);
 
         reconciler.reconcile(command, api.inventory(WEB.application()), false);
 

@@ -38,7 +38,7 @@ final class AdoptEtcdCommand extends BaseCommand {
     @Override
     public Integer call() {
         String endpoint = endpoint();
-        View view = connection.view(Connection.Part.Decisions);
+        View view = connection.view(Connection.Part.Decisions, Connection.Part.Reports);
         String inLog = view.fold()
                 .systemId()
                 .orElseThrow(() -> CommandFailed.notAccepted(
@@ -48,7 +48,8 @@ final class AdoptEtcdCommand extends BaseCommand {
                     + connection.kafka().bootstrapServers() + " is of \"" + inLog
                     + "\". Give that one if it is meant.");
         }
-        long epoch = view.fold().epoch();
+        // after a loss of Kafka too, only the agents remember the highest epoch
+        long epoch = Math.max(view.fold().epoch(), view.cited().stamp().epoch());
         EtcdGateway gateway = etcd == null ? new EtcdGateway(endpoint) : EtcdGateway.of(System.getenv(), endpoint);
         String key = LeaseKeys.base(systemId);
         long base = gateway.get(key).map(AdoptEtcdCommand::number).orElse(0L);
@@ -56,6 +57,8 @@ final class AdoptEtcdCommand extends BaseCommand {
             console().data("The base epoch in etcd is " + base + " already; the log ends at epoch " + epoch + ".");
         } else {
             gateway.put(key, Long.toString(epoch));
+            // a term that has begun meanwhile has its epoch from the earlier base
+            gateway.revokeLeaseOf(LeaseKeys.leader(systemId));
             console()
                     .data("The base epoch in etcd is " + epoch + " now (was " + base
                             + "): the next term's epoch is above it.");

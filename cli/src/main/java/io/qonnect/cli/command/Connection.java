@@ -13,7 +13,9 @@ import io.qonnect.cli.view.View;
 import io.qonnect.kb.access.kafka.KafkaAccess;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.record.ProductVersion;
 import io.qonnect.kb.topic.Topics;
+import io.qonnect.telemetry.Traces;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -169,6 +171,7 @@ public final class Connection {
     }
 
     Sender sender() {
+        Traces.start(System.getenv(), "cli", ProductVersion.CURRENT).ifPresent(console()::say);
         return new Sender(kafka());
     }
 

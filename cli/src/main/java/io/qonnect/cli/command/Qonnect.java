@@ -32,6 +32,8 @@ import picocli.CommandLine.Option;
             EventsCommand.class,
             DoctorCommand.class,
             AdoptEtcdCommand.class,
+            BackupCommand.class,
+            RestoreCommand.class,
             ContextCommand.class,
             LogsCommand.class,
             CompletionCommand.class,

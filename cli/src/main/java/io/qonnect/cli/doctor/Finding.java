@@ -26,7 +26,8 @@ public record Finding(
         scoring,
         clusters,
         connections,
-        applications
+        applications,
+        versions
     }
 
     /** The severity of a finding. */

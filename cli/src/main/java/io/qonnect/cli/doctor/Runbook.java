@@ -42,7 +42,8 @@ public enum Runbook {
     SPEC_REFUSED("SpecRefused"),
     TERMINATING("Terminating"),
     TERM_ENDED("TermEnded"),
-    UNSCHEDULABLE("Unschedulable");
+    UNSCHEDULABLE("Unschedulable"),
+    VERSIONS_DIFFER("Versions differ");
 
     /** Entries whose heading is a reason in an agent's report on a component. */
     private static final Set<Runbook> OF_COMPONENTS = EnumSet.of(

@@ -89,6 +89,15 @@ public final class EtcdGateway {
         call("/v3/kv/put", request, true);
     }
 
+    /** Revokes the lease to which a key is bound, if the key exists. */
+    public void revokeLeaseOf(String key) {
+        entry(key)
+                .map(found -> found.path("lease").asText("0"))
+                .filter(lease -> !lease.equals("0"))
+                .ifPresent(lease -> call(
+                        "/v3/kv/lease/revoke", Json.mapper().createObjectNode().put("ID", lease), true));
+    }
+
     /** Returns a member's version, revision and size, with the field names of {@code /v3/maintenance/status}. */
     public JsonNode status() {
         return call("/v3/maintenance/status", Json.mapper().createObjectNode(), false);

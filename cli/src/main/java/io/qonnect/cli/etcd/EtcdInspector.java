@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.doctor.Snapshot;
 import io.qonnect.kb.access.etcd.LeaseKeys;
+import io.qonnect.kb.record.Json;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -39,11 +41,18 @@ public final class EtcdInspector {
                     entry.isMissingNode()
                             ? null
                             : new Snapshot.Holder(
-                                    EtcdGateway.text(entry),
+                                    holderName(EtcdGateway.text(entry)),
                                     entry.path("create_revision").asLong()));
         } catch (CommandFailed e) {
             return Snapshot.Etcd.silent(endpoint, reason(e, endpoint));
         }
+    }
+
+    /** Returns the name in the value of the leader key, which is a JSON object. */
+    static String holderName(String value) {
+        return Json.tryRead(value.getBytes(StandardCharsets.UTF_8), JsonNode.class)
+                .map(holder -> holder.path("name").asText(value))
+                .orElse(value);
     }
 
     /** Some versions of etcd with authentication report the status of a member only to root. */

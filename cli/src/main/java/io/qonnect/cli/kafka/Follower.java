@@ -3,6 +3,7 @@ package io.qonnect.cli.kafka;
 import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.view.TopicRecord;
 import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.record.RecordHeaders;
 import io.qonnect.kb.topic.kafka.FromStart;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -184,7 +185,14 @@ public final class Follower implements AutoCloseable {
         List<TopicRecord> entries = new ArrayList<>();
         for (ConsumerRecord<byte[], byte[]> r : poll(atMost)) {
             String key = r.key() == null ? null : new String(r.key(), StandardCharsets.UTF_8);
-            entries.add(new TopicRecord(r.topic(), r.partition(), r.offset(), r.timestamp(), key, r.value()));
+            entries.add(new TopicRecord(
+                    r.topic(),
+                    r.partition(),
+                    r.offset(),
+                    r.timestamp(),
+                    key,
+                    r.value(),
+                    RecordHeaders.version(r.headers()).orElse(null)));
         }
         entries.forEach(sink);
         return !entries.isEmpty();

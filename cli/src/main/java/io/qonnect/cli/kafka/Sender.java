@@ -4,6 +4,7 @@ import io.qonnect.cli.CommandFailed;
 import io.qonnect.kb.access.kafka.KafkaAccess;
 import io.qonnect.kb.record.RecordHeaders;
 import io.qonnect.kb.topic.kafka.ProducerOrder;
+import io.qonnect.telemetry.Traces;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
@@ -56,9 +57,10 @@ public final class Sender implements AutoCloseable {
      */
     public RecordMetadata send(String topic, String type, String key, byte @Nullable [] value) {
         ProducerRecord<String, byte[]> record = new ProducerRecord<>(topic, key, value);
+        String trace = Traces.span("publish", null, Instant.now(), Map.of("topic", topic, "key", key));
         RecordHeaders.addTo(
                 record.headers(),
-                RecordHeaders.of(type, "cli", UUID.randomUUID().toString(), Instant.now(), null));
+                RecordHeaders.of(type, "cli", UUID.randomUUID().toString(), Instant.now(), trace));
         record.headers().add("ce_subject", key.getBytes(StandardCharsets.UTF_8));
         try {
             return producer.send(record).get();

@@ -2,7 +2,7 @@ package io.qonnect.cli.publish;
 
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.qonnect.kb.reader.Located;
-import io.qonnect.kb.reader.Shown;
+import io.qonnect.kb.reader.SafeText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,21 +52,21 @@ final class NamespaceRewriter {
     /** Returns what was changed, one sentence each. */
     List<String> remarks() {
         List<String> all = new ArrayList<>();
-        moved.forEach((other, objects) -> all.add("Namespace " + Shown.plain(other) + " of " + names(objects)
+        moved.forEach((other, objects) -> all.add("Namespace " + SafeText.plain(other) + " of " + names(objects)
                 + " becomes " + namespace + ", that of the application; --name NAMESPACE/NAME chooses another."));
         if (!leftOut.isEmpty()) {
-            all.add("Left out: Namespace " + Shown.plain(String.join(", ", leftOut))
+            all.add("Left out: Namespace " + SafeText.plain(String.join(", ", leftOut))
                     + ", with what it sets. Clusters are given the namespace " + namespace + " by their agents.");
         }
-        inTexts.forEach(other -> all.add("Some texts name Services in the namespace " + Shown.plain(other)
-                + ", such as NAME." + Shown.plain(other) + ".svc. They are not changed."));
+        inTexts.forEach(other -> all.add("Some texts name Services in the namespace " + SafeText.plain(other)
+                + ", such as NAME." + SafeText.plain(other) + ".svc. They are not changed."));
         return all;
     }
 
     private static String names(List<String> objects) {
         int more = objects.size() - MAX_NAMES;
         String names = String.join(", ", objects.subList(0, Math.min(MAX_NAMES, objects.size())));
-        return Shown.plain(names) + (more > 0 ? " and " + more + " more" : "");
+        return SafeText.plain(names) + (more > 0 ? " and " + more + " more" : "");
     }
 
     private static boolean isNamespace(Located object) {

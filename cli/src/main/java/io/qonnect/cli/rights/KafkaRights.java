@@ -45,10 +45,10 @@ public final class KafkaRights {
     }
 
     /** The Streams application that follows the reports of clusters, and its consumer group. */
-    public static final String ASSESS = "qonnect-assess";
+    public static final String ASSESS = Topics.ASSESS_GROUP;
 
     /** The Streams application that accepts and scores wishes, and its consumer group. */
-    public static final String SCORE = "qonnect-score";
+    public static final String SCORE = Topics.SCORE_GROUP;
 
     /** Prefix of all topics of QONNECT. */
     private static final String ALL = "qonnect.";
@@ -106,7 +106,9 @@ public final class KafkaRights {
                 topics("What clusters must run.", COMMANDS, "Write"),
                 topic("Where everything is.", Topics.PLACEMENTS, "Write"),
                 topic("That more candidates are wanted.", Topics.RESCORE, "Write"),
-                topic("What people read.", Topics.EVENTS, "Write"));
+                topic("What people read.", Topics.EVENTS, "Write"),
+                group("The lag of Streams, for metrics.", ASSESS, "Describe"),
+                group("The lag of Streams, for metrics.", SCORE, "Describe"));
     }
 
     private static List<Right> streams() {

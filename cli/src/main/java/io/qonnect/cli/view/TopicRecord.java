@@ -16,4 +16,12 @@ public record TopicRecord(
         long offset,
         long timestamp,
         @Nullable String key,
-        byte @Nullable [] value) {}
+        byte @Nullable [] value,
+        @Nullable String version) {
+
+    /** Creates a record whose writer did not say its version. */
+    public TopicRecord(
+            String topic, int partition, long offset, long timestamp, @Nullable String key, byte @Nullable [] value) {
+        this(topic, partition, offset, timestamp, key, value, null);
+    }
+}

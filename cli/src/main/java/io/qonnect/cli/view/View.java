@@ -22,6 +22,7 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -41,6 +42,7 @@ public final class View {
     private final Map<String, Heartbeat> heartbeats = new TreeMap<>();
     private final Map<String, Long> lastReports = new TreeMap<>();
     private final Map<Long, DeadLetter> refusedSpecs = new TreeMap<>();
+    private final WriterVersions writers = new WriterVersions();
     private final NetworkView network = new NetworkView();
     private final List<Event> events = new ArrayList<>();
     private DecisionFold fold = new DecisionFold();
@@ -60,6 +62,7 @@ public final class View {
 
     /** Adds a record. */
     public void accept(TopicRecord entry) {
+        writers.take(entry);
         switch (entry.topic()) {
             case Topics.APPLICATIONS -> read(entry, Wish.class).ifPresent(this::take);
             case Topics.CLUSTERS -> takeCluster(entry);
@@ -275,5 +278,15 @@ public final class View {
     /** Returns how many records could not be parsed. */
     public long unreadable() {
         return unreadable;
+    }
+
+    /** Returns the version of each process that has written records, by its name for people; empty = it did not say. */
+    public Map<String, String> versions() {
+        Map<String, String> versions = writers.all();
+        clusters.keySet()
+                .forEach(cluster -> heartbeat(cluster)
+                        .ifPresent(last -> versions.put(
+                                "the agent of " + cluster, Objects.requireNonNullElse(last.version(), ""))));
+        return versions;
     }
 }

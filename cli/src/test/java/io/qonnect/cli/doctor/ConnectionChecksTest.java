@@ -45,7 +45,7 @@ class ConnectionChecksTest {
         fixture.put(
                 Topics.reports(cluster),
                 Report.HEARTBEAT_KEY,
-                Report.of("i", 2, new Heartbeat(1000, true, false, null, null, true)));
+                Report.of("i", 2, new Heartbeat(1000, true, false, null, null, true, null)));
     }
 
     private void report(String cluster, String pods, String to, @Nullable String failure) {

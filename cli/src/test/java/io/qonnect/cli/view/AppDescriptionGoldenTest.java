@@ -23,9 +23,9 @@ import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
-import io.qonnect.kb.report.Heard;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.Report;
+import io.qonnect.kb.report.ReportPosition;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.qos.sheet.ScoreRequest;
 import io.qonnect.qos.sheet.Scorer;
@@ -204,7 +204,7 @@ class AppDescriptionGoldenTest {
                 .generation(7)
                 .size(1, Resources.ZERO)
                 .reason("as decided")
-                .exclusive(30, new Heard("i", 1))
+                .exclusive(30, new ReportPosition("i", 1))
                 .build();
         decide(0, "WishChanged", placed("fog-cost"), copy);
         assertThat(AppDescription.text(view, Bookinfo.KEY, COMMANDS))

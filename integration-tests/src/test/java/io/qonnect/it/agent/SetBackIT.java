@@ -27,11 +27,13 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The API server loses its data, as after a restore from an old backup, while the agent keeps running. */
+@Tag("slow")
 class SetBackIT {
     private static final String CLUSTER = "edge-7";
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -8,15 +8,42 @@ import com.marcnuri.helm.TemplateCommand;
 import com.marcnuri.helm.UpgradeCommand;
 import io.qonnect.kb.reader.Located;
 import io.qonnect.kb.reader.StrictReader;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** A Helm chart of this repository. Helm errors are thrown as {@link IllegalStateException} with Helm's message. */
 public record Chart(Path folder) {
     public static final Chart AGENT = new Chart(Path.of("../charts/qonnect-agent"));
     public static final Chart CONTROL = new Chart(Path.of("../charts/qonnect-control"));
+
+    public static final Chart UMBRELLA = new Chart(Path.of("../charts/qonnect"));
+
+    /** Returns a copy of the umbrella chart with its dependencies, as its package has them. */
+    public static Chart assembleUmbrella(Path folder) throws IOException {
+        Chart copy = UMBRELLA.copyTo(folder);
+        AGENT.copyTo(copy.folder().resolve("charts"));
+        CONTROL.copyTo(copy.folder().resolve("charts"));
+        return copy;
+    }
+
+    private Chart copyTo(Path parent) throws IOException {
+        Path target = parent.resolve(folder.getFileName());
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.filter(Files::isRegularFile)
+                    .filter(file -> !file.toString().matches(".*(\\.tgz|Chart\\.lock)"))
+                    .toList()) {
+                Path copy = target.resolve(folder.relativize(file));
+                Files.createDirectories(copy.getParent());
+                Files.copy(file, copy);
+            }
+        }
+        return new Chart(target);
+    }
 
     LintResult lint() {
         return new Helm(folder).lint().strict().call();

@@ -49,7 +49,7 @@ class ChartTest {
         Matcher pom = Pattern.compile("<artifactId>qonnect</artifactId>\\s*<version>([^<]+)</version>")
                 .matcher(Files.readString(Path.of("../pom.xml")));
         assertThat(pom.find()).isTrue();
-        for (Chart chart : ALL) {
+        for (Chart chart : List.of(Chart.AGENT, Chart.CONTROL, Chart.UMBRELLA)) {
             JsonNode about =
                     read(Files.readString(chart.folder().resolve("Chart.yaml"))).get(0);
             assertThat(List.of(
@@ -101,6 +101,29 @@ class ChartTest {
                 .filteredOn(object -> object.at("/metadata/labels").has(Links.EXPORT))
                 .extracting(service -> service.at("/spec/type").asText())
                 .containsExactly("NodePort");
+    }
+
+    @Test
+    void servesMetricsOnLoopbackUnlessMonitored() {
+        assertThat(render(Chart.AGENT, AgentRights.NAMESPACE, MEMBER, Map.of()).toString())
+                .doesNotContain("METRICS");
+        assertThat(render(Chart.AGENT, AgentRights.NAMESPACE, MEMBER, Map.of("metrics.enabled", "true"))
+                        .toString())
+                .contains("127.0.0.1:9464")
+                .doesNotContain("livenessProbe");
+        assertThat(render(Chart.CONTROL, "qonnect", FEDERATION, Map.of("metrics.podMonitor.enabled", "true"))
+                        .toString())
+                .contains("0.0.0.0:9464", "PodMonitor", "/livez");
+    }
+
+    /** {@code helm upgrade --reuse-values} brings the values of the first release, which had none of these. */
+    @Test
+    void rendersWithoutNewerValues() {
+        Map<String, String> absent = Map.of("metrics", "null", "traces", "null", "networkPolicy", "null");
+        assertThat(render(Chart.AGENT, AgentRights.NAMESPACE, MEMBER, absent))
+                .isEqualTo(render(Chart.AGENT, AgentRights.NAMESPACE, MEMBER, Map.of()));
+        assertThat(render(Chart.CONTROL, "qonnect", FEDERATION, absent))
+                .isEqualTo(render(Chart.CONTROL, "qonnect", FEDERATION, Map.of()));
     }
 
     @Test

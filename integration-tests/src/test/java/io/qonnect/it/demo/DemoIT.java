@@ -31,14 +31,14 @@ class DemoIT {
 
     /** Run by hand, because only the member clusters differ from the test above. */
     @Test
-    @Tag("faults")
+    @Tag("slow")
     void runsOnRealControlPlanes() throws Exception {
         runOnNineClusters("kube");
     }
 
     /** Run by hand, because it needs root. */
     @Test
-    @Tag("faults")
+    @Tag("slow")
     void reportsUserRequestsOnRealNodes() throws Exception {
         List<JsonNode> steps = runDemo("real");
 

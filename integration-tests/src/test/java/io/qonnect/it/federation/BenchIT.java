@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class BenchIT {
     /** Run by hand, because {@code RestartIT} already covers the failover. */
     @Test
-    @Tag("faults")
+    @Tag("slow")
     void measuresTheLossOfAStreamsInstance() throws Exception {
         Federation federation = Fleet.shared().federation();
 

@@ -15,9 +15,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @OnFleet
+@Tag("slow")
 class InboxIT {
     private final Fleet fleet = Fleet.shared();
 

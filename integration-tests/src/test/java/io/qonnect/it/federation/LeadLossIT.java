@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @OnFleet
+@Tag("slow")
 class LeadLossIT {
     private static final Map<String, String> BY_COST =
             Map.of("web", "cloud-cost", "api", "fog-cost", "db", "edge-cost");
@@ -37,7 +38,6 @@ class LeadLossIT {
     }
 
     @Test
-    @Tag("faults")
     void finishesMoveWhenLeadIsStopped() {
         moveWithFault("lead-stopped", ProductProcess::terminate, ProductProcess::restart);
     }
@@ -49,7 +49,6 @@ class LeadLossIT {
         checkRecovery(Fault.Killed, state);
     }
 
-    @Tag("faults")
     @ParameterizedTest(name = "{0} while a copy is {1}")
     @CsvSource({
         "Killed, Serving",

@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Operates clusters with the command line, as operators do. */
 @OnFleet
+@Tag("slow")
 class OperateIT {
     private final Fleet fleet = Fleet.shared();
     private StringWriter out = new StringWriter();

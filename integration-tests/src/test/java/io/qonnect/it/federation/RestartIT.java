@@ -17,9 +17,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @OnFleet
+@Tag("slow")
 class RestartIT {
     private final Fleet fleet = Fleet.shared();
 

@@ -13,10 +13,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Starts a second agent for a cluster. The first one stops acting and logs that, but both processes keep running. */
 @OnFleet
+@Tag("slow")
 class TwoAgentsIT {
     private static final String CLUSTER = "edge-cost";
     private static final String OTHER = "fog-cost";

@@ -4,6 +4,7 @@ import io.qonnect.kb.access.kafka.KafkaAccess;
 import io.qonnect.testbed.real.Requirements;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,6 +14,7 @@ import org.testcontainers.DockerClientFactory;
 import org.testcontainers.kafka.KafkaContainer;
 
 @EnabledIf(value = "hasEngine", disabledReason = "neither Docker nor Podman answers")
+@Tag("slow")
 class BrokerVersionsIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder;

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Cuts or slows the Kafka connection of one lead, while all others work. */
 @NeedsTools
+@Tag("slow")
 class CutLeadIT {
     private static final Duration SOON = Duration.ofSeconds(30);
     private static final String A = "edge-a";
@@ -111,7 +112,6 @@ class CutLeadIT {
     }
 
     /** Simulates a distant broker. */
-    @Tag("faults")
     @Test
     void slowKafkaDoesNotEndTerm() {
         for (Direction way : Direction.values()) {

@@ -242,7 +242,7 @@ class LeadIT {
 
     /** Run by hand, because {@code RestartIT} tests the same with the whole federation. */
     @Test
-    @Tag("faults")
+    @Tag("slow")
     void losesNothingWhenBrokerRestarts() {
         leads.start("lead-1");
         leads.start("lead-2");

@@ -113,7 +113,7 @@ class LeaseFaultsIT {
         assertThat(first.epochs().size() + second.epochs().size()).isEqualTo(1);
     }
 
-    @Tag("faults")
+    @Tag("slow")
     @Test
     void lossOfOneEtcdMemberEndsAtMostOneTerm() {
         LeaseRecorder lead = contenders.start("lead-1", three());
@@ -130,7 +130,7 @@ class LeaseFaultsIT {
         assertThat(lead.epochs()).isSorted().doesNotHaveDuplicates();
     }
 
-    @Tag("faults")
+    @Tag("slow")
     @Test
     void hasLeaderOnlyWithEtcdQuorum() {
         String[] endpoints = three();
@@ -172,7 +172,7 @@ class LeaseFaultsIT {
         assertThat(connections).hasValueGreaterThan(before);
     }
 
-    @Tag("faults")
+    @Tag("slow")
     @Test
     void fullEtcdKeepsLeaderButElectsNone() {
         String etcd = one(Etcd.Options.TEST.quota(16 << 20));

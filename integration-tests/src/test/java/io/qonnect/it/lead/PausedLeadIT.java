@@ -19,6 +19,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * -Dqonnect.pauses=500} sets the number of pauses; from 100 on, four federations run in parallel.
  */
 @NeedsTools
+@Tag("slow")
 class PausedLeadIT {
     private static final int PAUSES = Integer.getInteger("qonnect.pauses", 3);
     private static final int SIDE_BY_SIDE = PAUSES < 100 ? 1 : 4;

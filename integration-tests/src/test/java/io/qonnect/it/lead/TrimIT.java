@@ -20,11 +20,13 @@ import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Trims the decision log on a real broker, with a limit of few records. */
 @NeedsTools
+@Tag("slow")
 class TrimIT {
     private static final Duration SOON = Duration.ofSeconds(30);
     private static final Map<String, String> SHORT = Map.of("QONNECT_LOG_RECORDS", "20");

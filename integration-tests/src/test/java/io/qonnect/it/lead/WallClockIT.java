@@ -92,7 +92,7 @@ class WallClockIT {
         Files.writeString(clock(name), String.format("%+d", hours * 3600));
     }
 
-    @Tag("faults")
+    @Tag("slow")
     @Test
     void clockChangesDoNotAffectTerms() throws IOException {
         startWithOwnClock("lead-1");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @EnabledIf("hasSpin")
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class FenceModelTest {
     private static final String S1 = "(base==before)";
 

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @NeedsRealNodes
 @TestMethodOrder(OrderAnnotation.class)
-@Tag("faults")
+@Tag("slow")
 class RealClusterIT {
     private static final List<NodeSpec> TWO = List.of(node("one"), node("two"));
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A short soak test on simulated clusters with every kind of fault. */
-@Tag("faults")
+@Tag("slow")
 final class SoakIT {
     private static final SoakPlan PLAN = new SoakPlan(
             5,

@@ -11,11 +11,13 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks what {@code doctor} reports about Streams with a real Kafka. */
+@Tag("slow")
 class DoctorIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @NeedsTools
-@Tag("faults")
+@Tag("slow")
 class FederationIT {
     @TempDir
     private static Path folder;

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @NeedsTools
-@Tag("faults")
+@Tag("slow")
 class KubeClusterIT {
     private static final NodeSpec NODE = new NodeSpec("worker", "6", "7160844288", "4114046976", Map.of("zone", "a"));
 

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
-import io.qonnect.kb.report.Heard;
+import io.qonnect.kb.report.ReportPosition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +30,7 @@ public record Command(
         long generation,
         Action action,
         int replicas,
-        @Nullable Heard heard,
+        @Nullable ReportPosition heard,
         List<JsonNode> objects,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean forGood,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean adopt) {
@@ -41,7 +41,7 @@ public record Command(
             long generation,
             Action action,
             int replicas,
-            @Nullable Heard heard,
+            @Nullable ReportPosition heard,
             List<JsonNode> objects,
             boolean forGood) {
         this(component, stamp, generation, action, replicas, heard, objects, forGood, false);

@@ -3,7 +3,7 @@ package io.qonnect.kb.decision;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.name.Stamp;
-import io.qonnect.kb.report.Heard;
+import io.qonnect.kb.report.ReportPosition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +44,7 @@ public record Copy(
         boolean wasAvailable,
         String reason,
         @Nullable Integer graceSeconds,
-        @Nullable Heard heard,
+        @Nullable ReportPosition heard,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean forGood,
         @Nullable Extent had,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean claims,

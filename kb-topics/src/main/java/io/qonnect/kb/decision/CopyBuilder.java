@@ -2,7 +2,7 @@ package io.qonnect.kb.decision;
 
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.name.Stamp;
-import io.qonnect.kb.report.Heard;
+import io.qonnect.kb.report.ReportPosition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +19,7 @@ public final class CopyBuilder {
     private boolean wasAvailable;
     private String reason = "";
     private @Nullable Integer graceSeconds;
-    private @Nullable Heard heard;
+    private @Nullable ReportPosition heard;
     private boolean forGood;
     private @Nullable Extent had;
     private boolean claims;
@@ -58,7 +58,7 @@ public final class CopyBuilder {
         return this;
     }
 
-    public CopyBuilder exclusive(@Nullable Integer graceSeconds, @Nullable Heard heard) {
+    public CopyBuilder exclusive(@Nullable Integer graceSeconds, @Nullable ReportPosition heard) {
         this.graceSeconds = graceSeconds;
         this.heard = heard;
         return this;

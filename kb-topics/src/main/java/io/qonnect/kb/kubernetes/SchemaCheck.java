@@ -5,7 +5,7 @@ import io.qonnect.kb.quantity.KubernetesQuantity;
 import io.qonnect.kb.reader.Checks;
 import io.qonnect.kb.reader.DidYouMean;
 import io.qonnect.kb.reader.Located;
-import io.qonnect.kb.reader.Shown;
+import io.qonnect.kb.reader.SafeText;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -172,6 +172,6 @@ public final class SchemaCheck {
     }
 
     private static String written(Located at, String value) {
-        return at.key().isEmpty() ? "Write " + value : "Write " + Shown.plain(at.key()) + ": " + value;
+        return at.key().isEmpty() ? "Write " + value : "Write " + SafeText.plain(at.key()) + ": " + value;
     }
 }

@@ -1,6 +1,6 @@
 package io.qonnect.kb.quantity;
 
-import io.qonnect.kb.reader.Shown;
+import io.qonnect.kb.reader.SafeText;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +19,7 @@ public record Parsed<T>(@Nullable T orNull, String found, String allowed) {
     }
 
     static <T> Parsed<T> wrong(String text, String remark, String allowed) {
-        return new Parsed<>(null, "is " + Shown.quoted(text) + (remark.isEmpty() ? "" : ", " + remark), allowed);
+        return new Parsed<>(null, "is " + SafeText.quoted(text) + (remark.isEmpty() ? "" : ", " + remark), allowed);
     }
 
     public boolean isOk() {

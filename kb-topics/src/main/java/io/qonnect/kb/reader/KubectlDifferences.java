@@ -20,10 +20,10 @@ final class KubectlDifferences {
                     Codes.YAML_KEY,
                     line,
                     column,
-                    name.map(n -> "is a field that kubectl reads as " + Shown.quoted(n))
+                    name.map(n -> "is a field that kubectl reads as " + SafeText.quoted(n))
                             .orElse("is a field that kubectl reads as no name at all"),
                     "names must be text for every reader",
-                    "Write \"" + Shown.plain(key) + "\" with its quotes");
+                    "Write \"" + SafeText.plain(key) + "\" with its quotes");
         }
     }
 
@@ -37,7 +37,7 @@ final class KubectlDifferences {
                     Codes.YAML_SYNTAX,
                     line,
                     column,
-                    "ends with a colon right before " + Shown.quoted(Character.toString(text[from])),
+                    "ends with a colon right before " + SafeText.quoted(Character.toString(text[from])),
                     "kubectl takes that colon for a part of the word",
                     "Quote the word, or write a space behind the colon");
         }

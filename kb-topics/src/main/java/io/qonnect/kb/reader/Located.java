@@ -175,7 +175,7 @@ public final class Located {
     /** A problem of this value. */
     public Problem problem(String code, String found, String allowed, String fix) {
         String remedy = OF_VALUES.contains(code) && value.isTextual()
-                ? Shown.falseSpace(value.textValue()).orElse(fix)
+                ? SafeText.falseSpace(value.textValue()).orElse(fix)
                 : fix;
         return new Problem(code, path(), line(), column(), found, allowed, remedy, file());
     }
@@ -188,15 +188,15 @@ public final class Located {
     /** The value as messages show it. */
     public String shown() {
         if (value instanceof Unquoted word && !word.isText()) {
-            return Shown.plain(word.textValue());
+            return SafeText.plain(word.textValue());
         }
         if (value.isTextual()) {
-            return Shown.quoted(value.textValue());
+            return SafeText.quoted(value.textValue());
         }
         if (value.isObject()) {
             return "an object";
         }
-        return value.isArray() ? "a list" : Shown.plain(value.asText());
+        return value.isArray() ? "a list" : SafeText.plain(value.asText());
     }
 
     private Located child(String name, JsonNode child) {
@@ -206,9 +206,9 @@ public final class Located {
 
     static String child(String path, String key) {
         if (!PLAIN_KEY.matcher(key).matches()) {
-            return path + "[" + Shown.quoted(key) + "]";
+            return path + "[" + SafeText.quoted(key) + "]";
         }
-        String shown = Shown.plain(key);
+        String shown = SafeText.plain(key);
         return path.isEmpty() ? shown : path + "." + shown;
     }
 }

@@ -17,12 +17,12 @@ final class Numbers {
                 Codes.NUMBER,
                 line,
                 column,
-                "is " + Shown.plain(text),
+                "is " + SafeText.plain(text),
                 leadingZero
                         ? "a number with a leading 0 is octal for some readers and decimal for others"
                         : "numbers must be finite and fit 64 bits",
                 octal.matches()
-                        ? "Write " + Shown.plain(octal.group(1)) + ", or 0o" + Shown.plain(octal.group(1))
+                        ? "Write " + SafeText.plain(octal.group(1)) + ", or 0o" + SafeText.plain(octal.group(1))
                                 + " for octal, or quote it if it is text"
                         : "Quote it if it is text");
     }

@@ -66,7 +66,7 @@ public final class OlderYaml {
                 && KubectlScalars.inManifest(word).orElse(null) instanceof Unquoted unquoted
                 && unquoted.isText()) {
             int line = scalar.getStartMark().map(mark -> mark.getLine() + 1).orElse(0);
-            all.add(Shown.file(file) + ", line " + line + ": " + word + " is " + unquoted.older()
+            all.add(SafeText.file(file) + ", line " + line + ": " + word + " is " + unquoted.older()
                     + ", as for kubectl, except where Kubernetes wants text. Put it in quotes if you mean the text.");
         }
     }

@@ -46,7 +46,7 @@ public record Problem(
     public String sentence() {
         StringBuilder text = new StringBuilder();
         if (file != null) {
-            text.append(Shown.file(file)).append(line > 0 ? ", " : ": ");
+            text.append(SafeText.file(file)).append(line > 0 ? ", " : ": ");
         }
         if (line > 0) {
             text.append("line ").append(line).append(", column ").append(column).append(": ");

@@ -16,8 +16,8 @@ final class SyntaxErrors {
                 .limit(Math.min(2, line))
                 .toList();
         String own = lines.isEmpty() ? "" : lines.get(lines.size() - 1);
-        String found = Shown.plain(error.lines().findFirst().orElse(""));
-        String fix = Shown.falseSpace(String.join(" ", lines)).orElse("Correct the text there or just before");
+        String found = SafeText.plain(error.lines().findFirst().orElse(""));
+        String fix = SafeText.falseSpace(String.join(" ", lines)).orElse("Correct the text there or just before");
         if (error.startsWith("found character '\\t")) {
             found = "a tab indents the line";
             fix = "Indent with spaces";

@@ -24,7 +24,7 @@ final class TreeBuilder {
 
     private final Problems problems;
     private final Region manifests;
-    private final Deque<Frame> open = new ArrayDeque<>();
+    private final Deque<OpenContainer> open = new ArrayDeque<>();
     private final Anchors anchors = new Anchors();
     private JsonNode root = NullNode.getInstance();
     private Place rootPlace = new Place(1, 1);
@@ -51,7 +51,7 @@ final class TreeBuilder {
 
     /** Whether the next thing said is the key of an object. */
     boolean expectsKey() {
-        Frame top = open.peek();
+        OpenContainer top = open.peek();
         return top != null && top.expectsKey();
     }
 
@@ -63,7 +63,7 @@ final class TreeBuilder {
     /** Whether the next value is part of a manifest. */
     boolean isInManifest() {
         List<String> path = new ArrayList<>(Region.DEPTH);
-        Iterator<Frame> frames = open.descendingIterator();
+        Iterator<OpenContainer> frames = open.descendingIterator();
         while (frames.hasNext() && path.size() < Region.DEPTH) {
             path.add(frames.next().shownKey());
         }
@@ -81,7 +81,7 @@ final class TreeBuilder {
     private void start(JsonNode node, int line, int column, @Nullable String anchor) {
         Place place = value(node, line, column);
         if (!isTooDeep(1, line, column)) {
-            open.push(new Frame(node, place, anchor));
+            open.push(new OpenContainer(node, place, anchor));
         }
     }
 
@@ -100,9 +100,9 @@ final class TreeBuilder {
     }
 
     void end() {
-        Frame closed = open.pop();
+        OpenContainer closed = open.pop();
         anchors.add(closed.anchor(), closed.node(), closed.place());
-        Frame above = open.peek();
+        OpenContainer above = open.peek();
         if (above != null && above.merges()) {
             merge(above, closed.node(), closed.place());
         }
@@ -132,15 +132,15 @@ final class TreeBuilder {
         open.element().mergeNext(new Place(line, column));
     }
 
-    private void merge(Frame into, JsonNode value, Place place) {
-        List<Frame.Merged> objects = new ArrayList<>();
+    private void merge(OpenContainer into, JsonNode value, Place place) {
+        List<OpenContainer.Merged> objects = new ArrayList<>();
         if (value.isArray()) {
             for (int i = 0; i < value.size(); i++) {
-                objects.add(new Frame.Merged(value.get(i), place.items().get(i)));
+                objects.add(new OpenContainer.Merged(value.get(i), place.items().get(i)));
             }
             Collections.reverse(objects); // the first counts most
         } else {
-            objects.add(new Frame.Merged(value, place));
+            objects.add(new OpenContainer.Merged(value, place));
         }
         if (objects.stream().allMatch(object -> object.node().isObject())) {
             into.merge(objects);
@@ -163,7 +163,7 @@ final class TreeBuilder {
         if (value.isTextual()) {
             checkText(value.textValue(), line, column);
         }
-        Frame top = open.peek();
+        OpenContainer top = open.peek();
         if (top != null && top.merges()) {
             merge(top, value, new Place(line, column));
         }
@@ -197,7 +197,7 @@ final class TreeBuilder {
         if (stopped || isTooDeep(size.depth(), line, column)) {
             return;
         }
-        Frame top = open.peek();
+        OpenContainer top = open.peek();
         if (top != null && top.merges()) {
             merge(top, known.node(), known.place());
         } else {
@@ -216,7 +216,7 @@ final class TreeBuilder {
                     "at most " + VALUES + " values are read",
                     "Split the document");
         }
-        Frame top = open.peek();
+        OpenContainer top = open.peek();
         if (top == null) {
             root = value;
             rootPlace = new Place(line, column);
@@ -238,7 +238,7 @@ final class TreeBuilder {
                         Codes.ENCODING,
                         line,
                         column,
-                        "holds " + Shown.quoted(String.valueOf(c)),
+                        "holds " + SafeText.quoted(String.valueOf(c)),
                         "text must be Unicode" + " without NUL and without lone surrogates",
                         "Remove that character");
                 return;

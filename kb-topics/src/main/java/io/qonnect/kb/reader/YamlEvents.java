@@ -209,7 +209,7 @@ final class YamlEvents {
                     Codes.YAML_ALIAS,
                     line,
                     column,
-                    "holds the alias " + Shown.quoted("*" + name),
+                    "holds the alias " + SafeText.quoted("*" + name),
                     isInManifest
                             ? "it must name an anchor of a value that is complete before it"
                             : "aliases are read in manifests only",
@@ -234,7 +234,7 @@ final class YamlEvents {
                         Codes.YAML_ALIAS,
                         line(event),
                         column(event),
-                        "holds the anchor " + Shown.quoted("&" + anchor.getValue()),
+                        "holds the anchor " + SafeText.quoted("&" + anchor.getValue()),
                         "anchors and aliases are read in manifests only",
                         "Write the value out where it is used"));
     }
@@ -248,7 +248,7 @@ final class YamlEvents {
                 Codes.YAML_TAG,
                 line(event),
                 column(event),
-                "holds the tag " + Shown.quoted(tag),
+                "holds the tag " + SafeText.quoted(tag),
                 "tags are not allowed",
                 "Remove the tag; quote the value if it is text");
     }

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 public final class RecordHeaders {
     public static final String TRACEPARENT = "traceparent";
 
+    /** CloudEvents extension with the {@link ProductVersion} of the writer. */
+    private static final String VERSION = "ce_qonnectversion";
+
     private static final Pattern TRACE = Pattern.compile("00-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}");
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -38,6 +41,7 @@ public final class RecordHeaders {
         headers.put("ce_source", "qonnect/" + source);
         headers.put("ce_id", id);
         headers.put("ce_time", time.toString());
+        headers.put(VERSION, ProductVersion.CURRENT);
         headers.put("content-type", "application/json");
         headers.put(TRACEPARENT, traceparent == null ? newTrace() : traceparent);
         return headers;
@@ -56,6 +60,13 @@ public final class RecordHeaders {
         }
         String text = new String(header.value(), StandardCharsets.US_ASCII);
         return TRACE.matcher(text).matches() ? Optional.of(text) : Optional.empty();
+    }
+
+    /** The version of QONNECT that wrote a record; empty for other writers and for versions that did not say it. */
+    public static Optional<String> version(Headers headers) {
+        return Optional.ofNullable(headers.lastHeader(VERSION))
+                .map(Header::value)
+                .map(value -> new String(value, StandardCharsets.US_ASCII));
     }
 
     /** A new sampled trace. */

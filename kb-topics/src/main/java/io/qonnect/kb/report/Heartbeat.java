@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param missingKinds kinds that this agent was to apply objects of and that the API server does not serve, as {@code Widget of
  *     example.org/v1}; null = the agent does not say
  * @param takesLinks whether the agent reads links and peers from its command topic; older agents are sent none
+ * @param version version of the agent; null = a version that did not say it
  */
 public record Heartbeat(
         long intervalMillis,
@@ -23,7 +24,8 @@ public record Heartbeat(
         boolean stopping,
         @Nullable Long fenceMillis,
         @Nullable List<String> missingKinds,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean takesLinks) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean takesLinks,
+        @Nullable String version) {
     /** Creates a heartbeat of an agent that takes no links. */
     public Heartbeat(
             long intervalMillis,
@@ -31,7 +33,7 @@ public record Heartbeat(
             boolean stopping,
             @Nullable Long fenceMillis,
             @Nullable List<String> missingKinds) {
-        this(intervalMillis, apiServerReachable, stopping, fenceMillis, missingKinds, false);
+        this(intervalMillis, apiServerReachable, stopping, fenceMillis, missingKinds, false, null);
     }
 
     /** Creates a heartbeat that says nothing of kinds. */

@@ -27,6 +27,12 @@ public final class Topics {
     /** One-time requests of operators to the lead. */
     public static final String ORDERS = "qonnect.orders.v1";
 
+    /** Consumer group of Assess, and the prefix of its own topics. */
+    public static final String ASSESS_GROUP = "qonnect-assess";
+
+    /** Consumer group of Intake and Score, and the prefix of their own topics. */
+    public static final String SCORE_GROUP = "qonnect-score";
+
     /** Matches the report topic of every cluster, and nothing else; anchored. */
     public static final Pattern REPORTS =
             Pattern.compile("qonnect\\.reports\\.([a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?)\\.v1");

@@ -36,13 +36,13 @@ import io.qonnect.kb.placement.Placement;
 import io.qonnect.kb.placement.Placement.PlacedCopy;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
-import io.qonnect.kb.report.Heard;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.LinkReport;
 import io.qonnect.kb.report.NetworkReport;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Reading;
 import io.qonnect.kb.report.Report;
+import io.qonnect.kb.report.ReportPosition;
 import io.qonnect.kb.score.Candidate;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.Rejection;
@@ -195,7 +195,7 @@ final class GoldenRecords {
     }
 
     private static Command exclusiveCommand() {
-        return new Command(REVIEWS, STAMP, 42, Command.Action.Run, 1, new Heard("f00d", 17), List.of(), false);
+        return new Command(REVIEWS, STAMP, 42, Command.Action.Run, 1, new ReportPosition("f00d", 17), List.of(), false);
     }
 
     private static Decision exclusiveDecision() {
@@ -204,7 +204,7 @@ final class GoldenRecords {
                 .size(1, Bookinfo.REQUEST)
                 .wasAvailable(true)
                 .reason("It is available.")
-                .exclusive(30, new Heard("f00d", 17))
+                .exclusive(30, new ReportPosition("f00d", 17))
                 .had(new Extent(2, Bookinfo.REQUEST.times(2)))
                 .claims(true)
                 .build();

@@ -26,7 +26,7 @@ public final class CamelRuntime implements AutoCloseable {
 
     private final Main main = new Main();
     private final EtcdClusterService leadership;
-    private final CamelSender carrier;
+    private final CamelSender output;
     private final UserRoutes users;
 
     /**
@@ -39,7 +39,7 @@ public final class CamelRuntime implements AutoCloseable {
             KafkaSettings settings, Mailbox mailbox, @Nullable Path routesFolder, Consumer<Throwable> fatal) {
         leadership = new EtcdClusterService(settings.name());
         DecisionLogReader log = new DecisionLogReader(mailbox, leadership, fatal);
-        carrier = new CamelSender(mailbox, settings.name());
+        output = new CamelSender(mailbox, settings.name());
         users = new UserRoutes(routesFolder == null ? List.of() : UserRoutes.in(routesFolder));
         main.setShutdownStrategy(new SimpleMainShutdownStrategy());
         main.bind("kafka", kafka(settings, fatal));
@@ -70,12 +70,12 @@ public final class CamelRuntime implements AutoCloseable {
     public void start() throws Exception {
         main.start();
         CamelContext context = main.getCamelContext();
-        carrier.start(context);
+        output.start(context);
         users.start((ModelCamelContext) context);
     }
 
-    public Adapters.Carrier carrier() {
-        return carrier;
+    public Adapters.Output output() {
+        return output;
     }
 
     /** Returns the receiver of lease changes, which the routes follow. */
@@ -86,7 +86,7 @@ public final class CamelRuntime implements AutoCloseable {
     @Override
     public void close() {
         users.close();
-        carrier.close();
+        output.close();
         main.stop();
     }
 }

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * Passes lists to the output route one after the other, without waiting for their acknowledgement. Uses a separate
  * thread, because a producer may block on an unknown topic.
  */
-final class CamelSender implements Adapters.Carrier, AutoCloseable {
+final class CamelSender implements Adapters.Output, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CamelSender.class);
 
     private final Mailbox mailbox;

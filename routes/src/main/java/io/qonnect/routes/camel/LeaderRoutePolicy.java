@@ -1,6 +1,6 @@
 package io.qonnect.routes.camel;
 
-import io.qonnect.kb.access.Complaint;
+import io.qonnect.kb.access.LogThrottle;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -37,7 +37,7 @@ public final class LeaderRoutePolicy extends RoutePolicySupport {
             Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "leader-routes"));
 
     // of the thread only
-    private final Map<String, Complaint> complaints = new HashMap<>();
+    private final Map<String, LogThrottle> complaints = new HashMap<>();
     private boolean retryScheduled;
 
     /** @param retryDelay delay before a failed route is retried */
@@ -90,7 +90,9 @@ public final class LeaderRoutePolicy extends RoutePolicySupport {
             }
         } catch (Exception e) {
             String why = e.toString();
-            if (complaints.computeIfAbsent(route.getId(), id -> new Complaint()).isDue(why, System.nanoTime())) {
+            if (complaints
+                    .computeIfAbsent(route.getId(), id -> new LogThrottle())
+                    .isDue(why, System.nanoTime())) {
                 LOG.warn(
                         "A route could not be started or stopped after a change of leadership; retrying. route={} why={}",
                         route.getId(),

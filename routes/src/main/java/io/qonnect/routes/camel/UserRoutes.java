@@ -1,6 +1,6 @@
 package io.qonnect.routes.camel;
 
-import io.qonnect.kb.access.Complaint;
+import io.qonnect.kb.access.LogThrottle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ final class UserRoutes implements AutoCloseable {
     private static final long RETRY_SECONDS = 30;
 
     private final List<Path> waiting;
-    private final Map<Path, Complaint> complaints = new HashMap<>();
+    private final Map<Path, LogThrottle> complaints = new HashMap<>();
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "users-routes"));
 
@@ -75,7 +75,7 @@ final class UserRoutes implements AutoCloseable {
         } catch (Exception | LinkageError e) {
             remove(context, added);
             String why = reason(e);
-            if (complaints.computeIfAbsent(file, f -> new Complaint()).isDue(why, System.nanoTime())) {
+            if (complaints.computeIfAbsent(file, f -> new LogThrottle()).isDue(why, System.nanoTime())) {
                 LOG.warn(
                         "A file of your own Camel routes does not run; correct it, or what it needs: it is tried again every {} s."
                                 + " file={} why={}",

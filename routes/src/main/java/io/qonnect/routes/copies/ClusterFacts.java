@@ -3,7 +3,7 @@ package io.qonnect.routes.copies;
 import io.qonnect.kb.link.Route;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
-import io.qonnect.kb.report.Heard;
+import io.qonnect.kb.report.ReportPosition;
 import io.qonnect.routes.capacity.FreeCapacity;
 import io.qonnect.routes.connectivity.driver.ClusterNetwork;
 import io.qonnect.routes.joint.Distance;
@@ -81,7 +81,7 @@ public interface ClusterFacts {
 
     /** Returns the position of the newest report read from the cluster; null = none. */
     @Nullable
-    Heard heard(String cluster);
+    ReportPosition heard(String cluster);
 
     /** Returns the highest report sequence read from the cluster; -1 = none. */
     long sequence(String cluster);

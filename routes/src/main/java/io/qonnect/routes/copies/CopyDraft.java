@@ -8,7 +8,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Extent;
 import io.qonnect.kb.decision.Kept;
 import io.qonnect.kb.name.Stamp;
-import io.qonnect.kb.report.Heard;
+import io.qonnect.kb.report.ReportPosition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +32,7 @@ final class CopyDraft {
 
     /** See {@link Copy#heard()}. */
     @Nullable
-    Heard heard;
+    ReportPosition heard;
 
     /** See {@link Copy#forGood()}. */
     private boolean forGood;

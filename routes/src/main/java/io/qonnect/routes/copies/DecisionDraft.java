@@ -40,6 +40,9 @@ final class DecisionDraft {
     /** Clusters that hold the data of components with claims, by component. */
     final Map<String, String> homes = new TreeMap<>();
 
+    /** Components that were found running, and that stay where they are in this decision. */
+    final Set<String> adopted = new TreeSet<>();
+
     private final Map<String, Map<String, CopyDraft>> copies = new TreeMap<>();
     private final Map<String, Kept> kept = new TreeMap<>();
     private final Map<String, Pending> leftAlone = new TreeMap<>();

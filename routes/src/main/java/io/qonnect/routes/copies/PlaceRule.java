@@ -92,7 +92,7 @@ final class PlaceRule {
     @Nullable
     Open open(ComponentSpec component) {
         ComponentScores all = sheet.component(component.name()).orElse(null);
-        if (all == null || draft.isDone(component.name())) {
+        if (all == null || draft.isDone(component.name()) || draft.adopted.contains(component.name())) {
             return null;
         }
         String home = ClaimRule.home(draft, component.name());

@@ -1,6 +1,6 @@
 package io.qonnect.routes.etcd;
 
-import io.qonnect.kb.access.Complaint;
+import io.qonnect.kb.access.LogThrottle;
 import io.qonnect.kb.access.etcd.EtcdAccess;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -24,7 +24,7 @@ final class TlsDiagnosis {
     private static final int MILLIS = 2_000;
 
     private final EtcdAccess access;
-    private final Complaint complaint = new Complaint();
+    private final LogThrottle throttle = new LogThrottle();
     private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
 
     TlsDiagnosis(EtcdAccess access) {
@@ -37,7 +37,7 @@ final class TlsDiagnosis {
             last = CompletableFuture.runAsync(() -> access.endpoints().stream()
                     .flatMap(endpoint -> fault(URI.create(endpoint)).stream())
                     .findFirst()
-                    .filter(why -> complaint.isDue(why, System.nanoTime()))
+                    .filter(why -> throttle.isDue(why, System.nanoTime()))
                     .ifPresent(why -> LOG.warn(
                             "TLS with etcd fails; check QONNECT_ETCD_CA (trusted CAs) and QONNECT_ETCD_CERT (client certificate). why={}",
                             why)));

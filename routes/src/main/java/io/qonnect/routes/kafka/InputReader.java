@@ -1,6 +1,6 @@
 package io.qonnect.routes.kafka;
 
-import io.qonnect.kb.access.Complaint;
+import io.qonnect.kb.access.LogThrottle;
 import io.qonnect.kb.access.kafka.Refusal;
 import io.qonnect.kb.record.UnreadableRecord;
 import io.qonnect.kb.topic.Topics;
@@ -89,7 +89,7 @@ public final class InputReader implements Adapters.Inputs, AutoCloseable {
     private final CompletableFuture<Boolean> hot = new CompletableFuture<>();
     private final AtomicBoolean woken = new AtomicBoolean();
     /** Used only by the admin client's thread. */
-    private final Complaint complaint = new Complaint();
+    private final LogThrottle throttle = new LogThrottle();
 
     private final AtomicBoolean unreachable = new AtomicBoolean();
     private volatile boolean closed;
@@ -176,7 +176,7 @@ public final class InputReader implements Adapters.Inputs, AutoCloseable {
             } else {
                 String why = Refusal.why(failure);
                 boolean first = unreachable.compareAndSet(false, true);
-                if (complaint.isDue(why, System.nanoTime()) || first) {
+                if (throttle.isDue(why, System.nanoTime()) || first) {
                     LOG.warn("Kafka does not answer. reader={} why={}", share, why);
                 }
             }

@@ -1,5 +1,8 @@
 package io.qonnect.routes.lead;
 
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.decision.Copy;
@@ -167,6 +170,20 @@ final class ClusterInputHandler {
                     .toList();
         }
         return List.of();
+    }
+
+    /** Looks for copies that were reported before the first wish of their application was read. */
+    void findStrays(Wish first, long nanos) {
+        for (ComponentSpec component :
+                first.wanted().map(ApplicationSpec::components).orElse(List.of())) {
+            ComponentKey key = first.application().component(component.name());
+            for (String cluster : clusters.registered()) {
+                ComponentReport report = clusters.reported(cluster, key);
+                if (report != null && report.condition() != CopyCondition.Gone) {
+                    addIfStray(key, cluster, nanos);
+                }
+            }
+        }
     }
 
     private void addIfStray(ComponentKey component, String cluster, long nanos) {

@@ -9,9 +9,9 @@ import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
-import io.qonnect.kb.report.Heard;
 import io.qonnect.kb.report.LinkReport;
 import io.qonnect.kb.report.Report;
+import io.qonnect.kb.report.ReportPosition;
 import io.qonnect.qos.filter.Codes;
 import io.qonnect.routes.capacity.CapacityLedger;
 import io.qonnect.routes.capacity.FreeCapacity;
@@ -332,6 +332,10 @@ final class ClusterStore implements ClusterFacts {
         return ledger.freeFor(cluster, component);
     }
 
+    Set<String> registered() {
+        return Collections.unmodifiableSet(registrations.keySet());
+    }
+
     boolean registered(String cluster) {
         return registrations.containsKey(cluster);
     }
@@ -395,9 +399,9 @@ final class ClusterStore implements ClusterFacts {
     }
 
     @Override
-    public @Nullable Heard heard(String cluster) {
+    public @Nullable ReportPosition heard(String cluster) {
         ClusterReports of = reports.get(cluster);
-        return of == null || of.incarnation().isEmpty() ? null : new Heard(of.incarnation(), of.sequence());
+        return of == null || of.incarnation().isEmpty() ? null : new ReportPosition(of.incarnation(), of.sequence());
     }
 
     @Override

@@ -135,6 +135,9 @@ public final class LeadCore {
     private void wish(Arrival arrival, Input.WishRead read) {
         AppState state = applications.state(read.wish().application(), arrival.nanos());
         state.partition = read.partition();
+        if (state.wish == null) {
+            clusterInputs.findStrays(read.wish(), arrival.nanos());
+        }
         if (state.wish == null || state.wish.generation() < read.wish().generation()) {
             state.wish = read.wish();
             state.failures = java.util.Map.of();
@@ -328,6 +331,11 @@ public final class LeadCore {
      */
     public boolean mayCarry(long nanos) {
         return leadership.mayCarry(nanos);
+    }
+
+    /** Returns a live view of applications and clusters, for monitoring. */
+    public LeadView view() {
+        return new LeadView(applications, clusters);
     }
 
     /** Returns the phase of the current term. */

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param inputs all other input topics
  * @param lease the leader key
  * @param outbox events, and requests to Score
- * @param carrier sends commands and placements
+ * @param output sends commands and placements
  */
-public record Adapters(Log log, Inputs inputs, Lease lease, Outbox outbox, Carrier carrier) {
+public record Adapters(Log log, Inputs inputs, Lease lease, Outbox outbox, Output output) {
     /** Access of the leader to the topic {@code decisions}. */
     public interface Log {
         /** Starts a term with a new producer that has not sent any record. */
@@ -67,7 +67,7 @@ public record Adapters(Log log, Inputs inputs, Lease lease, Outbox outbox, Carri
     }
 
     /** Sends commands and placements. */
-    public interface Carrier {
+    public interface Output {
         /** Sends a list of records; several lists may be in flight. The answer is {@link Item.Carried}. */
         void send(List<OutputRecord> list);
     }

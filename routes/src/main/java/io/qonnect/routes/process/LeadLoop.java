@@ -1,6 +1,8 @@
 package io.qonnect.routes.process;
 
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Trigger;
+import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.routes.lead.Arrival;
 import io.qonnect.routes.lead.Effect;
@@ -8,11 +10,14 @@ import io.qonnect.routes.lead.Input;
 import io.qonnect.routes.lead.LeadCore;
 import io.qonnect.routes.lead.Settings;
 import io.qonnect.routes.leadership.Leadership.Phase;
+import io.qonnect.routes.metrics.LeadMetrics;
 import io.qonnect.routes.output.LinkReconciler;
 import io.qonnect.routes.output.OutputReconciler;
+import io.qonnect.telemetry.Traces;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -29,10 +34,14 @@ public final class LeadLoop {
     /** Maximum number of batches that are handled before the core may decide. */
     private static final int MAX_BATCHES = 256;
 
+    /** Time without a finished round after which the loop counts as stuck. An idle loop has a round every few seconds. */
+    private static final Duration STUCK_AFTER = Duration.ofMinutes(1);
+
     private final LeadCore core;
     private final OutputReconciler reconciler;
     private final LinkReconciler links = new LinkReconciler();
     private final OutputSender sender;
+    private final LeadMetrics metrics;
     private final Mailbox mailbox;
     private final Adapters adapters;
     private final long askEvery;
@@ -40,6 +49,9 @@ public final class LeadLoop {
     private final CompletableFuture<Boolean> folded = new CompletableFuture<>();
     private volatile long foldTarget = Long.MAX_VALUE;
     private volatile boolean stopping;
+    private volatile boolean hot;
+    private volatile long lastRound = System.nanoTime();
+    private Instant roundBegun = Instant.now();
 
     private long epoch = -1;
     private long caughtUpFor = -1;
@@ -50,8 +62,9 @@ public final class LeadLoop {
 
     public LeadLoop(Settings settings, Mailbox mailbox, Adapters adapters) {
         core = new LeadCore(settings);
+        metrics = new LeadMetrics(core);
         reconciler = new OutputReconciler();
-        sender = new OutputSender(reconciler, links, adapters.carrier());
+        sender = new OutputSender(reconciler, links, adapters.output());
         this.mailbox = mailbox;
         this.adapters = adapters;
         askEvery = settings.leaseTtl().toNanos() / 4;
@@ -62,6 +75,7 @@ public final class LeadLoop {
     public void run() throws InterruptedException {
         while (!stopping) {
             List<Item> items = mailbox.take(Math.max(0, next() - System.nanoTime()));
+            roundBegun = Instant.now();
             for (int batches = 1; items != null; batches++) {
                 items.forEach(this::handle);
                 items = batches < MAX_BATCHES ? mailbox.take(0) : null;
@@ -98,6 +112,17 @@ public final class LeadLoop {
         foldTarget = offset;
         mailbox.tell(new Input.Drained());
         return folded;
+    }
+
+    /** Marks the replica as a hot standby: it has read all topics, so that its metrics describe the present. */
+    public void hot() {
+        lastRound = System.nanoTime();
+        hot = true;
+    }
+
+    /** Returns whether the loop of a hot replica has not finished a round for a long time. */
+    public boolean isStuck() {
+        return hot && System.nanoTime() - lastRound > STUCK_AFTER.toNanos();
     }
 
     private long next() {
@@ -137,25 +162,45 @@ public final class LeadLoop {
             reconciler.wish(read.wish());
         }
         LinkInputs.give(input, links);
-        Stamp before = core.fold().last();
-        List<Effect> effects = core.handle(arrival, input);
-        if (input instanceof Input.DecisionRead read) {
-            carry(read.decision(), before, arrival.trace());
-        }
+        metrics.before(arrival, input);
+        List<Effect> effects =
+                input instanceof Input.DecisionRead read ? fold(arrival, read) : core.handle(arrival, input);
+        metrics.after(arrival, input);
         effects.forEach(this::carryOut);
     }
 
-    private void carry(Decision decision, Stamp before, @Nullable String trace) {
-        boolean effective = !core.fold().last().equals(before);
-        if (effective && decision.application() != null) {
-            reconciler.decision(decision, trace);
+    /** Gives a decision to the core, and to the senders of commands and links if it is effective. */
+    private List<Effect> fold(Arrival arrival, Input.DecisionRead read) {
+        Decision decision = read.decision();
+        AppKey application = decision.application();
+        Decision before =
+                application == null ? null : core.fold().decision(application).orElse(null);
+        Stamp last = core.fold().last();
+        List<Effect> effects = core.handle(arrival, read);
+        if (application != null && !core.fold().last().equals(last)) {
+            reconciler.decision(decision, arrival.trace());
             links.decision(decision);
+            metrics.decided(before, decision);
         }
+        return effects;
+    }
+
+    /** Records the span of a decision that continues a trace, and returns the trace for its record. */
+    private @Nullable String span(Effect.Append append) {
+        Trigger trigger = append.decision().trigger();
+        if (append.trace() == null || trigger == null) {
+            return append.trace();
+        }
+        return Traces.span(
+                "decide",
+                append.trace(),
+                roundBegun,
+                Map.of("application", String.valueOf(append.decision().application()), "cause", trigger.type()));
     }
 
     private void carryOut(Effect effect) {
         if (effect instanceof Effect.Append append) {
-            adapters.log().append(append.decision(), append.trace());
+            adapters.log().append(append.decision(), span(append));
         } else if (effect instanceof Effect.EndTerm end) {
             endTerm(end);
         } else if (effect instanceof Effect.Trim trim) {
@@ -166,6 +211,7 @@ public final class LeadLoop {
             adapters.outbox().rescore(ask.rescore());
         } else if (effect instanceof Effect.Emit emit) {
             adapters.outbox().event(emit.event());
+            metrics.told(emit.event());
         } else if (effect instanceof Effect.WakeAt wake) {
             wakeAt = wake.nanos();
         }
@@ -193,6 +239,10 @@ public final class LeadLoop {
             adapters.log().askEnds(core.fold().nextOffset());
         }
         sender.carry(core.mayCarry(now), now);
+        lastRound = now;
+        if (hot) {
+            metrics.update(now);
+        }
         if (core.fold().nextOffset() >= foldTarget) {
             folded.complete(true);
         }

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Passes records to send to the carrier, a few lists at a time. If one command topic accepts no records, the whole list
+ * Passes records to send to the output, a few lists at a time. If one command topic accepts no records, the whole list
  * fails after some seconds. Each cluster of that list then gets separate lists, one at a time, until one of them
  * succeeds. Used only by the loop's thread.
  */
@@ -34,7 +34,7 @@ final class OutputSender {
 
     private final OutputReconciler reconciler;
     private final LinkReconciler links;
-    private final Adapters.Carrier carrier;
+    private final Adapters.Output output;
     private final Set<String> clusters = new HashSet<>();
 
     /** Commands for clusters without a command topic, or whose last separate list is still in flight. */
@@ -50,10 +50,10 @@ final class OutputSender {
     private boolean carrying;
     private long notBefore = Long.MIN_VALUE;
 
-    OutputSender(OutputReconciler reconciler, LinkReconciler links, Adapters.Carrier carrier) {
+    OutputSender(OutputReconciler reconciler, LinkReconciler links, Adapters.Output output) {
         this.links = links;
         this.reconciler = reconciler;
-        this.carrier = carrier;
+        this.output = output;
     }
 
     void topics(Set<String> known, Set<String> anew) {
@@ -139,11 +139,11 @@ final class OutputSender {
         }
         if (!list.isEmpty()) {
             listsInFlight++;
-            carrier.send(list);
+            output.send(list);
         }
         alone.forEach((cluster, commands) -> {
             asked.add(cluster);
-            carrier.send(commands);
+            output.send(commands);
         });
     }
 

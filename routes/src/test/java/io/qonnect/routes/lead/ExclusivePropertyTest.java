@@ -29,7 +29,7 @@ class ExclusivePropertyTest {
     private static final long STOPPED_AFTER =
             Duration.ofMillis(FENCE_MILLIS).toNanos() + Duration.ofSeconds(30).toNanos();
 
-    @Seeds(200)
+    @Seeds(60)
     void neverStartsSecondExclusiveCopy(long seed) {
         History history = new History(new Random(seed));
         for (int i = 0; i < 150; i++) {

@@ -73,7 +73,7 @@ public final class LeadFixture {
 
     private final Map<String, Long> sequences = new TreeMap<>();
     private final Map<String, Integer> agents = new TreeMap<>();
-    private final TreeSet<String> beating = new TreeSet<>();
+    final TreeSet<String> beating = new TreeSet<>();
     private final TreeSet<String> unanswered = new TreeSet<>();
     private boolean appends = true;
     private long now = 1_000_000_000L;
@@ -258,7 +258,8 @@ public final class LeadFixture {
                                 false,
                                 watchdogs.get(cluster),
                                 missingKinds.get(cluster),
-                                true)));
+                                true,
+                                null)));
     }
 
     /** Reports that a cluster sends the calls for a component to another one. */
@@ -269,11 +270,11 @@ public final class LeadFixture {
         drain();
     }
 
-    private void report(String cluster, Report report) {
+    void report(String cluster, Report report) {
         give(new Input.ReportRead(cluster, report));
     }
 
-    private String incarnation(String cluster) {
+    String incarnation(String cluster) {
         return "inc-" + cluster + agents.getOrDefault(cluster, 0);
     }
 
@@ -282,7 +283,7 @@ public final class LeadFixture {
         agents.merge(cluster, 1, Integer::sum);
     }
 
-    private long next(String cluster) {
+    long next(String cluster) {
         return sequences.merge(cluster, 1L, Long::sum);
     }
 
@@ -490,7 +491,7 @@ public final class LeadFixture {
                 APP.component(component), stamp, generation(), condition, true, ready, 2, reason, message);
     }
 
-    private void report(String cluster, ComponentReport body) {
+    void report(String cluster, ComponentReport body) {
         report(cluster, Report.of(incarnation(cluster), next(cluster), body));
         drain();
     }

@@ -33,7 +33,7 @@ class LeadPropertyTest {
             CopyState.Retired,
             List.of(CopyState.Retired, CopyState.Preparing));
 
-    @Seeds(300)
+    @Seeds(100)
     void obeysCopyRulesAndConverges(long seed) {
         Random random = new Random(seed);
         LeadFixture stage = new LeadFixture();

@@ -39,7 +39,7 @@ class LinkReconcilerTest {
     }
 
     private void heartbeat(String cluster, boolean takesLinks) {
-        links.report(cluster, Report.of("i", 1, new Heartbeat(1000, true, false, null, null, takesLinks)));
+        links.report(cluster, Report.of("i", 1, new Heartbeat(1000, true, false, null, null, takesLinks, null)));
     }
 
     private void reviewsAt(String address) {

@@ -1,7 +1,7 @@
 package io.qonnect.streams.assess;
 
 import io.qonnect.kb.cluster.Resources;
-import io.qonnect.kb.reader.Shown;
+import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecord;
 import io.qonnect.kb.report.NodeReport;
@@ -57,7 +57,7 @@ final class ReportReader {
     }
 
     private static String shown(@Nullable String text) {
-        return text == null ? "missing" : Shown.plain(text);
+        return text == null ? "missing" : SafeText.plain(text);
     }
 
     private static boolean isSane(@Nullable Resources r) {

@@ -10,7 +10,7 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.Inspected;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.Read;
-import io.qonnect.kb.reader.Shown;
+import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.reader.StrictReader;
 import io.qonnect.kb.record.DeadLetters;
 import io.qonnect.kb.record.Json;
@@ -136,7 +136,7 @@ public final class IntakeCore {
                     "",
                     0,
                     0,
-                    "is null under " + (text == null ? "no key" : "the key " + Shown.quoted(text)),
+                    "is null under " + (text == null ? "no key" : "the key " + SafeText.quoted(text)),
                     "a null value deletes the application that the key names",
                     "Write the application's name, or namespace/name, as the key");
             return refuse(record, null, List.of(problem));
@@ -242,7 +242,7 @@ public final class IntakeCore {
                 0,
                 0,
                 "is that of " + application + ", but the record's key is "
-                        + (text == null ? "no name at all" : Shown.quoted(text)),
+                        + (text == null ? "no name at all" : SafeText.quoted(text)),
                 "the key, when there is one, must be "
                         + (bare
                                 ? "the name or namespace/name"

@@ -7,9 +7,11 @@ import io.qonnect.kb.record.RecordHeaders;
 import io.qonnect.kb.record.UnreadableRecord;
 import io.qonnect.streams.core.Effect;
 import io.qonnect.streams.core.IncomingRecord;
+import io.qonnect.telemetry.Traces;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -99,6 +101,15 @@ public final class EffectRunner {
         run(guarded("The record in " + record.place(), core), trace);
     }
 
+    /** Like {@link #run(IncomingRecord, String, Supplier)}, with a span for a record that has an effect. */
+    public void runInSpan(String span, IncomingRecord record, @Nullable String trace, Supplier<List<Effect>> core) {
+        Instant begun = Instant.now();
+        List<Effect> effects = guarded("The record in " + record.place(), core);
+        if (!effects.isEmpty()) {
+            run(effects, Traces.span(span, trace, begun, Map.of("record", record.place())));
+        }
+    }
+
     /** Executes the effects of a timer. An exception in the core skips only this run and writes an event. */
     public void runTimed(Supplier<List<Effect>> core) {
         run(guarded("What is due by now", core), null);
@@ -118,6 +129,7 @@ public final class EffectRunner {
     public void run(List<Effect> effects, @Nullable String trace) {
         for (Effect effect : effects) {
             run(effect, trace);
+            StreamsMetrics.count(effect);
         }
     }
 

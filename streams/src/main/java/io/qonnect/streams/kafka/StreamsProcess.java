@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
 
 /** The two Kafka Streams applications of one process: {@code qonnect-assess}, and {@code qonnect-score} with Intake. */
 public final class StreamsProcess implements AutoCloseable {
-    public static final String ASSESS = "qonnect-assess";
-    public static final String SCORE = "qonnect-score";
+    public static final String ASSESS = Topics.ASSESS_GROUP;
+    public static final String SCORE = Topics.SCORE_GROUP;
 
     private static final Logger LOG = LoggerFactory.getLogger(StreamsProcess.class);
     private static final Duration TOPICS_WITHIN = Duration.ofSeconds(60);

@@ -72,8 +72,8 @@ public final class Federation implements AutoCloseable {
     /**
      * Starts a federation that uses an external Kafka.
      *
-     * @param kafka Kafka settings of the processes: {@link KafkaAccess#SERVERS}, and {@link KafkaAccess#FILE} if
-     *     clients must authenticate
+     * @param kafka environment of the processes: {@link KafkaAccess#SERVERS}, {@link KafkaAccess#FILE} if clients
+     *     must authenticate, and any other variables
      */
     public static Federation start(
             FederationOptions options, Map<String, String> kafka, Distribution distribution, Progress progress) {
@@ -331,8 +331,27 @@ public final class Federation implements AutoCloseable {
 
     /** Starts a second agent that uses another address for Kafka, which may be unreachable; returns at once. */
     public ProductProcess secondAgent(String cluster, String servers) {
-        return closeAtEnd(running(launcher, "the federation")
-                .agent("second-agent-" + cluster, cluster, member(cluster).agentKubeconfig(), servers));
+        ProductLauncher usual = running(launcher, "the federation");
+        return closeAtEnd(usual.with(usual.distribution(), Map.of(KafkaAccess.SERVERS, servers))
+                .agent("second-agent-" + cluster, cluster, member(cluster).agentKubeconfig()));
+    }
+
+    /**
+     * Starts a process that is found under the given name from now on; returns at once. As in the roll-out of a
+     * Deployment, the process has a new instance name, and its predecessor runs until the caller ends it.
+     *
+     * @param name {@code lead-N}, {@code streams-N} or {@code agent-<cluster>}
+     * @param changes environment variables that differ from those of the federation
+     */
+    public ProductProcess startSuccessor(String name, Distribution version, Map<String, String> changes) {
+        ProductLauncher next = running(launcher, "the federation").with(version, changes);
+        String instance = name + "-" + started.size();
+        String rest = name.substring(name.indexOf('-') + 1);
+        ProductProcess successor = name.startsWith("agent-")
+                ? next.agent(instance, rest, member(rest).agentKubeconfig())
+                : name.startsWith("lead-") ? next.lead(instance) : next.streams(instance);
+        products.put(name, closeAtEnd(successor));
+        return successor;
     }
 
     /**
@@ -354,6 +373,17 @@ public final class Federation implements AutoCloseable {
     public List<String> productNames() {
         return (real == null ? products : real.pods())
                 .keySet().stream().sorted().toList();
+    }
+
+    /** Returns {@code HOST:PORT} of the metrics of each process that serves some, by its name. */
+    public Map<String, String> metricsAddresses() {
+        Map<String, String> addresses = new TreeMap<>();
+        products.forEach(
+                (name, process) -> process.metricsAddress().ifPresent(address -> addresses.put(name, address)));
+        if (real != null) {
+            addresses.putAll(real.metricsAddresses());
+        }
+        return addresses;
     }
 
     /** Returns the functions that only clusters with real nodes have. */

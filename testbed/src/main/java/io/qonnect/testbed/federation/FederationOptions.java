@@ -14,6 +14,7 @@ import java.nio.file.Path;
  * @param profile {@code default} or {@code fast}
  * @param kube settings of real control planes; simulated clusters use only the pod behaviour and the audit setting
  * @param clusterKind kind of the member clusters
+ * @param metrics whether every process serves its metrics
  */
 public record FederationOptions(
         Path folder,
@@ -23,7 +24,8 @@ public record FederationOptions(
         boolean agents,
         String profile,
         KubeOptions kube,
-        ClusterKind clusterKind) {
+        ClusterKind clusterKind,
+        boolean metrics) {
     public FederationOptions {
         if (members < 1 || leads < 0 || streams < 0) {
             throw new IllegalArgumentException("a federation needs a member, and no number may be negative");
@@ -33,30 +35,34 @@ public record FederationOptions(
 
     /** Returns the default federation: nine clusters, three leads and two Streams instances, in the fast profile. */
     public static FederationOptions paper(Path folder) {
-        return new FederationOptions(folder, 9, 3, 2, true, "fast", KubeOptions.TEST, ClusterKind.kube);
+        return new FederationOptions(folder, 9, 3, 2, true, "fast", KubeOptions.TEST, ClusterKind.kube, false);
     }
 
     public FederationOptions withMembers(int n) {
-        return new FederationOptions(folder, n, leads, streams, agents, profile, kube, clusterKind);
+        return new FederationOptions(folder, n, leads, streams, agents, profile, kube, clusterKind, metrics);
     }
 
     public FederationOptions withLeads(int n) {
-        return new FederationOptions(folder, members, n, streams, agents, profile, kube, clusterKind);
+        return new FederationOptions(folder, members, n, streams, agents, profile, kube, clusterKind, metrics);
     }
 
     public FederationOptions withStreams(int n) {
-        return new FederationOptions(folder, members, leads, n, agents, profile, kube, clusterKind);
+        return new FederationOptions(folder, members, leads, n, agents, profile, kube, clusterKind, metrics);
     }
 
     public FederationOptions withProfile(String name) {
-        return new FederationOptions(folder, members, leads, streams, agents, name, kube, clusterKind);
+        return new FederationOptions(folder, members, leads, streams, agents, name, kube, clusterKind, metrics);
     }
 
     public FederationOptions withKube(KubeOptions options) {
-        return new FederationOptions(folder, members, leads, streams, agents, profile, options, clusterKind);
+        return new FederationOptions(folder, members, leads, streams, agents, profile, options, clusterKind, metrics);
     }
 
     public FederationOptions withClusterKind(ClusterKind other) {
-        return new FederationOptions(folder, members, leads, streams, agents, profile, kube, other);
+        return new FederationOptions(folder, members, leads, streams, agents, profile, kube, other, metrics);
+    }
+
+    public FederationOptions withMetrics(boolean served) {
+        return new FederationOptions(folder, members, leads, streams, agents, profile, kube, clusterKind, served);
     }
 }

@@ -155,4 +155,13 @@ public final class PodPart implements Part {
     public void close() {
         // the pod ends with its cluster
     }
+
+    /** Returns the address of the pod; empty if there is none, or its cluster does not answer. */
+    Optional<String> address() {
+        try {
+            return pod().map(pod -> pod.at("/status/podIP").asText()).filter(address -> !address.isEmpty());
+        } catch (TestbedException lost) {
+            return Optional.empty();
+        }
+    }
 }

@@ -1,6 +1,7 @@
 package io.qonnect.testbed.federation;
 
 import io.qonnect.testbed.process.Folders;
+import io.qonnect.testbed.process.Ports;
 import io.qonnect.testbed.process.ProcSpec;
 import java.io.File;
 import java.nio.file.Path;
@@ -15,12 +16,13 @@ import java.util.stream.Collectors;
  * @param distribution checkout with the launchers
  * @param folder folder of the federation
  * @param common environment variables that all processes share
+ * @param metrics whether each process serves its metrics at a free port
  */
-record ProductLauncher(Distribution distribution, Path folder, Map<String, String> common) {
+record ProductLauncher(Distribution distribution, Path folder, Map<String, String> common, boolean metrics) {
     /** @param kafka settings of the Kafka connection */
     ProductLauncher(
             Distribution distribution, FederationOptions options, Map<String, String> kafka, String etcdEndpoints) {
-        this(distribution, options.folder(), common(options.profile(), kafka, etcdEndpoints));
+        this(distribution, options.folder(), common(options.profile(), kafka, etcdEndpoints), options.metrics());
     }
 
     private static Map<String, String> common(String profile, Map<String, String> kafka, String etcdEndpoints) {
@@ -48,6 +50,13 @@ record ProductLauncher(Distribution distribution, Path folder, Map<String, Strin
         return settings;
     }
 
+    /** Returns a launcher for another version, with some environment variables changed. */
+    ProductLauncher with(Distribution version, Map<String, String> changes) {
+        Map<String, String> settings = new TreeMap<>(common);
+        settings.putAll(changes);
+        return new ProductLauncher(version, folder, settings, metrics);
+    }
+
     ProductProcess lead(String name) {
         return start(name, distribution.lead(), Map.of());
     }
@@ -57,24 +66,14 @@ record ProductLauncher(Distribution distribution, Path folder, Map<String, Strin
     }
 
     ProductProcess agent(String cluster, Path kubeconfig) {
-        return start(
-                "agent-" + cluster,
-                distribution.agent(),
-                Map.of("QONNECT_CLUSTER", cluster, "QONNECT_KUBECONFIG", kubeconfig.toString()));
+        return agent("agent-" + cluster, cluster, kubeconfig);
     }
 
-    /** Starts an agent with another name and Kafka address, for a cluster that already has an agent. */
-    ProductProcess agent(String name, String cluster, Path kubeconfig, String bootstrapServers) {
+    ProductProcess agent(String name, String cluster, Path kubeconfig) {
         return start(
                 name,
                 distribution.agent(),
-                Map.of(
-                        "QONNECT_CLUSTER",
-                        cluster,
-                        "QONNECT_KUBECONFIG",
-                        kubeconfig.toString(),
-                        "QONNECT_BOOTSTRAP_SERVERS",
-                        bootstrapServers));
+                Map.of("QONNECT_CLUSTER", cluster, "QONNECT_KUBECONFIG", kubeconfig.toString()));
     }
 
     /** Starts one watchdog for several clusters. */
@@ -90,6 +89,7 @@ record ProductLauncher(Distribution distribution, Path folder, Map<String, Strin
         environment.put("QONNECT_NAME", name);
         environment.put("QONNECT_STATE_DIR", state.toString());
         environment.put("QONNECT_READY_FILE", ready.toString());
+        environment.put(ProductProcess.METRICS, metrics ? "127.0.0.1:" + Ports.free() : "");
         environment.putAll(own);
         return ProductProcess.start(
                 new ProcSpec(name, command, environment, folder.resolve("logs").resolve(name + ".log"), false), ready);

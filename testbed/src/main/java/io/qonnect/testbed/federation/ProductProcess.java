@@ -9,9 +9,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 
 /** A QONNECT process. It signals that it is ready by creating its ready file. */
 public final class ProductProcess extends ProcPart {
+    static final String METRICS = "QONNECT_METRICS_ADDRESS";
+
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final Path readyFile;
@@ -30,6 +33,11 @@ public final class ProductProcess extends ProcPart {
     /** Waits until the process is ready; throws with the end of its log if it ends before. */
     public void awaitReady() {
         Ready.await(proc(), TIMEOUT, () -> Files.exists(readyFile));
+    }
+
+    /** Returns {@code HOST:PORT} of the metrics; empty if the process serves none. */
+    Optional<String> metricsAddress() {
+        return Optional.ofNullable(proc().spec().environment().get(METRICS)).filter(address -> !address.isEmpty());
     }
 
     private static void forget(Path file) {

@@ -4,6 +4,7 @@ import io.qonnect.testbed.Progress;
 import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.images.Images;
 import io.qonnect.testbed.images.Images.ProductImage;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -22,6 +23,10 @@ public record RealImages(Path small, ProductImage agent, ProductImage control) {
         RealMembers.missing().ifPresent(what -> {
             throw new TestbedException(what);
         });
+        if (!Files.exists(distribution.home().resolve("Dockerfile"))) {
+            throw new TestbedException(
+                    "Clusters with real nodes need a checkout, from which their images are built. Use --clusters sim.");
+        }
         Images images = Images.ofUser(progress);
         return new RealImages(images.small(), images.agent(distribution.home()), images.control(distribution.home()));
     }

@@ -34,6 +34,7 @@ import java.util.stream.Stream;
 public final class RealMembers implements AutoCloseable {
     private static final String AGENTS = "qonnect-system";
     private static final String CONTROL = "qonnect";
+    private static final int METRICS_PORT = 9464;
 
     private final FederationOptions options;
     private final RealNetwork network;
@@ -221,11 +222,25 @@ public final class RealMembers implements AutoCloseable {
         values.put("image.repository", repository);
         values.put("image.tag", image.tag());
         values.put("profile", options.profile());
+        if (options.metrics()) {
+            values.put("metrics.enabled", true);
+            values.put("metrics.host", "0.0.0.0");
+        }
         return values;
     }
 
     private void install(String chart, String release, String namespace, String cluster, Map<String, Object> values) {
         helm.install(chart, release, namespace, cluster(cluster).kubeconfig(), values);
+    }
+
+    /** Returns {@code HOST:PORT} of the metrics by process, without those in clusters that do not answer. */
+    Map<String, String> metricsAddresses() {
+        Map<String, String> addresses = new TreeMap<>();
+        if (options.metrics()) {
+            pods.forEach((name, part) ->
+                    part.address().ifPresent(address -> addresses.put(name, address + ":" + METRICS_PORT)));
+        }
+        return addresses;
     }
 
     private void add(String name, String cluster, String namespace, String component) {

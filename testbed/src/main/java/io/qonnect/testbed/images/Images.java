@@ -128,7 +128,7 @@ public final class Images {
 
     /** Builds the image of leads and Streams instances. */
     public ProductImage control(Path checkout) {
-        return product(checkout, "control", CONTROL, List.of("routes", "streams"));
+        return product(checkout, "control", CONTROL, List.of("routes", "streams", "cli"));
     }
 
     private ProductImage product(Path checkout, String target, String repository, List<String> modules) {
@@ -147,7 +147,8 @@ public final class Images {
 
     /** Returns the Dockerfile and all files that it copies from the given modules. */
     private static List<Path> parts(Path checkout, List<String> modules) {
-        List<Path> parts = new ArrayList<>(List.of(checkout.resolve("Dockerfile"), checkout.resolve("bin")));
+        List<Path> parts = new ArrayList<>(
+                List.of(checkout.resolve("Dockerfile"), checkout.resolve("bin"), checkout.resolve("qonnect")));
         for (String module : modules) {
             Path target = checkout.resolve(module).resolve("target");
             parts.add(checkout.resolve(module).resolve("src/main/jvm"));

@@ -46,7 +46,8 @@ public final class ClusterView {
         this.client = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .sslContext(Trust.in(authority))
-                .connectTimeout(Duration.ofSeconds(3))
+                // includes the TLS handshake, which takes seconds between JVMs that have just started on a busy machine
+                .connectTimeout(Duration.ofSeconds(10))
                 .build();
     }
 

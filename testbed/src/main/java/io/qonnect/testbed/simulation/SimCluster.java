@@ -162,7 +162,7 @@ final class SimCluster {
 
     private Report heartbeat(boolean last) {
         Heartbeat heartbeat = new Heartbeat(
-                HEARTBEAT.toMillis(), true, last, exclusives.fence().fenceMillis(), null, true);
+                HEARTBEAT.toMillis(), true, last, exclusives.fence().fenceMillis(), null, true, null);
         return Report.of(incarnation(), ++sequence, heartbeat);
     }
 

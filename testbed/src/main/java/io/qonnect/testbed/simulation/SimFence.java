@@ -3,7 +3,7 @@ package io.qonnect.testbed.simulation;
 import io.qonnect.agent.fence.AgentSilenceTimer;
 import io.qonnect.agent.fence.FenceKeeper;
 import io.qonnect.agent.fence.FenceLease;
-import io.qonnect.kb.report.Heard;
+import io.qonnect.kb.report.ReportPosition;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -65,7 +65,7 @@ final class SimFence {
         return keeper.isHeard(engine.now());
     }
 
-    boolean isAnswered(@Nullable Heard heard) {
+    boolean isAnswered(@Nullable ReportPosition heard) {
         return keeper.isAnswered(heard, engine.now());
     }
 

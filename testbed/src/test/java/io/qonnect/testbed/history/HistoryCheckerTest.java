@@ -18,7 +18,7 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.CopyCondition;
-import io.qonnect.kb.report.Heard;
+import io.qonnect.kb.report.ReportPosition;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.testbed.history.Operation.Outcome;
 import io.qonnect.testbed.history.Violation.Harm;
@@ -344,7 +344,7 @@ final class HistoryCheckerTest {
                 .generation(3)
                 .size(1, copy.request())
                 .reason(copy.reason())
-                .exclusive(1, new Heard("i", 1))
+                .exclusive(1, new ReportPosition("i", 1))
                 .build();
     }
 

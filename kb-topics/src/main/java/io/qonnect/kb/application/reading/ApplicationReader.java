@@ -201,7 +201,7 @@ public final class ApplicationReader {
                 List.of("components", "placement", "startDeadline", "adopt", "qos", "failover", "rescheduling"),
                 Vocabulary.SPEC);
         Optional<ClusterAffinity> placement = at.field("placement").map(p -> new PlacementReader(checks).placement(p));
-        List<Draft> drafts = drafts(at, key);
+        List<UnresolvedComponent> drafts = drafts(at, key);
         TimeSpans spans = new TimeSpans(checks);
         Integer startDeadline = spans.startDeadline(at).orElse(null);
         boolean adopt = ComponentReader.adopt(at, checks).orElse(false);
@@ -224,7 +224,7 @@ public final class ApplicationReader {
                 components, qos, failover.tolerationSeconds(), failover.fencing(drafts), improvement, cooldown, null));
     }
 
-    private List<Draft> drafts(Located spec, Optional<AppKey> key) {
+    private List<UnresolvedComponent> drafts(Located spec, Optional<AppKey> key) {
         Optional<Located> list = checks.required(spec, "components", "Write at least one component");
         if (list.isPresent()
                 && list.get().value().isArray()
@@ -233,7 +233,7 @@ public final class ApplicationReader {
                     .problem(Checks.VALUE, "is empty", "an application has at least one component", "Write one"));
         }
         ComponentReader reader = new ComponentReader(checks, key.map(AppKey::namespace), hooks);
-        List<Draft> drafts = list.map(checks::items).orElse(List.of()).stream()
+        List<UnresolvedComponent> drafts = list.map(checks::items).orElse(List.of()).stream()
                 .filter(checks::isObject)
                 .map(reader::read)
                 .toList();
@@ -242,11 +242,14 @@ public final class ApplicationReader {
     }
 
     private List<ComponentSpec> components(
-            List<Draft> drafts, ClusterAffinity placement, @Nullable Integer startDeadline, boolean adopt) {
+            List<UnresolvedComponent> drafts,
+            ClusterAffinity placement,
+            @Nullable Integer startDeadline,
+            boolean adopt) {
         ConnectivityReader connectivity = new ConnectivityReader(checks, drafts);
         NodeNeeds needs = new NodeNeeds(checks);
         List<ComponentSpec> components = new ArrayList<>();
-        for (Draft draft : drafts) {
+        for (UnresolvedComponent draft : drafts) {
             ClusterAffinity affinity = draft.affinity().orElse(placement);
             needs.check(draft.manifests(), affinity);
             var edges = connectivity.edges(draft);
@@ -269,12 +272,12 @@ public final class ApplicationReader {
         return components;
     }
 
-    private void checkUnique(List<Draft> drafts) {
-        Map<String, Draft> names = new LinkedHashMap<>();
+    private void checkUnique(List<UnresolvedComponent> drafts) {
+        Map<String, UnresolvedComponent> names = new LinkedHashMap<>();
         Map<String, List<Owned>> objects = new LinkedHashMap<>();
-        for (Draft draft : drafts) {
+        for (UnresolvedComponent draft : drafts) {
             draft.name().ifPresent(name -> {
-                Draft first = names.putIfAbsent(name, draft);
+                UnresolvedComponent first = names.putIfAbsent(name, draft);
                 if (first != null) {
                     checks.add(draft.at()
                             .field("name")
@@ -301,7 +304,7 @@ public final class ApplicationReader {
         }
     }
 
-    private void checkUnique(Draft draft, Manifest object, Map<String, List<Owned>> objects) {
+    private void checkUnique(UnresolvedComponent draft, Manifest object, Map<String, List<Owned>> objects) {
         List<Owned> same = objects.computeIfAbsent(object.id(), id -> new ArrayList<>());
         Optional<Owned> met = same.stream().filter(o -> o.meets(draft.tiers())).findFirst();
         same.add(new Owned(draft.tiers(), object.at()));

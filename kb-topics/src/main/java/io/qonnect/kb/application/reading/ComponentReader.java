@@ -47,14 +47,14 @@ final class ComponentReader {
         this.bindings = new RoleBindings(checks, namespace);
     }
 
-    Draft read(Located at) {
+    UnresolvedComponent read(Located at) {
         Optional<Located> files = at.field("manifestFiles");
         files.ifPresent(this::refuseFiles);
         checks.fields(at, FIELDS, Vocabulary.COMPONENT);
         Optional<String> name =
                 checks.required(at, "name", "Name the component").flatMap(checks::dnsLabel);
         List<Manifest> objects = files.isPresent() ? List.of() : objects(at);
-        return new Draft(
+        return new UnresolvedComponent(
                 at,
                 name,
                 at.field("tier").map(placement::tiers).orElse(List.of()),

@@ -25,14 +25,14 @@ import java.util.TreeSet;
  */
 final class ConnectivityReader {
     private final Checks checks;
-    private final Map<String, Draft> components = new LinkedHashMap<>();
+    private final Map<String, UnresolvedComponent> components = new LinkedHashMap<>();
 
-    ConnectivityReader(Checks checks, List<Draft> drafts) {
+    ConnectivityReader(Checks checks, List<UnresolvedComponent> drafts) {
         this.checks = checks;
         drafts.forEach(d -> d.name().ifPresent(name -> components.putIfAbsent(name, d)));
     }
 
-    List<Edge> edges(Draft consumer) {
+    List<Edge> edges(UnresolvedComponent consumer) {
         Map<String, Edge> edges = new LinkedHashMap<>();
         Set<String> targets = new LinkedHashSet<>();
         for (Located item :
@@ -68,7 +68,7 @@ final class ConnectivityReader {
                 .map(millis -> new Edge.Limit(millis, value.value().asText(), preferred)));
     }
 
-    private Optional<Draft> provider(Located edge, Draft consumer) {
+    private Optional<UnresolvedComponent> provider(Located edge, UnresolvedComponent consumer) {
         Optional<Located> at = checks.required(edge, "target", "Name the component that is consumed");
         Optional<String> target = at.flatMap(checks::text);
         if (at.isEmpty() || target.isEmpty()) {
@@ -79,7 +79,7 @@ final class ConnectivityReader {
                     .wrong(ApplicationCodes.SELF_EDGE, "a component does not consume itself", "Remove the edge"));
             return Optional.empty();
         }
-        Draft provider = components.get(target.get());
+        UnresolvedComponent provider = components.get(target.get());
         if (provider == null) {
             String guess = DidYouMean.hint(target.get(), components.keySet());
             checks.add(at.get()
@@ -92,7 +92,7 @@ final class ConnectivityReader {
     }
 
     /** Finds the Service and port of an edge. Both may be omitted when there is only one choice. */
-    private Optional<Edge> edge(Located at, Draft provider) {
+    private Optional<Edge> edge(Located at, UnresolvedComponent provider) {
         Map<String, Set<Integer>> written = services(provider);
         Map<String, Set<Integer>> services = new TreeMap<>(servicesOfIntegrations(provider));
         services.putAll(written);
@@ -136,7 +136,7 @@ final class ConnectivityReader {
     }
 
     /** Returns the Services that Camel K creates for the provider's integrations. */
-    private static Map<String, Set<Integer>> servicesOfIntegrations(Draft provider) {
+    private static Map<String, Set<Integer>> servicesOfIntegrations(UnresolvedComponent provider) {
         Map<String, Set<Integer>> services = new TreeMap<>();
         provider.manifests().stream()
                 .filter(object -> object.kind().isIntegration())
@@ -144,7 +144,7 @@ final class ConnectivityReader {
         return services;
     }
 
-    private static Map<String, Set<Integer>> services(Draft provider) {
+    private static Map<String, Set<Integer>> services(UnresolvedComponent provider) {
         Map<String, Set<Integer>> services = new TreeMap<>();
         for (Manifest object : provider.manifests()) {
             if (object.kind() == Kind.Service) {
@@ -161,7 +161,7 @@ final class ConnectivityReader {
         return services;
     }
 
-    private void checkPlaceholders(Draft consumer, Set<String> targets) {
+    private void checkPlaceholders(UnresolvedComponent consumer, Set<String> targets) {
         consumer.manifests().forEach(m -> check(m.at(), consumer.name(), targets));
     }
 

@@ -33,7 +33,7 @@ final class FailoverReader {
                 .orElse(0);
     }
 
-    Fencing fencing(List<Draft> components) {
+    Fencing fencing(List<UnresolvedComponent> components) {
         Fencing fencing = failover.flatMap(f -> f.field("fencing"))
                 .flatMap(f -> checks.oneOf(f, FENCING, TRUTH))
                 .orElse(Fencing.None);

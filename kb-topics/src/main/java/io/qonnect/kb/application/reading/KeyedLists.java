@@ -3,7 +3,7 @@ package io.qonnect.kb.application.reading;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.reader.Checks;
 import io.qonnect.kb.reader.Located;
-import io.qonnect.kb.reader.Shown;
+import io.qonnect.kb.reader.SafeText;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +89,7 @@ final class KeyedLists {
     /** Such as {@code containerPort "80" and protocol "TCP"}. */
     private static String shown(List<String> keys, List<String> identity) {
         return IntStream.range(0, keys.size())
-                .mapToObj(i -> keys.get(i) + " " + Shown.quoted(identity.get(i)))
+                .mapToObj(i -> keys.get(i) + " " + SafeText.quoted(identity.get(i)))
                 .collect(Collectors.joining(" and "));
     }
 }

@@ -8,7 +8,7 @@ import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.reader.Checks;
 import io.qonnect.kb.reader.DidYouMean;
 import io.qonnect.kb.reader.Located;
-import io.qonnect.kb.reader.Shown;
+import io.qonnect.kb.reader.SafeText;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -149,7 +149,7 @@ final class ManifestReader {
         } else if (!kind.get().isWrittenIn(apiVersion)) {
             checks.add(at.problem(
                     ApplicationCodes.KIND_NOT_ALLOWED,
-                    "is " + at.shown() + " of " + Shown.quoted(apiVersion),
+                    "is " + at.shown() + " of " + SafeText.quoted(apiVersion),
                     "a " + name + " must be of " + kind.get().apiVersion(),
                     "Write apiVersion: " + kind.get().apiVersion()));
         }

@@ -8,7 +8,7 @@ import io.qonnect.kb.reader.Checks;
 import io.qonnect.kb.reader.Located;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.Problems;
-import io.qonnect.kb.reader.Shown;
+import io.qonnect.kb.reader.SafeText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -86,7 +86,7 @@ public final class PaperForm {
                     checks.add(address.at()
                             .problem(
                                     ApplicationCodes.PLACEHOLDER,
-                                    "holds " + Shown.plain(address.text()),
+                                    "holds " + SafeText.plain(address.text()),
                                     own
                                             ? "a tier does not need the address of its own cluster"
                                             : "it must be the address of another tier that has objects",

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.qonnect.kb.reader.Checks;
 import io.qonnect.kb.reader.Located;
-import io.qonnect.kb.reader.Shown;
+import io.qonnect.kb.reader.SafeText;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -67,7 +67,7 @@ final class PodSelector {
                 at.value().isTextual() ? "is " + at.shown() : "does not hold for the pods",
                 label.isMissingNode()
                         ? "the pods of spec.template have no such label"
-                        : "the pods of spec.template have " + Shown.quoted(label.asText()) + " there",
+                        : "the pods of spec.template have " + SafeText.quoted(label.asText()) + " there",
                 "Give the selector and spec.template.metadata.labels the same value"));
     }
 }

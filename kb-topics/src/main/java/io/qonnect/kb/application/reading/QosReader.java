@@ -10,7 +10,7 @@ import io.qonnect.kb.quantity.MetricValue;
 import io.qonnect.kb.quantity.Parsed;
 import io.qonnect.kb.reader.Checks;
 import io.qonnect.kb.reader.Located;
-import io.qonnect.kb.reader.Shown;
+import io.qonnect.kb.reader.SafeText;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -162,9 +162,9 @@ final class QosReader {
         if (!limit.matches("[0-9]{1,15},[0-9]{1,15}[^,.0-9]{0,20}")) {
             return "Write the value with its unit";
         }
-        String decimal = "Write " + Shown.quoted(limit.replace(',', '.')) + ", with a point for the comma";
+        String decimal = "Write " + SafeText.quoted(limit.replace(',', '.')) + ", with a point for the comma";
         return limit.matches("[1-9][0-9]{0,2},[0-9]{3}[^0-9]*")
-                ? decimal + ", or " + Shown.quoted(limit.replace(",", "")) + " if it separates thousands"
+                ? decimal + ", or " + SafeText.quoted(limit.replace(",", "")) + " if it separates thousands"
                 : decimal;
     }
 

@@ -62,7 +62,7 @@ final class IntakeProcessor extends ContextualProcessor<byte[], byte[], byte[], 
     public void process(Record<byte[], byte[]> record) {
         IncomingRecord incoming = runner.incoming(record);
         String trace = RecordHeaders.trace(record.headers()).orElse(null);
-        runner.run(incoming, trace, () -> core.spec(incoming));
+        runner.runInSpan("accept", incoming, trace, () -> core.spec(incoming));
     }
 
     private void begin() {

@@ -65,7 +65,11 @@ final class ScoreProcessor extends ContextualProcessor<byte[], byte[], byte[], b
     public void process(Record<byte[], byte[]> record) {
         IncomingRecord incoming = runner.incoming(record);
         String trace = RecordHeaders.trace(record.headers()).orElse(null);
-        runner.run(incoming, trace, () -> read(incoming));
+        if (incoming.topic().equals(Topics.APPLICATIONS)) {
+            runner.runInSpan("score", incoming, trace, () -> read(incoming));
+        } else {
+            runner.run(incoming, trace, () -> read(incoming));
+        }
         if (core.isMarked() && System.nanoTime() - lastSlice > tick.toNanos() / 2) {
             slice();
         }

@@ -34,6 +34,9 @@ final class ContextFile {
             content.put("network", federation.real().namespace());
         }
         content.put("profile", profile);
+        Map<String, String> metrics = federation.metricsAddresses();
+        metrics.replaceAll((process, address) -> "http://" + address + "/metrics");
+        content.put("metrics", metrics);
         content.put("keeper", keeper());
         Map<String, Long> pids = new TreeMap<>();
         Map<String, String> logs = new TreeMap<>();

@@ -47,7 +47,8 @@ public final class FederationProcess {
                 .withMembers(Integer.parseInt(args[2]))
                 .withLeads(Integer.parseInt(args[3]))
                 .withProfile(args[4])
-                .withClusterKind(ClusterKind.valueOf(args[5]));
+                .withClusterKind(ClusterKind.valueOf(args[5]))
+                .withMetrics(Boolean.parseBoolean(args[7]));
         new FederationProcess(args[0], options, Boolean.parseBoolean(args[6])).run();
     }
 

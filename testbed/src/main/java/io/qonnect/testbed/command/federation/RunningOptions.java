@@ -44,6 +44,9 @@ public record RunningOptions(Context context) {
         options.put("--leads", Long.toString(parts("lead-")));
         options.put("--profile", context.text("profile"));
         options.put("--watchdog", Boolean.toString(parts("watchdog") > 0));
+        options.put(
+                "--no-metrics",
+                Boolean.toString(context.content().path("metrics").isEmpty()));
         return options;
     }
 

@@ -47,6 +47,11 @@ public final class UpCommand extends LaboratoryCommand.Up {
     @Nullable
     String context;
 
+    @Option(
+            names = "--no-metrics",
+            description = "Do not serve metrics. Without this, `context` names their addresses.")
+    boolean noMetrics;
+
     @Option(names = "--watchdog", description = "Also start the watchdog, which exclusive components need.")
     boolean watchdog;
 
@@ -136,7 +141,8 @@ public final class UpCommand extends LaboratoryCommand.Up {
                 Integer.toString(options.leads()),
                 options.profile(),
                 options.clusterKind().name(),
-                Boolean.toString(watchdog)));
+                Boolean.toString(watchdog),
+                Boolean.toString(!noMetrics)));
         return new ProcessBuilder(command)
                 .redirectInput(new File("/dev/null"))
                 .redirectOutput(log.toFile())

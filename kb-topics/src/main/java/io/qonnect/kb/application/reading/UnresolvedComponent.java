@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param startDeadline in seconds; empty = the application's
  * @param adopt empty = the application's
  */
-record Draft(
+record UnresolvedComponent(
         Located at,
         Optional<String> name,
         List<Tier> tiers,

@@ -6,7 +6,7 @@ import java.time.Duration;
  * Limits repeated log messages: a new message is logged at once, the same one again only once a minute. Not thread
  * safe.
  */
-public final class Complaint {
+public final class LogThrottle {
     private static final long AGAIN_NANOS = Duration.ofMinutes(1).toNanos();
 
     private String said = "";

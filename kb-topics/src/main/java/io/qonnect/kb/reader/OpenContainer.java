@@ -8,7 +8,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** An object or list that the parser has not closed yet. */
-final class Frame {
+final class OpenContainer {
     private final JsonNode node;
     private final Place place;
     private final @Nullable String anchor;
@@ -21,7 +21,7 @@ final class Frame {
     private boolean merges;
     private Place keyPlace = new Place(1, 1);
 
-    Frame(JsonNode node, Place place, @Nullable String anchor) {
+    OpenContainer(JsonNode node, Place place, @Nullable String anchor) {
         this.node = node;
         this.place = place;
         this.anchor = anchor;

@@ -6,4 +6,4 @@ package io.qonnect.kb.report;
  * @param incarnation of the agent that wrote the report
  * @param sequence of the report
  */
-public record Heard(String incarnation, long sequence) {}
+public record ReportPosition(String incarnation, long sequence) {}

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-class ComplaintTest {
-    private final Complaint complaint = new Complaint();
+class LogThrottleTest {
+    private final LogThrottle complaint = new LogThrottle();
 
     private boolean isDue(String what, long second) {
         return complaint.isDue(what, TimeUnit.SECONDS.toNanos(second));

@@ -5,11 +5,11 @@ import java.util.Optional;
 /**
  * Makes untrusted text safe for messages: cuts it to 80 characters, and escapes control characters and unusual spaces.
  */
-public final class Shown {
+public final class SafeText {
     private static final int MOST = 80;
     private static final int LONGEST_FILE = 160;
 
-    private Shown() {}
+    private SafeText() {}
 
     /** Cut, escaped and in double quotes. */
     public static String quoted(String text) {

@@ -1,0 +1,38 @@
+package io.qonnect.agent;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Metrics;
+import io.qonnect.telemetry.Health;
+import java.time.Duration;
+
+/** The health and the metrics of the agent's process. They outlast an {@link Agent} that is replaced within it. */
+final class AgentMetrics {
+    /** Time without a heartbeat from the agent's loop after which the loop counts as stuck. */
+    private static final Duration STUCK_AFTER = Duration.ofMinutes(1);
+
+    private volatile boolean acts;
+    private volatile long offeredNanos;
+    private volatile long acknowledgedNanos;
+
+    AgentMetrics(Health health) {
+        health.follow(() -> !acts || System.nanoTime() - offeredNanos < STUCK_AFTER.toNanos(), () -> acts);
+        Gauge.builder(
+                        "qonnect.agent.heartbeat.age",
+                        () -> acts ? (System.nanoTime() - acknowledgedNanos) / 1e9 : Double.NaN)
+                .baseUnit("seconds")
+                .description("Time since Kafka acknowledged a heartbeat")
+                .register(Metrics.globalRegistry);
+    }
+
+    void acts(boolean now) {
+        acts = now;
+    }
+
+    void heartbeatOffered() {
+        offeredNanos = System.nanoTime();
+    }
+
+    void heartbeatAcknowledged() {
+        acknowledgedNanos = System.nanoTime();
+    }
+}

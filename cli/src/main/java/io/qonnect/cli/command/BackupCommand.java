@@ -1,0 +1,38 @@
+package io.qonnect.cli.command;
+
+import io.qonnect.cli.CommandFailed;
+import io.qonnect.cli.ExitCode;
+import io.qonnect.cli.backup.Backup;
+import io.qonnect.cli.render.Texts;
+import io.qonnect.cli.view.View;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+@Command(
+        name = "backup",
+        description = "Prints all clusters and applications, for `restore`. The output has the applications' Secrets.",
+        footer = {"", "Example:", "  qonnect backup > federation.jsonl"})
+final class BackupCommand extends BaseCommand {
+    @Mixin
+    Connection connection = new Connection();
+
+    @Override
+    public Integer call() {
+        View view = connection.view(Connection.Part.Clusters, Connection.Part.Applications);
+        if (view.unreadable() > 0) {
+            throw CommandFailed.notAccepted(
+                    Texts.count(view.unreadable(), "record")
+                            + " cannot be read, so that the backup would be incomplete. Use the newest version of this command.");
+        }
+        Backup backup = Backup.of(view);
+        if (backup.clusters().isEmpty() && backup.applications().isEmpty()) {
+            throw CommandFailed.notAccepted("The Kafka at " + connection.kafka().bootstrapServers()
+                    + " has no cluster and no application. If it lost them, keep your last backup and restore it.");
+        }
+        console().raw(backup.text());
+        console()
+                .say("The backup has " + Texts.count(backup.clusters().size(), "cluster") + " and "
+                        + Texts.count(backup.applications().size(), "application") + ".");
+        return ExitCode.OK;
+    }
+}

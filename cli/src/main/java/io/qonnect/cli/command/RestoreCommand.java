@@ -1,0 +1,135 @@
+package io.qonnect.cli.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.cli.CommandFailed;
+import io.qonnect.cli.ExitCode;
+import io.qonnect.cli.backup.Backup;
+import io.qonnect.cli.backup.RestoreConditions;
+import io.qonnect.cli.kafka.Sender;
+import io.qonnect.cli.kafka.TopicMaker;
+import io.qonnect.cli.render.Texts;
+import io.qonnect.cli.view.Progress;
+import io.qonnect.cli.view.View;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.topic.TopicSpec;
+import io.qonnect.kb.topic.Topics;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "restore",
+        description = {
+            "Restores a backup into a new Kafka: registers the clusters, waits until their agents have reported what runs, then publishes the applications, which stay where they are.",
+            "Clusters and applications that Kafka knows already are left alone."
+        },
+        footer = {"", "Example:", "  qonnect restore -f federation.jsonl"})
+final class RestoreCommand extends BaseCommand {
+    @Option(
+            names = {"-f", "--file"},
+            required = true,
+            paramLabel = "FILE",
+            description = "The output of `backup`; - for standard input.")
+    String file = "";
+
+    @Option(
+            names = "--without",
+            paramLabel = "CLUSTER",
+            split = ",",
+            description = "Do not wait for this cluster. What runs there is started elsewhere.")
+    List<String> without = new ArrayList<>();
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            defaultValue = "5m",
+            description = "Wait at most this long for the agents; default ${DEFAULT-VALUE}.")
+    String timeout = "";
+
+    @Mixin
+    Connection connection = new Connection();
+
+    @Override
+    public Integer call() {
+        Duration patience = Arguments.span("--timeout", timeout);
+        Backup backup = Backup.parse(read());
+        List<String> awaited = awaited(backup);
+        View known = connection.view(Connection.Part.Clusters, Connection.Part.Applications);
+        List<TopicSpec> topics = new ArrayList<>(Topics.shared());
+        backup.clusters().forEach(cluster -> topics.addAll(Topics.ofCluster(cluster.name())));
+        TopicMaker.ensure(connection.kafka(), topics);
+        try (Sender sender = connection.sender()) {
+            List<ClusterRegistration> clusters = backup.clusters().stream()
+                    .filter(cluster -> !known.clusters().containsKey(cluster.name()))
+                    .toList();
+            clusters.forEach(cluster ->
+                    sender.send(Topics.CLUSTERS, SetClusterCommand.TYPE, cluster.name(), Json.bytes(cluster)));
+            console()
+                    .data(clusters.size() + " of "
+                            + Texts.count(backup.clusters().size(), "cluster") + " registered.");
+
+            Map<AppKey, JsonNode> applications = new TreeMap<>(backup.applications());
+            applications.keySet().removeAll(known.wishes().keySet());
+            if (!applications.isEmpty()) {
+                await(awaited, patience);
+            }
+            applications.forEach((key, document) ->
+                    sender.send(Topics.SPECS, SpecPublisher.TYPE, key.toString(), Json.bytes(document)));
+            console()
+                    .data(applications.size() + " of "
+                            + Texts.count(backup.applications().size(), "application") + " published.");
+        }
+        console().next("get apps -w");
+        return ExitCode.OK;
+    }
+
+    private String read() {
+        try {
+            return new String(
+                    file.equals("-") ? System.in.readAllBytes() : Files.readAllBytes(Path.of(file)),
+                    StandardCharsets.UTF_8);
+        } catch (NoSuchFileException absent) {
+            throw CommandFailed.refused("There is no file " + file + ".");
+        } catch (IOException unreadable) {
+            throw CommandFailed.refused(file + " cannot be read: " + unreadable.getMessage() + ".");
+        }
+    }
+
+    /** Returns the clusters to wait for. One that was given up for good never reports. */
+    private List<String> awaited(Backup backup) {
+        List<String> names =
+                backup.clusters().stream().map(ClusterRegistration::name).toList();
+        without.stream().filter(name -> !names.contains(name)).findFirst().ifPresent(name -> {
+            throw CommandFailed.usage(
+                    "--without is \"" + name + "\"; the backup has " + String.join(", ", names) + ".");
+        });
+        return backup.clusters().stream()
+                .filter(cluster -> !cluster.forgotten() && !without.contains(cluster.name()))
+                .map(ClusterRegistration::name)
+                .toList();
+    }
+
+    private void await(List<String> clusters, Duration patience) {
+        ProgressWaiter.until(
+                connection,
+                console(),
+                patience,
+                "No application was published. Restart leads, Streams and agents on this Kafka and run the same again; name clusters that are gone with --without.",
+                view -> {
+                    List<String> open = RestoreConditions.open(view, clusters);
+                    return new Progress(open.isEmpty() ? Progress.Outcome.Done : Progress.Outcome.Waiting, open);
+                });
+    }
+}

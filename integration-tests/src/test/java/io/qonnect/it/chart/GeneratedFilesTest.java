@@ -1,0 +1,109 @@
+package io.qonnect.it.chart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.cli.rights.KafkaRights;
+import io.qonnect.cli.rights.StrimziUser;
+import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.topic.TopicSpec;
+import io.qonnect.kb.topic.Topics;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Keeps the generated files of the charts current. {@code -Dqonnect.golden=write} writes them again. */
+class GeneratedFilesTest {
+    private static final String GENERATED = "<!-- generated from values.yaml from here on -->\n";
+    private static final String MEMBER = "member-name";
+    private static final Pattern VALUE = Pattern.compile("( *)(\\w+):(?: (.*))?");
+
+    @ParameterizedTest
+    @ValueSource(strings = {"qonnect", "qonnect-agent", "qonnect-control"})
+    void readmeListsAllValues(String chart) throws IOException {
+        Path readme = Path.of("../charts", chart, "README.md");
+        String text = Files.readString(readme);
+        assertCurrent(
+                readme,
+                text.substring(0, text.indexOf(GENERATED))
+                        + GENERATED
+                        + table(Files.readAllLines(readme.resolveSibling("values.yaml"))));
+    }
+
+    /** Returns a row for each value and for each group with a comment, which is the text above its key. */
+    private static String table(List<String> lines) {
+        StringBuilder table = new StringBuilder("\n| value | default | meaning |\n|---|---|---|\n");
+        List<String> path = new ArrayList<>();
+        List<String> comment = new ArrayList<>();
+        for (String line : lines) {
+            Matcher value = VALUE.matcher(line);
+            if (line.strip().startsWith("# ")) {
+                comment.add(line.strip().substring(2));
+            } else if (value.matches()) {
+                path.subList(value.group(1).length() / 2, path.size()).clear();
+                path.add(value.group(2));
+                if (value.group(3) != null || !comment.isEmpty()) {
+                    table.append("| `%s` | %s | %s |\n"
+                            .formatted(
+                                    String.join(".", path),
+                                    value.group(3) == null ? "" : "`" + value.group(3) + "`",
+                                    String.join(" ", comment).replace("|", "\\|")));
+                }
+                comment.clear();
+            }
+        }
+        return table.toString();
+    }
+
+    @Test
+    void strimziObjectsMatchTopicsAndRights() throws IOException {
+        Map<String, Object> content = new TreeMap<>(Map.of(
+                "topics", topics(Topics.shared()),
+                "memberTopics", topics(Topics.ofCluster(MEMBER)),
+                "users",
+                        new TreeMap<>(Map.of(
+                                "qonnect-control",
+                                acls(KafkaRights.Role.control),
+                                "qonnect-operator",
+                                acls(KafkaRights.Role.operator))),
+                "memberUsers", Map.of(MEMBER, acls(KafkaRights.Role.agent))));
+        assertCurrent(
+                Chart.UMBRELLA.folder().resolve("files/kafka.json"),
+                Json.mapper().valueToTree(content).toPrettyString() + "\n");
+    }
+
+    private record Topic(String name, int partitions, Map<String, String> config) {}
+
+    private static List<Topic> topics(List<TopicSpec> specs) {
+        return specs.stream()
+                .map(spec -> new Topic(spec.name(), spec.partitions(), new TreeMap<>(spec.config())))
+                .toList();
+    }
+
+    private static JsonNode acls(KafkaRights.Role role) {
+        String user = StrimziUser.yaml(role, MEMBER, "User:any", "any").orElseThrow();
+        return StrictReader.readAll(user.getBytes(StandardCharsets.UTF_8))
+                .orElseThrow()
+                .get(0)
+                .value()
+                .at("/spec/authorization/acls");
+    }
+
+    private static void assertCurrent(Path file, String wanted) throws IOException {
+        if ("write".equals(System.getProperty("qonnect.golden"))) {
+            Files.writeString(file, wanted);
+        }
+        assertThat(file).as("run this test with -Dqonnect.golden=write").hasContent(wanted);
+    }
+}

@@ -1,0 +1,71 @@
+package io.qonnect.it.operations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.record.Json;
+import io.qonnect.testbed.federation.Distribution;
+import io.qonnect.testbed.process.Proc;
+import io.qonnect.testbed.process.ProcSpec;
+import io.qonnect.testbed.tools.Tools;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * A released version. Each has a folder with its stored data, named by its commit.
+ *
+ * @param folder the folder with its data
+ */
+record Release(Path folder) {
+    private static final Duration BUILD_TIME = Duration.ofMinutes(20);
+
+    static List<Release> all() throws IOException {
+        try (Stream<Path> folders = Files.list(Path.of("../cli/src/test/released"))) {
+            return folders.sorted().map(Release::new).toList();
+        }
+    }
+
+    /** Returns the records of its topics, as {@code kcat -J} prints them. */
+    List<JsonNode> records() throws IOException {
+        return Files.readAllLines(folder.resolve("topics.jsonl")).stream()
+                .map(line -> Json.tryRead(line.getBytes(StandardCharsets.UTF_8), JsonNode.class)
+                        .orElseThrow())
+                .toList();
+    }
+
+    /** Returns the items that its {@code get} printed for these topics. */
+    JsonNode shown(String what) throws IOException {
+        return Json.mapper()
+                .readTree(folder.resolve("get-" + what + ".json").toFile())
+                .path("items");
+    }
+
+    /** Builds its processes from the history of the repository, unless they are in the cache. */
+    Distribution build() throws IOException {
+        Path home =
+                Files.createDirectories(Tools.userCache().resolve("released").resolve(toString()));
+        if (!Files.exists(home.resolve("built"))) {
+            String script = "git -C .. archive \"$1\" | tar -x -C \"$2\" && cd \"$2\""
+                    + " && mvn -B -q -DskipTests -pl routes,streams,agent-sidecar -am package && touch built";
+            Path log = home.resolve("build.log");
+            try (Proc build = Proc.start(new ProcSpec(
+                    "build", List.of("sh", "-c", script, "sh", toString(), home.toString()), Map.of(), log, false))) {
+                assertThat(build.waitExit(BUILD_TIME) && build.exitCode() == 0)
+                        .as("the build of " + this + ", see " + log)
+                        .isTrue();
+            }
+        }
+        return new Distribution(home);
+    }
+
+    @Override
+    public String toString() {
+        return folder.getFileName().toString();
+    }
+}

@@ -1,0 +1,119 @@
+package io.qonnect.it.operations;
+
+import static io.qonnect.it.operations.Operator.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.it.testbed.NeedsTools;
+import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.topic.Topics;
+import io.qonnect.testbed.Progress;
+import io.qonnect.testbed.federation.Distribution;
+import io.qonnect.testbed.federation.Federation;
+import io.qonnect.testbed.federation.PaperCluster;
+import io.qonnect.testbed.federation.ProductProcess;
+import io.qonnect.testbed.kafka.Broker;
+import io.qonnect.testbed.kafka.KnowledgeBase;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Starts the present version on the topics that a release left. */
+@NeedsTools
+class ReleasedTopicsIT {
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @MethodSource("io.qonnect.it.operations.Release#all")
+    void showsTheSameAndMovesNothing(Release release) throws Exception {
+        List<JsonNode> records = release.records();
+        try (Broker broker = Broker.start("broker", folder.resolve("broker"), false)) {
+            KnowledgeBase.prepare(
+                    broker.access(),
+                    PaperCluster.first(9).stream()
+                            .map(PaperCluster::registration)
+                            .toList());
+            write(broker, records);
+            try (Federation federation = Federation.start(
+                    Operator.simulated(folder, 9).withLeads(0).withStreams(0),
+                    Map.of(KafkaAccess.SERVERS, broker.bootstrapServers()),
+                    Distribution.find(),
+                    Progress.SILENT)) {
+                // the start has registered the clusters with their defaults
+                write(
+                        broker,
+                        records.stream()
+                                .filter(record -> record.path("topic").asText().equals(Topics.CLUSTERS))
+                                .toList());
+                Operator operator = new Operator(broker.bootstrapServers());
+                eventually(() ->
+                        assertThat(operator.get("components")).containsExactlyElementsOf(release.shown("components")));
+
+                operator.run("adopt-etcd", "qonnect", "--etcd", federation.etcdEndpoints());
+                Stream.of("streams-1", "lead-1")
+                        .map(name -> federation.startSuccessor(name, Distribution.find(), Map.of()))
+                        .toList()
+                        .forEach(ProductProcess::awaitReady);
+                Path file = Files.writeString(folder.resolve("new.yaml"), Operator.application("zz-new"));
+                operator.run("publish", "-f", file.toString(), "--wait", "--timeout", "3m");
+
+                assertThat(summaries(operator.get("components")))
+                        .filteredOn(summary -> !summary.contains("zz-new"))
+                        .containsExactlyElementsOf(summaries(release.shown("components")));
+                assertThat(operator.get("clusters"))
+                        .map(ReleasedTopicsIT::state)
+                        .containsExactlyElementsOf(
+                                StreamSupport.stream(release.shown("clusters").spliterator(), false)
+                                        .map(ReleasedTopicsIT::state)
+                                        .toList());
+            }
+        }
+    }
+
+    /** Returns each component with its state and copies, whose stamps change with every new command. */
+    private static List<String> summaries(Iterable<JsonNode> components) {
+        return StreamSupport.stream(components.spliterator(), false)
+                .map(component -> Stream.of("application", "component", "state", "generation", "copies")
+                        .map(component::path)
+                        .toList()
+                        .toString())
+                .toList();
+    }
+
+    private static String state(JsonNode cluster) {
+        return cluster.path("cluster") + " " + cluster.path("state");
+    }
+
+    private static void write(Broker broker, List<JsonNode> records) throws ExecutionException, InterruptedException {
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(
+                broker.access().client(Map.of("linger.ms", 0)), new StringSerializer(), new StringSerializer())) {
+            for (JsonNode record : records) {
+                String topic = record.path("topic").asText();
+                // every partition has all profiles, and the dump has them once
+                IntStream partitions = topic.equals(Topics.CLUSTER_PROFILES)
+                        ? IntStream.range(0, Topics.APPLICATION_PARTITIONS)
+                        : IntStream.of(record.path("partition").asInt());
+                for (int partition : partitions.toArray()) {
+                    producer.send(new ProducerRecord<>(
+                                    topic,
+                                    partition,
+                                    record.path("key").textValue(),
+                                    record.path("payload").textValue()))
+                            .get();
+                }
+            }
+        }
+    }
+}

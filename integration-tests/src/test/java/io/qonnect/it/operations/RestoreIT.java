@@ -1,0 +1,103 @@
+package io.qonnect.it.operations;
+
+import static io.qonnect.it.operations.Operator.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.cli.ExitCode;
+import io.qonnect.cli.etcd.EtcdGateway;
+import io.qonnect.it.testbed.NeedsTools;
+import io.qonnect.kb.access.etcd.LeaseKeys;
+import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.testbed.Progress;
+import io.qonnect.testbed.federation.Distribution;
+import io.qonnect.testbed.federation.Federation;
+import io.qonnect.testbed.federation.PaperCluster;
+import io.qonnect.testbed.kafka.Broker;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@NeedsTools
+class RestoreIT {
+    @TempDir
+    Path folder;
+
+    /** The applications are not in their best cluster, so a lead that places them anew would move them. */
+    @Test
+    void lossOfKafkaAndEtcdRestartsNoPod() throws IOException {
+        try (Broker first = Broker.start("first", folder.resolve("first"), false);
+                Federation federation = Federation.start(
+                        Operator.simulated(folder, 2),
+                        Map.of(KafkaAccess.SERVERS, first.bootstrapServers()),
+                        Distribution.find(),
+                        Progress.SILENT)) {
+            Operator before = new Operator(first.bootstrapServers());
+            before.awaitClusters(2);
+            raiseEpoch(federation);
+            publishToEachCluster(before, federation);
+            List<String> pods = Operator.pods(federation, null);
+            List<String> places = places(before);
+            Path backup = Files.writeString(folder.resolve("backup.jsonl"), before.run("backup"));
+
+            first.kill();
+            List<String> processes = federation.productNames();
+            processes.forEach(name -> federation.product(name).kill());
+            federation.etcd().replaceEmpty();
+            try (Broker second = Broker.start("second", folder.resolve("second"), false)) {
+                Map<String, String> kafka = Map.of(KafkaAccess.SERVERS, second.bootstrapServers());
+                Operator after = new Operator(second.bootstrapServers());
+                assertThat(after.attempt("backup").code())
+                        .as("a backup of the empty Kafka")
+                        .isEqualTo(ExitCode.NOT_ACCEPTED);
+                processes.forEach(name -> federation.startSuccessor(name, Distribution.find(), kafka));
+
+                eventually(() -> assertThat(after.attempt("restore", "-f", backup.toString(), "--timeout", "2s")
+                                .err())
+                        .contains("run adopt-etcd"));
+                assertThat(after.get("apps")).isEmpty();
+                after.awaitClusters(2);
+                after.run("adopt-etcd", "qonnect", "--etcd", federation.etcdEndpoints());
+
+                assertThat(after.run("restore", "-f", backup.toString())).contains("2 of 2 applications published");
+                eventually(() -> assertThat(places(after)).isEqualTo(places));
+                assertThat(Operator.pods(federation, null)).hasSize(2).isEqualTo(pods);
+                assertThat(after.run("restore", "-f", backup.toString())).contains("0 of 2 applications published");
+            }
+        }
+    }
+
+    /** Publishes two equal applications, each while only one cluster is open. One of them is not where it is best. */
+    private void publishToEachCluster(Operator operator, Federation federation) throws IOException {
+        for (PaperCluster closed : federation.clusters()) {
+            String name = "not-in-" + closed.name();
+            Path file = Files.writeString(
+                    folder.resolve(name + ".yaml"), Operator.application(name) + "  rescheduling: {cooldown: 1h}\n");
+            operator.run("cordon", closed.name());
+            operator.run("publish", "-f", file.toString());
+            eventually(() -> assertThat(places(operator))
+                    .anyMatch(place -> place.startsWith(name) && place.endsWith("Serving")));
+            operator.run("uncordon", closed.name());
+        }
+    }
+
+    /** Lets the agents act on an epoch that a new etcd does not reach by itself. */
+    private static void raiseEpoch(Federation federation) {
+        new EtcdGateway(federation.etcdEndpoints()).put(LeaseKeys.base("qonnect"), "100");
+        federation.lead(1).terminate();
+        federation.startSuccessor("lead-1", Distribution.find(), Map.of()).awaitReady();
+    }
+
+    private static List<String> places(Operator operator) {
+        return operator.get("components").stream()
+                .map(component -> Stream.of("application", "cluster", "state")
+                        .map(field -> component.path(field).asText())
+                        .collect(Collectors.joining(" ")))
+                .toList();
+    }
+}

@@ -1,0 +1,149 @@
+package io.qonnect.routes.metrics;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Metrics;
+import io.micrometer.core.instrument.Timer;
+import io.qonnect.kb.decision.Choice;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Trigger;
+import io.qonnect.kb.event.Event;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.routes.copies.Cause;
+import io.qonnect.routes.lead.Arrival;
+import io.qonnect.routes.lead.Input;
+import io.qonnect.routes.lead.LeadCore;
+import io.qonnect.routes.lead.LeadView.ComponentState;
+import io.qonnect.routes.leadership.Leadership;
+import io.qonnect.telemetry.Telemetry;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows the inputs of a replica's core and keeps its metrics. Only the leader counts, so sums over all replicas are
+ * right. Called from the loop alone.
+ */
+public final class LeadMetrics {
+    private static final long GAUGE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final LeadCore core;
+    private final StateGauges gauges = new StateGauges();
+    private final Map<String, Counter> decisions =
+            byCause("qonnect.decisions", "Decisions that changed an application");
+    private final Map<String, Counter> moves =
+            byCause("qonnect.moves", "Components for which another cluster was chosen");
+    private final Timer served = Timer.builder("qonnect.wish.served")
+            .description("Time from an accepted wish until all its components are as wished")
+            .serviceLevelObjectives(IntStream.of(
+                            100, 250, 500, 1_000, 2_500, 5_000, 10_000, 20_000, 30_000, 60_000, 120_000, 300_000,
+                            600_000)
+                    .mapToObj(Duration::ofMillis)
+                    .toArray(Duration[]::new))
+            .register(Metrics.globalRegistry);
+
+    /** Arrival times of the wishes that are not served yet. */
+    private final Map<AppKey, Long> waiting = new HashMap<>();
+
+    private final Map<String, Long> lastReports = new HashMap<>();
+    private final long started = System.nanoTime();
+    private long updated = started - GAUGE_INTERVAL_NANOS;
+    private boolean caughtUp;
+
+    public LeadMetrics(LeadCore core) {
+        this.core = core;
+    }
+
+    /** Creates a counter for each cause, as Prometheus would miss the first increase of one that appears later. */
+    private static Map<String, Counter> byCause(String name, String description) {
+        return Stream.of(Cause.values())
+                .collect(Collectors.toMap(
+                        Cause::name,
+                        cause -> Counter.builder(name)
+                                .description(description)
+                                .tag("cause", cause.name())
+                                .register(Metrics.globalRegistry)));
+    }
+
+    /** Notes an input that the core is about to handle. */
+    public void before(Arrival arrival, Input input) {
+        if (input instanceof Input.ReportRead read && !read.old()) {
+            lastReports.put(read.cluster(), arrival.nanos());
+        } else if (input instanceof Input.WishRead read && caughtUp) {
+            AppKey application = read.wish().application();
+            if (read.wish().generation() > core.view().generation(application)) {
+                waiting.put(application, arrival.nanos());
+            }
+        }
+    }
+
+    /** Notes an input that the core has handled. */
+    public void after(Arrival arrival, Input input) {
+        AppKey application = subject(input);
+        if (application == null || !waiting.containsKey(application)) {
+            return;
+        }
+        Collection<ComponentState> states = core.view().components(application).values();
+        if (states.stream().allMatch(state -> state == ComponentState.AsWished)) {
+            long since = waiting.remove(application);
+            if (leads() && !states.isEmpty()) {
+                served.record(arrival.nanos() - since, TimeUnit.NANOSECONDS);
+            }
+        }
+    }
+
+    private static @Nullable AppKey subject(Input input) {
+        if (input instanceof Input.ReportRead read) {
+            ComponentReport report = read.report().component();
+            return report == null ? null : report.component().application();
+        }
+        if (input instanceof Input.WishRead read) {
+            return read.wish().application();
+        }
+        return input instanceof Input.DecisionRead read ? read.decision().application() : null;
+    }
+
+    /** Counts an effective decision, and the moves that it begins. */
+    public void decided(@Nullable Decision before, Decision decision) {
+        Trigger trigger = decision.trigger();
+        if (!leads() || trigger == null || decision.kind() != Decision.Kind.Change) {
+            return;
+        }
+        Optional.ofNullable(decisions.get(trigger.type())).ifPresent(Counter::increment);
+        for (Choice choice : decision.choices()) {
+            Choice old = before == null ? null : before.choice(choice.component());
+            if (old != null && !old.cluster().equals(choice.cluster())) {
+                Optional.ofNullable(moves.get(trigger.type())).ifPresent(Counter::increment);
+            }
+        }
+    }
+
+    /** Counts an event that the replica sends. */
+    public void told(Event event) {
+        Counter.builder("qonnect.events")
+                .description("Events that the leads have sent")
+                .tags("reason", event.reason(), "severity", event.severity().name())
+                .register(Metrics.globalRegistry)
+                .increment();
+    }
+
+    /** Updates the gauges, at most once a second. Call this only when the replica has read all topics. */
+    public void update(long nanos) {
+        caughtUp = true;
+        if (Telemetry.hasMetrics() && nanos - updated >= GAUGE_INTERVAL_NANOS) {
+            updated = nanos;
+            gauges.update(core, cluster -> (nanos - lastReports.getOrDefault(cluster, started)) / 1e9);
+        }
+    }
+
+    private boolean leads() {
+        return core.phase() == Leadership.Phase.Leading;
+    }
+}

@@ -1,0 +1,91 @@
+package io.qonnect.routes.metrics;
+
+import io.micrometer.core.instrument.Metrics;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.routes.lead.LeadCore;
+import io.qonnect.routes.lead.LeadView;
+import io.qonnect.routes.lead.LeadView.ComponentState;
+import io.qonnect.routes.leadership.Leadership;
+import io.qonnect.routes.liveness.ClusterState;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+
+/** The gauges of a replica. Standbys have them too, so that a change of the leader does not reset an alert. */
+final class StateGauges {
+    private final MultiGauge leader = gauge("lead.leader", "Whether this replica leads");
+    private final MultiGauge epoch = gauge("lead.epoch", "Epoch of the newest term in the log of decisions");
+    private final MultiGauge massFailure =
+            gauge("mass.failure", "Whether so many clusters are silent that none is replaced");
+    private final MultiGauge clusterState =
+            gauge("cluster.state", "1 for the state that a cluster is in, 0 for the others");
+    private final MultiGauge reportAge = gauge("cluster.report.age.seconds", "Time since the last report of a cluster");
+    private final MultiGauge applications = gauge("applications", "Applications that are wanted");
+    private final MultiGauge components = gauge("components", "Components by their state");
+    private final MultiGauge notAsWished =
+            gauge("component.not.as.wished", "1 for each component that is not as wished");
+
+    private static MultiGauge gauge(String name, String description) {
+        return MultiGauge.builder("qonnect." + name).description(description).register(Metrics.globalRegistry);
+    }
+
+    /** @param silence seconds since the last report of a cluster */
+    void update(LeadCore core, ToDoubleFunction<String> silence) {
+        LeadView view = core.view();
+        set(leader, core.phase() == Leadership.Phase.Leading ? 1 : 0);
+        set(epoch, core.fold().epoch());
+        set(massFailure, view.isMassFailure() ? 1 : 0);
+        List<MultiGauge.Row<?>> states = new ArrayList<>();
+        List<MultiGauge.Row<?>> ages = new ArrayList<>();
+        view.clusters().forEach((cluster, now) -> {
+            for (ClusterState state : ClusterState.values()) {
+                states.add(MultiGauge.Row.of(Tags.of("cluster", cluster, "state", state.name()), state == now ? 1 : 0));
+            }
+            ages.add(MultiGauge.Row.of(Tags.of("cluster", cluster), silence.applyAsDouble(cluster)));
+        });
+        clusterState.register(states, true);
+        reportAge.register(ages, true);
+        updateComponents(view);
+    }
+
+    private void updateComponents(LeadView view) {
+        Map<ComponentState, Integer> counts = new EnumMap<>(ComponentState.class);
+        List<MultiGauge.Row<?>> others = new ArrayList<>();
+        int wanted = 0;
+        for (AppKey application : view.applications()) {
+            Map<String, ComponentState> states = view.components(application);
+            wanted += states.isEmpty() ? 0 : 1;
+            states.forEach((component, state) -> {
+                counts.merge(state, 1, Integer::sum);
+                if (state != ComponentState.AsWished) {
+                    others.add(MultiGauge.Row.of(
+                            Tags.of(
+                                    "application",
+                                    application.toString(),
+                                    "component",
+                                    component,
+                                    "state",
+                                    state.name()),
+                            1));
+                }
+            });
+        }
+        set(applications, wanted);
+        components.register(
+                Stream.of(ComponentState.values())
+                        .<MultiGauge.Row<?>>map(state ->
+                                MultiGauge.Row.of(Tags.of("state", state.name()), counts.getOrDefault(state, 0)))
+                        .toList(),
+                true);
+        notAsWished.register(others, true);
+    }
+
+    private static void set(MultiGauge gauge, long value) {
+        gauge.register(List.<MultiGauge.Row<?>>of(MultiGauge.Row.of(Tags.empty(), value)), true);
+    }
+}

@@ -1,0 +1,5 @@
+/** The metrics of a lead. They are listed in docs/monitoring.md. */
+@NullMarked
+package io.qonnect.routes.metrics;
+
+import org.jspecify.annotations.NullMarked;

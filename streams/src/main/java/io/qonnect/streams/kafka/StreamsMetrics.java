@@ -1,0 +1,39 @@
+package io.qonnect.streams.kafka;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Metrics;
+import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.streams.core.Effect;
+import java.util.Map;
+import java.util.Optional;
+
+/** Counts the effects of the cores. Counters exist from the start, or Prometheus would miss their first increase. */
+final class StreamsMetrics {
+    private static final Map<String, Counter> WISHES = Map.of(
+            "SpecAccepted", wishes("accepted"), "SpecRefused", wishes("refused"), "SpecUnchanged", wishes("unchanged"));
+    private static final Counter DEAD_LETTERS = Counter.builder("qonnect.dead.letters")
+            .description("Records that were refused: wishes, registrations and reports")
+            .register(Metrics.globalRegistry);
+    private static final Counter SHEETS = Counter.builder("qonnect.score.sheets")
+            .description("Score sheets that were written")
+            .register(Metrics.globalRegistry);
+
+    private StreamsMetrics() {}
+
+    private static Counter wishes(String outcome) {
+        return Counter.builder("qonnect.wishes")
+                .description("Wishes that Intake has read")
+                .tag("outcome", outcome)
+                .register(Metrics.globalRegistry);
+    }
+
+    static void count(Effect effect) {
+        if (effect instanceof Effect.Tell tell) {
+            Optional.ofNullable(WISHES.get(tell.reason())).ifPresent(Counter::increment);
+        } else if (effect instanceof Effect.Refuse) {
+            DEAD_LETTERS.increment();
+        } else if (effect instanceof Effect.Publish publish && publish.value() instanceof ScoreSheet) {
+            SHEETS.increment();
+        }
+    }
+}

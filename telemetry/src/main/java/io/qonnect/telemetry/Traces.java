@@ -1,0 +1,48 @@
+package io.qonnect.telemetry;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records the steps of a wish as spans. A step reads a record and writes others, so a span is recorded when the step
+ * ends, and its {@code traceparent} goes into the records that the step writes. OpenTelemetry is loaded only when an
+ * endpoint is set.
+ */
+public final class Traces {
+    private static final List<String> ENDPOINTS =
+            List.of("OTEL_EXPORTER_OTLP_ENDPOINT", "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT");
+
+    private static volatile @Nullable SpanRecorder recorder;
+
+    private Traces() {}
+
+    /** Starts to send spans if the environment names an endpoint. Returns why its settings cannot be used. */
+    public static synchronized Optional<String> start(Map<String, String> environment, String process, String version) {
+        boolean wanted = ENDPOINTS.stream()
+                .anyMatch(name -> !environment.getOrDefault(name, "").isBlank());
+        if (!wanted || recorder != null) {
+            return Optional.empty();
+        }
+        try {
+            recorder = new SpanRecorder(environment, process, version);
+            return Optional.empty();
+        } catch (RuntimeException invalid) {
+            return Optional.of("The OTEL_* variables cannot be used: " + invalid.getMessage());
+        }
+    }
+
+    /**
+     * Records a step that ends now.
+     *
+     * @param parent {@code traceparent} of the record that caused the step; null = a new trace begins
+     * @return {@code traceparent} for the records that the step writes; without an endpoint that is the parent
+     */
+    public static @Nullable String span(
+            String name, @Nullable String parent, Instant begun, Map<String, String> attributes) {
+        SpanRecorder started = recorder;
+        return started == null ? parent : started.record(name, parent, begun, attributes);
+    }
+}
