@@ -48,6 +48,29 @@ rbac:
   # false: the service accounts and their roles are there already, by `./qonnect rbac | kubectl apply -f -`.
   create: true
 
+metrics:
+  # Serves /metrics, /livez and /readyz.
+  enabled: false
+  # 127.0.0.1: for sidecars and port-forward only. 0.0.0.0 or "[::]": for other pods too, without authentication.
+  host: 127.0.0.1
+  # Named "metrics" in the pod.
+  port: 9464
+  podMonitor:
+    # A PodMonitor for the Prometheus Operator. It switches metrics on, at 0.0.0.0.
+    enabled: false
+  # Labels by which your Prometheus selects the Prometheus Operator's objects.
+  labels: {}
+
+traces:
+  # An OTLP/HTTP endpoint, such as http://collector:4318. Empty: no spans are sent.
+  endpoint: ""
+
+networkPolicy:
+  # A NetworkPolicy that closes all ports that are not needed.
+  enabled: false
+  # Who may read metrics, as `from` of a NetworkPolicy. Empty: everybody.
+  metricsFrom: []
+
 # For the pods of both.
 podSecurityContext:
   runAsNonRoot: true

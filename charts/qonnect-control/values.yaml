@@ -43,6 +43,35 @@ streams:
     requests: {cpu: 100m, memory: 192Mi}
     limits: {memory: 768Mi}
 
+metrics:
+  # Serves /metrics, /livez and /readyz.
+  enabled: false
+  # 127.0.0.1: for sidecars and port-forward only. 0.0.0.0 or "[::]": for other pods too, without authentication.
+  host: 127.0.0.1
+  # Named "metrics" in the pod.
+  port: 9464
+  podMonitor:
+    # A PodMonitor for the Prometheus Operator. It switches metrics on, at 0.0.0.0.
+    enabled: false
+  rules:
+    # A PrometheusRule with the alerts of files/alerts.yaml.
+    enabled: false
+  dashboard:
+    # A ConfigMap with files/dashboard.json, labelled for Grafana's sidecar.
+    enabled: false
+  # Labels by which your Prometheus selects the Prometheus Operator's objects.
+  labels: {}
+
+traces:
+  # An OTLP/HTTP endpoint, such as http://collector:4318. Empty: no spans are sent.
+  endpoint: ""
+
+networkPolicy:
+  # A NetworkPolicy that closes all ports that are not needed.
+  enabled: false
+  # Who may read metrics, as `from` of a NetworkPolicy. Empty: everybody.
+  metricsFrom: []
+
 # Settings for the pods of both leads and Streams.
 podSecurityContext:
   runAsNonRoot: true

@@ -1,4 +1,4 @@
-{{- define "qonnect.labels" -}}
+{{- define "qonnect-agent.labels" -}}
 app.kubernetes.io/name: {{ .Chart.Name }}
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
 app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
@@ -7,7 +7,7 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version | replace "+" "_" }}
 {{- end }}
 
 {{/* Everything that is missing, at once. What is there and wrong, values.schema.json refuses. */}}
-{{- define "qonnect.check" -}}
+{{- define "qonnect-agent.check" -}}
 {{- $missing := list }}
 {{- if ne .Release.Namespace "qonnect-system" }}
 {{- $missing = append $missing (printf "The namespace is %q; the agent keeps what it must remember in qonnect-system. Add: --namespace qonnect-system --create-namespace" .Release.Namespace) }}
@@ -22,12 +22,14 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version | replace "+" "_" }}
 {{- $missing = append $missing "image.repository is not set; there is no public image. Build and push it (docs/installing.md), and add: --set image.repository=REGISTRY/qonnect-agent" }}
 {{- end }}
 {{- if $missing }}
-{{- fail (printf "\n\n- %s\n" (join "\n- " $missing)) }}
+{{- /* As a part of another chart, this chart has its values under its name. */}}
+{{- $prefix := ternary (printf "%s." .Chart.Name) "" (contains "/charts/" .Template.BasePath) }}
+{{- fail (printf "\n\n- %s\n" (join "\n- " $missing | replace "--set " (print "--set " $prefix))) }}
 {{- end }}
 {{- end }}
 
 {{/* What the pods of agent and watchdog share. */}}
-{{- define "qonnect.pod" -}}
+{{- define "qonnect-agent.pod" -}}
 enableServiceLinks: false
 {{- with .Values.imagePullSecrets }}
 imagePullSecrets: {{- toYaml . | nindent 2 }}
@@ -41,11 +43,11 @@ priorityClassName: {{ . }}
 {{- with .Values.nodeSelector }}
 nodeSelector: {{- toYaml . | nindent 2 }}
 {{- end }}
-{{- include "qonnect.tolerations" .Values.tolerations }}
+{{- include "qonnect-agent.tolerations" .Values.tolerations }}
 {{- end }}
 
 {{/* Those of the values, and a short stay on a node that is lost, where the values say nothing of it. */}}
-{{- define "qonnect.tolerations" -}}
+{{- define "qonnect-agent.tolerations" -}}
 {{- $given := list }}
 {{- range . }}{{ $given = append $given (.key | default "") }}{{ end }}
 tolerations:
@@ -61,7 +63,7 @@ tolerations:
 {{- end }}
 
 {{/* What their containers share. */}}
-{{- define "qonnect.container" -}}
+{{- define "qonnect-agent.container" -}}
 image: "{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
 imagePullPolicy: {{ .Values.image.pullPolicy }}
 securityContext:
@@ -71,9 +73,10 @@ securityContext:
 readinessProbe:
   exec: {command: [test, -f, /tmp/ready]}
   periodSeconds: 5
+{{- include "qonnect-agent.metricsPort" . }}
 {{- end }}
 
 {{- /* The connectivity driver. `helm upgrade --reuse-values` may bring values that have no connectivity. */}}
-{{- define "qonnect.driver" -}}
+{{- define "qonnect-agent.driver" -}}
 {{ (.Values.connectivity).driver | default "values" }}
 {{- end }}

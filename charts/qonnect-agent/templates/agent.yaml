@@ -1,11 +1,11 @@
-{{- include "qonnect.check" . }}
+{{- include "qonnect-agent.check" . }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: qonnect-agent
   namespace: {{ .Release.Namespace }}
   labels:
-    {{- include "qonnect.labels" . | nindent 4 }}
+    {{- include "qonnect-agent.labels" . | nindent 4 }}
     app.kubernetes.io/component: agent
 spec:
   replicas: 1
@@ -17,20 +17,20 @@ spec:
   template:
     metadata:
       labels:
-        {{- include "qonnect.labels" . | nindent 8 }}
+        {{- include "qonnect-agent.labels" . | nindent 8 }}
         app.kubernetes.io/component: agent
       {{- with .Values.podAnnotations }}
       annotations: {{- toYaml . | nindent 8 }}
       {{- end }}
     spec:
       serviceAccountName: qonnect-agent
-      {{- include "qonnect.pod" . | nindent 6 }}
+      {{- include "qonnect-agent.pod" . | nindent 6 }}
       # the last heartbeat, after which the leads wait for the next agent, is tried for 20 s
       terminationGracePeriodSeconds: 45
       containers:
         - name: agent
           command: [qonnect-agent]
-          {{- include "qonnect.container" . | nindent 10 }}
+          {{- include "qonnect-agent.container" . | nindent 10 }}
           resources: {{- toYaml .Values.resources | nindent 12 }}
           env:
             - {name: QONNECT_CLUSTER, value: {{ .Values.cluster | quote }}}
@@ -41,10 +41,11 @@ spec:
             - {name: QONNECT_PROFILE, value: {{ .Values.profile | quote }}}
             - {name: QONNECT_SYSTEM_ID, value: {{ .Values.systemId | quote }}}
             - {name: QONNECT_READY_FILE, value: /tmp/ready}
+            {{- include "qonnect-agent.telemetryEnv" . | nindent 12 }}
             {{- with .Values.latencyTo }}
             - {name: QONNECT_LATENCY_TO, value: {{ . | quote }}}
             {{- end }}
-            {{- if ne (include "qonnect.driver" .) "values" }}
+            {{- if ne (include "qonnect-agent.driver" .) "values" }}
             - {name: QONNECT_PROBE_ADDRESS, value: "0.0.0.0:7946"}
             {{- end }}
             {{- with .Values.extraEnv }}

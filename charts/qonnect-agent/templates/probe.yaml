@@ -1,4 +1,4 @@
-{{- if ne (include "qonnect.driver" .) "values" }}
+{{- if ne (include "qonnect-agent.driver" .) "values" }}
 # The agent reports the addresses of this Service, and the agents of other clusters connect to them.
 apiVersion: v1
 kind: Service
@@ -6,7 +6,7 @@ metadata:
   name: qonnect-probe
   namespace: {{ .Release.Namespace }}
   labels:
-    {{- include "qonnect.labels" . | nindent 4 }}
+    {{- include "qonnect-agent.labels" . | nindent 4 }}
     qonnect.io/export: probe
 spec:
   type: {{ get (dict "nodes" "NodePort" "load-balancer" "LoadBalancer") (.Values.connectivity.expose | default "") | default "ClusterIP" }}

@@ -5,7 +5,7 @@ metadata:
   name: qonnect-watchdog
   namespace: {{ .Release.Namespace }}
   labels:
-    {{- include "qonnect.labels" . | nindent 4 }}
+    {{- include "qonnect-agent.labels" . | nindent 4 }}
     app.kubernetes.io/component: watchdog
 spec:
   # two, on two nodes: one of them does not die with the agent
@@ -15,7 +15,7 @@ spec:
   template:
     metadata:
       labels:
-        {{- include "qonnect.labels" . | nindent 8 }}
+        {{- include "qonnect-agent.labels" . | nindent 8 }}
         app.kubernetes.io/component: watchdog
       {{- with .Values.podAnnotations }}
       annotations: {{- toYaml . | nindent 8 }}
@@ -31,15 +31,16 @@ spec:
           matchLabelKeys: [pod-template-hash]
           labelSelector:
             matchLabels: {app.kubernetes.io/component: watchdog, app.kubernetes.io/instance: {{ .Release.Name | quote }}}
-      {{- include "qonnect.pod" . | nindent 6 }}
+      {{- include "qonnect-agent.pod" . | nindent 6 }}
       containers:
         - name: watchdog
           command: [qonnect-watchdog]
-          {{- include "qonnect.container" . | nindent 10 }}
+          {{- include "qonnect-agent.container" . | nindent 10 }}
           resources: {{- toYaml .Values.watchdog.resources | nindent 12 }}
           env:
             - {name: QONNECT_PROFILE, value: {{ .Values.profile | quote }}}
             - {name: QONNECT_READY_FILE, value: /tmp/ready}
+            {{- include "qonnect-agent.telemetryEnv" . | nindent 12 }}
             {{- with .Values.extraEnv }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
@@ -55,7 +56,7 @@ metadata:
   name: qonnect-watchdog
   namespace: {{ .Release.Namespace }}
   labels:
-    {{- include "qonnect.labels" . | nindent 4 }}
+    {{- include "qonnect-agent.labels" . | nindent 4 }}
     app.kubernetes.io/component: watchdog
 spec:
   maxUnavailable: 1

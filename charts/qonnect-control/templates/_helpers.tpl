@@ -1,4 +1,4 @@
-{{- define "qonnect.labels" -}}
+{{- define "qonnect-control.labels" -}}
 app.kubernetes.io/name: {{ .Chart.Name }}
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
 app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
@@ -7,7 +7,7 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version | replace "+" "_" }}
 {{- end }}
 
 {{/* Reports all missing values at once. values.schema.json rejects wrong ones. */}}
-{{- define "qonnect.check" -}}
+{{- define "qonnect-control.check" -}}
 {{- $missing := list }}
 {{- if not .Values.kafka.bootstrapServers }}
 {{- $missing = append $missing "kafka.bootstrapServers is not set; it must be where Kafka is, which this chart does not bring. Add: --set kafka.bootstrapServers=HOST:PORT" }}
@@ -19,12 +19,14 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version | replace "+" "_" }}
 {{- $missing = append $missing "image.repository is not set; there is no public image. Build and push it (docs/installing.md), and add: --set image.repository=REGISTRY/qonnect-control" }}
 {{- end }}
 {{- if $missing }}
-{{- fail (printf "\n\n- %s\n" (join "\n- " $missing)) }}
+{{- /* As a part of another chart, this chart has its values under its name. */}}
+{{- $prefix := ternary (printf "%s." .Chart.Name) "" (contains "/charts/" .Template.BasePath) }}
+{{- fail (printf "\n\n- %s\n" (join "\n- " $missing | replace "--set " (print "--set " $prefix))) }}
 {{- end }}
 {{- end }}
 
 {{/* Pod settings shared by leads and Streams. Takes the root and the component. */}}
-{{- define "qonnect.pod" -}}
+{{- define "qonnect-control.pod" -}}
 {{- $selector := dict "app.kubernetes.io/component" .component "app.kubernetes.io/instance" .root.Release.Name }}
 {{- with .root.Values }}
 # the pods talk only to Kafka and etcd
@@ -42,7 +44,7 @@ priorityClassName: {{ . }}
 {{- with .nodeSelector }}
 nodeSelector: {{- toYaml . | nindent 2 }}
 {{- end }}
-{{- include "qonnect.tolerations" .tolerations }}
+{{- include "qonnect-control.tolerations" .tolerations }}
 {{- end }}
 # Replicas are spread over nodes and zones. A replica waits for room on its node rather than sharing another.
 topologySpreadConstraints:
@@ -70,7 +72,7 @@ affinity:
 {{- end }}
 
 {{/* Tolerations from the values, and short ones for lost nodes unless the values set them. */}}
-{{- define "qonnect.tolerations" -}}
+{{- define "qonnect-control.tolerations" -}}
 {{- $given := list }}
 {{- range . }}{{ $given = append $given (.key | default "") }}{{ end }}
 tolerations:
@@ -86,7 +88,7 @@ tolerations:
 {{- end }}
 
 {{/* Container settings shared by leads and Streams. */}}
-{{- define "qonnect.container" -}}
+{{- define "qonnect-control.container" -}}
 image: "{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
 imagePullPolicy: {{ .Values.image.pullPolicy }}
 securityContext:
@@ -96,9 +98,10 @@ securityContext:
 readinessProbe:
   exec: {command: [test, -f, /tmp/ready]}
   periodSeconds: 5
+{{- include "qonnect-control.metricsPort" . }}
 {{- end }}
 
-{{- define "qonnect.env" -}}
+{{- define "qonnect-control.env" -}}
 - name: QONNECT_NAME
   valueFrom: {fieldRef: {fieldPath: metadata.name}}
 - {name: QONNECT_BOOTSTRAP_SERVERS, value: {{ .Values.kafka.bootstrapServers | quote }}}
@@ -107,16 +110,17 @@ readinessProbe:
 {{- end }}
 - {name: QONNECT_PROFILE, value: {{ .Values.profile | quote }}}
 - {name: QONNECT_READY_FILE, value: /tmp/ready}
+{{- include "qonnect-control.telemetryEnv" . }}
 {{- end }}
 
-{{- define "qonnect.mounts" -}}
+{{- define "qonnect-control.mounts" -}}
 - {name: tmp, mountPath: /tmp}
 {{- if .Values.kafka.secret }}
 - {name: kafka, mountPath: /etc/qonnect/kafka, readOnly: true}
 {{- end }}
 {{- end }}
 
-{{- define "qonnect.volumes" -}}
+{{- define "qonnect-control.volumes" -}}
 - name: tmp
   emptyDir: {}
 {{- with .Values.kafka.secret }}
@@ -126,10 +130,10 @@ readinessProbe:
 {{- end }}
 
 {{/* Metadata for each object. Takes the root and the component. */}}
-{{- define "qonnect.metadata" -}}
+{{- define "qonnect-control.metadata" -}}
 name: {{ .root.Release.Name }}-{{ .component }}
 namespace: {{ .root.Release.Namespace }}
 labels:
-  {{- include "qonnect.labels" .root | nindent 2 }}
+  {{- include "qonnect-control.labels" .root | nindent 2 }}
   app.kubernetes.io/component: {{ .component }}
 {{- end }}

@@ -4,7 +4,7 @@
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  {{- include "qonnect.metadata" (dict "root" $ "component" .) | nindent 2 }}
+  {{- include "qonnect-control.metadata" (dict "root" $ "component" .) | nindent 2 }}
 spec:
   maxUnavailable: 1
   unhealthyPodEvictionPolicy: AlwaysAllow

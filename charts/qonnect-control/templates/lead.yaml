@@ -1,9 +1,9 @@
-{{- include "qonnect.check" . }}
+{{- include "qonnect-control.check" . }}
 {{- $lead := dict "root" . "component" "lead" }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  {{- include "qonnect.metadata" $lead | nindent 2 }}
+  {{- include "qonnect-control.metadata" $lead | nindent 2 }}
 spec:
   replicas: {{ .Values.lead.replicas }}
   selector:
@@ -11,20 +11,20 @@ spec:
   template:
     metadata:
       labels:
-        {{- include "qonnect.labels" . | nindent 8 }}
+        {{- include "qonnect-control.labels" . | nindent 8 }}
         app.kubernetes.io/component: lead
       {{- with .Values.podAnnotations }}
       annotations: {{- toYaml . | nindent 8 }}
       {{- end }}
     spec:
-      {{- include "qonnect.pod" $lead | nindent 6 }}
+      {{- include "qonnect-control.pod" $lead | nindent 6 }}
       containers:
         - name: lead
           command: [qonnect-lead]
-          {{- include "qonnect.container" . | nindent 10 }}
+          {{- include "qonnect-control.container" . | nindent 10 }}
           resources: {{- toYaml .Values.lead.resources | nindent 12 }}
           env:
-            {{- include "qonnect.env" . | nindent 12 }}
+            {{- include "qonnect-control.env" . | nindent 12 }}
             - {name: QONNECT_SYSTEM_ID, value: {{ .Values.systemId | quote }}}
             - {name: QONNECT_ETCD_ENDPOINTS, value: {{ .Values.etcd.endpoints | quote }}}
             {{- if .Values.etcd.caSecret }}
@@ -46,7 +46,7 @@ spec:
             {{- toYaml . | nindent 12 }}
             {{- end }}
           volumeMounts:
-            {{- include "qonnect.mounts" . | nindent 12 }}
+            {{- include "qonnect-control.mounts" . | nindent 12 }}
             {{- if .Values.etcd.caSecret }}
             - {name: etcd-ca, mountPath: /etc/qonnect/etcd-ca, readOnly: true}
             {{- end }}
@@ -60,7 +60,7 @@ spec:
             - {name: routes, mountPath: /etc/qonnect/routes, readOnly: true}
             {{- end }}
       volumes:
-        {{- include "qonnect.volumes" . | nindent 8 }}
+        {{- include "qonnect-control.volumes" . | nindent 8 }}
         {{- with .Values.etcd.caSecret }}
         - name: etcd-ca
           secret: {secretName: {{ . | quote }}}

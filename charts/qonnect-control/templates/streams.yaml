@@ -3,7 +3,7 @@ apiVersion: apps/v1
 # not a StatefulSet, which would not replace an instance on a lost node until that node is back or deleted
 kind: Deployment
 metadata:
-  {{- include "qonnect.metadata" $streams | nindent 2 }}
+  {{- include "qonnect-control.metadata" $streams | nindent 2 }}
 spec:
   replicas: {{ .Values.streams.replicas }}
   selector:
@@ -11,31 +11,31 @@ spec:
   template:
     metadata:
       labels:
-        {{- include "qonnect.labels" . | nindent 8 }}
+        {{- include "qonnect-control.labels" . | nindent 8 }}
         app.kubernetes.io/component: streams
       {{- with .Values.podAnnotations }}
       annotations: {{- toYaml . | nindent 8 }}
       {{- end }}
     spec:
-      {{- include "qonnect.pod" $streams | nindent 6 }}
+      {{- include "qonnect-control.pod" $streams | nindent 6 }}
       # the two Kafka Streams applications get 10 s each to close
       terminationGracePeriodSeconds: 40
       containers:
         - name: streams
           command: [qonnect-streams]
-          {{- include "qonnect.container" . | nindent 10 }}
+          {{- include "qonnect-control.container" . | nindent 10 }}
           resources: {{- toYaml .Values.streams.resources | nindent 12 }}
           env:
-            {{- include "qonnect.env" . | nindent 12 }}
+            {{- include "qonnect-control.env" . | nindent 12 }}
             - {name: QONNECT_STATE_DIR, value: /var/lib/qonnect/state}
             {{- with .Values.extraEnv }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
           volumeMounts:
-            {{- include "qonnect.mounts" . | nindent 12 }}
+            {{- include "qonnect-control.mounts" . | nindent 12 }}
             - {name: state, mountPath: /var/lib/qonnect}
       volumes:
-        {{- include "qonnect.volumes" . | nindent 8 }}
+        {{- include "qonnect-control.volumes" . | nindent 8 }}
         # the state is restored from Kafka at every start
         - name: state
           emptyDir: {}

@@ -1,0 +1,68 @@
+{{/* Labels of an object. Takes the root and the component. */}}
+{{- define "qonnect.labels" -}}
+{{ include "qonnect.selector" . }}
+app.kubernetes.io/name: {{ .root.Chart.Name }}
+app.kubernetes.io/managed-by: {{ .root.Release.Service }}
+{{- end }}
+
+{{- define "qonnect.selector" -}}
+app.kubernetes.io/component: {{ .component }}
+app.kubernetes.io/instance: {{ .root.Release.Name | quote }}
+{{- end }}
+
+{{- define "qonnect.metadata" -}}
+name: qonnect-{{ .component }}
+namespace: {{ .root.Release.Namespace }}
+labels: {{- include "qonnect.labels" . | nindent 2 }}
+{{- end }}
+
+{{/* Pod settings that comply with the restricted Pod Security Standard. Takes the root. */}}
+{{- define "qonnect.pod" -}}
+automountServiceAccountToken: false
+enableServiceLinks: false
+securityContext: {runAsNonRoot: true, runAsUser: 1000, fsGroup: 1000, seccompProfile: {type: RuntimeDefault}}
+{{- with .Values.control.imagePullSecrets }}
+imagePullSecrets: {{- toYaml . | nindent 2 }}
+{{- end }}
+{{- end }}
+
+{{- define "qonnect.container" -}}
+securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
+{{- end }}
+
+{{/* The volume "data" of a StatefulSet. Takes its size. */}}
+{{- define "qonnect.claim" -}}
+volumeClaimTemplates:
+  - metadata: {name: data}
+    spec:
+      accessModes: [ReadWriteOnce]
+      resources: {requests: {storage: {{ . }}}}
+{{- end }}
+
+{{/* A Service and a NetworkPolicy for a server. Takes the root, the component, the Service's name and the port. */}}
+{{- define "qonnect.access" -}}
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ .service }}
+  namespace: {{ .root.Release.Namespace }}
+  labels: {{- include "qonnect.labels" . | nindent 4 }}
+spec:
+  selector: {{- include "qonnect.selector" . | nindent 4 }}
+  ports:
+    - {name: tcp-clients, port: {{ .port }}}
+{{- if .root.Values.networkPolicy.enabled }}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {{- include "qonnect.metadata" . | nindent 2 }}
+spec:
+  podSelector:
+    matchLabels: {{- include "qonnect.selector" . | nindent 6 }}
+  policyTypes: [Ingress]
+  ingress:
+    - from:
+        - podSelector: {matchLabels: {app.kubernetes.io/instance: {{ .root.Release.Name | quote }}}}
+      ports: [{port: {{ .port }}}]
+{{- end }}
+{{- end }}

@@ -1,0 +1,49 @@
+{{- if and .Values.agent.enabled .Values.join.enabled .Release.IsInstall }}
+{{- $join := dict "root" . "component" "join" }}
+{{- $control := .Values.control }}
+# This is no hook: with --wait, hooks run only after the agent is ready, which needs the registration.
+apiVersion: batch/v1
+kind: Job
+metadata: {{- include "qonnect.metadata" $join | nindent 2 }}
+spec:
+  # Each attempt waits 10 s for Kafka; together they allow about 20 minutes for its start.
+  backoffLimit: 8
+  template:
+    metadata:
+      labels: {{- include "qonnect.labels" $join | nindent 8 }}
+    spec:
+      {{- include "qonnect.pod" . | nindent 6 }}
+      restartPolicy: OnFailure
+      containers:
+        - name: join
+          image: "{{ $control.image.repository }}:{{ $control.image.tag | default .Chart.AppVersion }}"
+          imagePullPolicy: {{ $control.image.pullPolicy }}
+          {{- include "qonnect.container" . | nindent 10 }}
+          command:
+            - qonnect
+            - join
+            - {{ .Values.agent.cluster | quote }}
+            - --tier={{ .Values.join.tier }}
+            {{- if ne .Values.agent.connectivity.driver "values" }}
+            - --connectivity={{ .Values.agent.connectivity.driver }}
+            {{- end }}
+            {{- with .Values.agent.connectivity.expose }}
+            - --expose={{ . }}
+            {{- end }}
+          env:
+            - {name: QONNECT_BOOTSTRAP_SERVERS, value: {{ $control.kafka.bootstrapServers | quote }}}
+            {{- if $control.kafka.secret }}
+            - {name: QONNECT_KAFKA_CONFIG, value: /etc/qonnect/kafka/client.properties}
+            {{- end }}
+          resources: {requests: {cpu: 50m, memory: 128Mi}, limits: {memory: 384Mi}}
+          volumeMounts:
+            - {name: tmp, mountPath: /tmp}
+            {{- if $control.kafka.secret }}
+            - {name: kafka, mountPath: /etc/qonnect/kafka, readOnly: true}
+            {{- end }}
+      volumes:
+        - {name: tmp, emptyDir: {}}
+        {{- with $control.kafka.secret }}
+        - {name: kafka, secret: {secretName: {{ . | quote }}}}
+        {{- end }}
+{{- end }}

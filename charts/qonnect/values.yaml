@@ -1,0 +1,78 @@
+# Takes all values of the chart qonnect-control.
+control:
+  image:
+    # Required: where the image of leads and Streams is.
+    repository: ""
+  kafka:
+    # Change it with kafka.enabled=false.
+    bootstrapServers: qonnect-kafka-bootstrap:9092
+  etcd:
+    # Change it with etcd.enabled=false.
+    endpoints: http://qonnect-etcd:2379
+  lead:
+    # More than one survives the loss of a node.
+    replicas: 1
+  streams:
+    # More than one survives the loss of a node.
+    replicas: 1
+
+# Takes all values of the chart qonnect-agent.
+agent:
+  # Whether this cluster runs applications too.
+  enabled: true
+  # The name with which this cluster joins.
+  cluster: local
+  image:
+    # Required: where the image of the agent is.
+    repository: ""
+  kafka:
+    # Change it with kafka.enabled=false.
+    bootstrapServers: qonnect-kafka-bootstrap:9092
+
+join:
+  # Whether a Job registers this cluster at the first installation.
+  enabled: true
+  # cloud, fog or edge.
+  tier: cloud
+
+kafka:
+  # One broker without encryption or passwords, which other clusters cannot reach.
+  enabled: true
+  # Leaves the broker to Strimzi, whose operator must watch this namespace.
+  strimzi: false
+  # Apache Kafka's own image; not used with Strimzi.
+  image: docker.io/apache/kafka:4.3.1
+  # Size of its volume, of the default storage class. Empty: no volume, and the data ends with the pod.
+  storage: 8Gi
+  # Its heap takes 512 MiB.
+  resources: {requests: {cpu: 200m, memory: 768Mi}, limits: {memory: 1Gi}}
+
+etcd:
+  # One member without encryption or passwords.
+  enabled: true
+  # The Kubernetes project's image.
+  image: registry.k8s.io/etcd:3.6.4-0
+  # Size of its volume, of the default storage class. Empty: no volume, and the data ends with the pod.
+  storage: 1Gi
+  # It holds one lease and two keys.
+  resources: {requests: {cpu: 50m, memory: 64Mi}, limits: {memory: 256Mi}}
+
+networkPolicy:
+  # Only pods of this release reach Kafka and etcd. Whoever reaches Kafka can run pods in every member cluster.
+  enabled: true
+
+strimzi:
+  # The Kafka object of Strimzi that the following objects belong to.
+  cluster: qonnect
+  # Its namespace. Empty: that of the release.
+  namespace: ""
+  # A KafkaTopic for each topic, for a Kafka whose topics are all declared. They stay when the chart is uninstalled.
+  topics: false
+  # Replicas of each topic.
+  replicas: 1
+  # A KafkaUser with its rights for leads and Streams, for operators, and for each agent.
+  users: false
+  # scram-sha-512 or tls, as the listener wants it.
+  authentication: scram-sha-512
+  # The other clusters of the federation, which get topics and users too.
+  members: []
