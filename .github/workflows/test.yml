@@ -1,0 +1,24 @@
+# Runs .ci/run for every change, and the slow tests too each night and before a release.
+name: test
+on:
+  push:
+    branches: [main]
+  pull_request:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_call:
+    inputs:
+      all: {type: boolean, default: false}
+permissions:
+  contents: read
+jobs:
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v5.0.0
+        # the upgrade tests build released versions from the history
+        with: {fetch-depth: 0, persist-credentials: false}
+      - uses: actions/setup-java@v5.0.0
+        with: {distribution: temurin, java-version: '17', cache: maven}
+      - run: .ci/run ${{ (inputs.all || github.event_name == 'schedule') && '-Pslow' || '' }}

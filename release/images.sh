@@ -1,0 +1,42 @@
+# shellcheck shell=bash disable=SC2154
+# Builds the two images for every architecture, each as an OCI archive. Nothing runs inside an image, so no engine and no
+# emulator is needed.
+
+buildah() {
+  command buildah --root "$work/storage" --runroot "$work/run" --storage-driver vfs "$@"
+}
+
+# Adds a folder as a layer to an image and prints the id of the result: add_layer IMAGE ARCHITECTURE FOLDER OPTION...
+add_layer() {
+  local container
+  container=$(buildah from --quiet --pull-never --arch "$2" "$1")
+  pack "$3" . >"$work/layer.tar"
+  buildah add --quiet "$container" "$work/layer.tar" / >/dev/null
+  buildah config --os linux --arch "$2" "${@:4}" "$container"
+  buildah commit --quiet --rm --identity-label=false --timestamp "$SOURCE_DATE_EPOCH" "$container"
+}
+
+build_images() {
+  local -A modules=([agent]=agent-sidecar [control]="routes streams cli") command=([agent]=qonnect-agent [control]=qonnect-lead)
+  local -A bases=()
+  local architecture image name
+  for architecture in "${architectures[@]}"; do
+    bases[$architecture]=$(add_layer scratch "$architecture" "$work/debian/$architecture/base" \
+      --env PATH=/opt/qonnect/bin:/opt/qonnect/runtime/bin:/bin --env LANG=C.UTF-8)
+  done
+  for image in agent control; do
+    name=qonnect-$image-$version
+    # shellcheck disable=SC2086
+    install_modules "$work/$image/opt/qonnect" ${modules[$image]}
+    buildah manifest create "qonnect-$image" >/dev/null
+    for architecture in "${architectures[@]}"; do
+      buildah manifest add "qonnect-$image" "containers-storage:$(add_layer "${bases[$architecture]}" "$architecture" "$work/$image" \
+        --user 10001 --workingdir /opt/qonnect --cmd "${command[$image]}" \
+        --label org.opencontainers.image.version="$version" --label org.opencontainers.image.revision="$revision" \
+        --label org.opencontainers.image.source="$homepage" --label org.opencontainers.image.licenses=Apache-2.0)" >/dev/null
+      sbom "$name-linux-$architecture" "${modules[$image]}" "$work/debian/$architecture"/{base,java}.json
+    done
+    buildah manifest push --quiet --all "qonnect-$image" "oci:$work/$name:$version"
+    pack "$work/$name" blobs index.json oci-layout >"$output/$name.oci.tar"
+  done
+}
