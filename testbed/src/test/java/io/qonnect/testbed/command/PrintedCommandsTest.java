@@ -79,12 +79,12 @@ class PrintedCommandsTest {
 
     /** The charts' version stays the same between commits, so an upgrade without an image tag would replace no pod. */
     @Test
-    void documentedHelmCommandsSetImageTag() throws IOException {
-        String document = Files.readString(Path.of("../docs/installing.md")).replaceAll("\\\\\n +", "");
+    void documentedUpgradesSetImageTag() throws IOException {
+        String document = Files.readString(Path.of("../docs/upgrading.md")).replaceAll("\\\\\n +", "");
         List<String> commands = document.lines()
-                .filter(l -> l.matches(" +helm (install|upgrade .*--reset-then-reuse-values).*"))
+                .filter(l -> l.matches(" +helm upgrade .*--reset-then-reuse-values.*"))
                 .toList();
-        assertThat(commands).hasSize(4).allMatch(c -> c.endsWith(" --set-string image.tag=$VERSION"));
+        assertThat(commands).hasSize(2).allMatch(c -> c.endsWith(" --set-string image.tag=VERSION"));
     }
 
     private static void examples(CommandLine line, List<String> all) {
