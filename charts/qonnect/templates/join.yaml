@@ -6,7 +6,7 @@ apiVersion: batch/v1
 kind: Job
 metadata: {{- include "qonnect.metadata" $join | nindent 2 }}
 spec:
-  # Each attempt waits 10 s for Kafka; together they allow about 20 minutes for its start.
+  # The first attempts fail while Kafka starts.
   backoffLimit: 8
   template:
     metadata:
