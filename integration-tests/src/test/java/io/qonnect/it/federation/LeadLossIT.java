@@ -140,7 +140,7 @@ class LeadLossIT {
 
     private void moveWithFault(String name, Consumer<ProductProcess> fault, Consumer<ProductProcess> cure) {
         App app = PlacementIT.threeTiers(name);
-        fleet.publish(app);
+        fleet.publishServing(app, 3);
         fleet.awaitPlaced(app.name(), Map.of("web", "cloud-energy", "api", "fog-energy", "db", "edge-energy"));
         ProductProcess lead = fleet.federation().product(fleet.lead());
         try (AvailabilityWatch watching = fleet.watch(app.name())) {

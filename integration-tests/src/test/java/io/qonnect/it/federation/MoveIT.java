@@ -57,7 +57,7 @@ class MoveIT {
                 .consuming("db")
                 .failsWhen("TARGET=gateway.edge-cost.internal:8080")
                 .on("fog-energy");
-        fleet.publish(app);
+        fleet.publishServing(app, 2);
         fleet.awaitPlaced(app.name(), Map.of("db", "edge-energy", "api", "fog-energy"));
         try (AvailabilityWatch watching = fleet.watch(app.name())) {
             fleet.publish(app.wish("cost", 1));
@@ -85,7 +85,7 @@ class MoveIT {
     @Test
     void survivesLossOfTargetWhileSourceDrains() {
         App app = App.named("drains").component("web", "fog");
-        fleet.publish(app);
+        fleet.publishServing(app, 1);
         fleet.awaitPlaced(app.name(), Map.of("web", "fog-energy"));
         fleet.publish(app.wish("cost", 1));
         await("the target is available")
@@ -117,7 +117,7 @@ class MoveIT {
 
     private App placed(String name) {
         App app = PlacementIT.threeTiers(name);
-        fleet.publish(app);
+        fleet.publishServing(app, ALL.size());
         fleet.awaitPlaced(app.name(), Map.of("web", "cloud-energy", "api", "fog-energy", "db", "edge-energy"));
         return app;
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @NeedsTools
-@ExtendWith(OnFleet.End.class)
+@ExtendWith({OnFleet.End.class, DecisionsOnFailure.class})
 @interface OnFleet {
     /** Checks once after all classes. A check per class would each wait 5 s for Kubernetes to empty namespaces. */
     final class End implements BeforeAllCallback {
