@@ -134,12 +134,27 @@ final class BindingRule {
     }
 
     private String host(Edge edge, @Nullable CopyDraft provider, CopyDraft consumer) {
+        Binding now = bindingTo(edge, consumer);
+        if (now != null && PlaceholderHosts.leadsToAll(now.host()) && isMovingIn(provider, consumer)) {
+            return now.host();
+        }
         ClusterFacts facts = draft.input.facts();
         return PlaceholderHosts.host(
                 namespace,
                 edge.service(),
                 facts.network(consumer.cluster),
                 provider == null ? null : facts.network(provider.cluster));
+    }
+
+    /**
+     * Whether the provider is in the consumer's cluster while its old copy still runs. The consumer then keeps a host
+     * that leads to both: with the local one, a crash of the new copy would cut it off until it is rolled out again.
+     */
+    private boolean isMovingIn(@Nullable CopyDraft provider, CopyDraft consumer) {
+        return provider != null
+                && provider.cluster.equals(consumer.cluster)
+                && draft.copiesOf(provider.component).stream()
+                        .anyMatch(c -> c != provider && (c.is(CopyState.Serving) || c.is(CopyState.Draining)));
     }
 
     private @Nullable CopyDraft provider(Edge edge, CopyDraft consumer) {

@@ -95,7 +95,10 @@ final class RunRule {
         boolean bump = renderable && !kept;
         if (bump && copy.generation < newest && (copy.is(CopyState.Preparing) || copy.is(CopyState.Serving))) {
             copy.updateTo(component, newest);
-            draft.addCause(Cause.WishChanged, "the wish of generation " + newest + " is newer");
+            // a copy that takes over after a failure also gets the newest wish, but the failure is the cause
+            if (draft.causes().isEmpty()) {
+                draft.addCause(Cause.WishChanged, "the wish of generation " + newest + " is newer");
+            }
         }
     }
 

@@ -131,6 +131,25 @@ class MoveTest {
     }
 
     @Test
+    void keepsSharedHostUntilOldProviderIsRetired() {
+        stage.wish(ShopWishes.wish(ShopWishes.two(), 1));
+        stage.sheet("front a=0.9 b=0.5", "back b=0.9 a=0.5");
+        stage.settle();
+        stage.wish(ShopWishes.wish(ShopWishes.two(), 2));
+        stage.sheet("front a=0.9 b=0.5", "back a=0.9 b=0.5");
+        stage.says("front", "a", CopyCondition.Available);
+        stage.lasts("back", "a");
+        stage.says("front", "a", CopyCondition.Available);
+
+        assertThat(stage.state("back", "b")).isEqualTo(CopyState.Draining);
+        assertThat(stage.the("front", "a").bindings())
+                .containsExactly(new Binding("back", "a", "back.shop.svc.clusterset.local", 9080));
+
+        stage.settle();
+        assertThat(stage.the("front", "a").bindings()).containsExactly(new Binding("back", "a", "back.shop.svc", 9080));
+    }
+
+    @Test
     void retiresReplacementThatBreaksConsumer() {
         placedOnA();
         stage.wish(ShopWishes.wish(ShopWishes.two(), 2));
@@ -147,6 +166,7 @@ class MoveTest {
         assertThat(stage.the("front", "a").bindings().get(0).cluster()).isEqualTo("a");
         assertThat(stage.state("back", "a")).isEqualTo(CopyState.Serving);
         assertThat(stage.eventCodes()).contains("CopyFailed");
+        assertThat(stage.decision().trigger()).hasFieldOrPropertyWithValue("type", "Deadline");
 
         stage.settle();
         assertThat(stage.states()).containsExactly("back@a:Serving", "front@a:Serving");
