@@ -58,16 +58,18 @@ enum CopyBehaviour {
      *
      * @param component component of the document to publish
      * @param addresses address prefix of the nodes on which the copy fails
+     * @param moves whether the component is the one that moves; the others get the time that a roll-out needs
      */
-    void apply(JsonNode component, String addresses) {
+    void apply(JsonNode component, String addresses, boolean moves) {
+        int deadline = moves && (this == NEVER_READY || this == NO_IMAGE) ? FAIL_SECONDS : START_SECONDS;
         StreamSupport.stream(component.path("manifests").spliterator(), false)
                 .filter(object -> object.path("kind").asText().equals("Deployment"))
-                .forEach(object -> apply((ObjectNode) object, addresses));
+                .forEach(object -> apply((ObjectNode) object, addresses, deadline));
     }
 
-    private void apply(ObjectNode deployment, String addresses) {
+    private void apply(ObjectNode deployment, String addresses, int deadline) {
         ObjectNode spec = (ObjectNode) deployment.path("spec");
-        spec.put("progressDeadlineSeconds", this == NEVER_READY || this == NO_IMAGE ? FAIL_SECONDS : START_SECONDS);
+        spec.put("progressDeadlineSeconds", deadline);
         ObjectNode container = (ObjectNode) spec.at("/template/spec/containers/0");
         ArrayNode environment = container.withArray("env");
         environment

@@ -70,7 +70,7 @@ final class MoveTrial implements AutoCloseable {
         this.sender = new Sender(KafkaAccess.open(federation.bootstrapServers()));
         Placement first = new Placement(Tier.fog, CopyBehaviour.WORKS, "");
         application.spec().components().forEach(component -> places.put(component.name(), first));
-        publish();
+        publish(Set.of());
         this.users = Traffic.start(
                 federation.real().dns(),
                 "productpage." + application.key().namespace() + ".svc.clusterset.local",
@@ -131,7 +131,7 @@ final class MoveTrial implements AutoCloseable {
         Set<String> others = podsBeside(component);
         String cluster = clusterOf(target);
         places.put(component, new Placement(target, successor, successor.works() ? "" : cluster));
-        publish();
+        publish(Set.of(component));
         boolean ended;
         if (successor.works()) {
             ended = awaitSettled(component, Set.of(cluster));
@@ -197,18 +197,22 @@ final class MoveTrial implements AutoCloseable {
                 .collect(Collectors.toSet());
     }
 
-    private void publish() {
+    private void publish(Set<String> moving) {
         // the manifests in the document are those of the application object, so change a copy
         ObjectNode document = WishToApplication.document(application.key(), application.spec())
                 .deepCopy();
         for (JsonNode component : document.at("/spec/components")) {
             component.path("manifests").forEach(object -> ((ObjectNode) object.path("metadata")).remove("namespace"));
-            Placement place =
-                    Objects.requireNonNull(places.get(component.path("name").asText()));
+            String name = component.path("name").asText();
+            Placement place = Objects.requireNonNull(places.get(name));
             ArrayNode order =
                     ((ObjectNode) component).putArray("tier").add(place.tier().name());
             TIERS.stream().filter(tier -> tier != place.tier()).forEach(tier -> order.add(tier.name()));
-            place.successor().apply(component, place.fails().isEmpty() ? "nowhere" : addresses(place.fails()));
+            place.successor()
+                    .apply(
+                            component,
+                            place.fails().isEmpty() ? "nowhere" : addresses(place.fails()),
+                            moving.contains(name));
         }
         sender.send(Topics.SPECS, "io.qonnect.spec.v1", application.key().toString(), Json.bytes(document));
     }
