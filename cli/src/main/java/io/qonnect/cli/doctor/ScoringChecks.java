@@ -2,11 +2,11 @@ package io.qonnect.cli.doctor;
 
 import io.qonnect.cli.doctor.Finding.Area;
 import io.qonnect.cli.render.Texts;
-import io.qonnect.cli.rights.KafkaRights;
 import io.qonnect.cli.view.View;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.DeadLetter;
+import io.qonnect.kb.topic.Topics;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -48,7 +48,7 @@ final class ScoringChecks {
      * have been read.
      */
     private static Optional<Finding> group(Snapshot snapshot, Snapshot.Group group) {
-        boolean scores = group.id().equals(KafkaRights.SCORE);
+        boolean scores = group.id().equals(Topics.SCORE_GROUP);
         if (group.fault() != null) {
             return Optional.of(Finding.warning(
                     Area.scoring,

@@ -1,24 +1,22 @@
 package io.qonnect.cli.kafka;
 
 import io.qonnect.cli.doctor.Snapshot;
-import io.qonnect.cli.rights.KafkaRights;
 import io.qonnect.kb.access.kafka.KafkaAccess;
 import io.qonnect.kb.topic.Topics;
+import io.qonnect.kb.topic.kafka.GroupBacklog;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
-import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -41,20 +39,36 @@ final class GroupInspector {
 
     /** Inspects the groups of both Streams applications. */
     List<Snapshot.Group> all() {
-        return List.of(of(KafkaRights.SCORE), of(KafkaRights.ASSESS));
+        return List.of(of(Topics.SCORE_GROUP), of(Topics.ASSESS_GROUP));
     }
 
     private Snapshot.Group of(String id) {
         try {
             int members = members(id);
-            Map<TopicPartition, Long> next = next(id);
-            Map<TopicPartition, Long> waiting = waiting(next);
-            long wishes = waiting.getOrDefault(new TopicPartition(Topics.SPECS, 0), 0L);
-            long records = waiting.values().stream().mapToLong(n -> n).sum();
-            next.keySet().retainAll(waiting.keySet());
+            List<GroupBacklog> behind = behind(id);
+            long wishes = behind.stream()
+                    .filter(GroupBacklog::isInbox)
+                    .mapToLong(GroupBacklog::waiting)
+                    .sum();
+            long records = behind.stream().mapToLong(GroupBacklog::waiting).sum();
+            Map<TopicPartition, Long> next =
+                    behind.stream().collect(Collectors.toMap(GroupBacklog::partition, GroupBacklog::next));
             return new Snapshot.Group(id, null, members, wishes, records, oldest(next));
         } catch (IllegalStateException unknown) {
             return new Snapshot.Group(id, unknown.getMessage(), 0, 0, 0, null);
+        }
+    }
+
+    /** Returns the partitions in which records wait for a group. */
+    private List<GroupBacklog> behind(String id) {
+        try {
+            return GroupBacklog.read(admin, id).stream()
+                    .filter(backlog -> backlog.waiting() > 0)
+                    .toList();
+        } catch (ExecutionException e) {
+            throw KafkaInspector.fault(e);
+        } catch (InterruptedException e) {
+            throw KafkaInspector.interrupted(e);
         }
     }
 
@@ -71,48 +85,6 @@ final class GroupInspector {
         } catch (InterruptedException e) {
             throw KafkaInspector.interrupted(e);
         }
-    }
-
-    /** Returns the next offset of each partition. The inbox is always included, even if it has never been read. */
-    private Map<TopicPartition, Long> next(String id) {
-        Map<TopicPartition, Long> next = new HashMap<>();
-        if (id.equals(KafkaRights.SCORE)) {
-            next.put(new TopicPartition(Topics.SPECS, 0), 0L);
-        }
-        Map<TopicPartition, OffsetAndMetadata> committed =
-                KafkaInspector.get(admin.listConsumerGroupOffsets(id).partitionsToOffsetAndMetadata());
-        committed.forEach((partition, offset) -> {
-            if (offset != null) {
-                next.put(partition, offset.offset());
-            }
-        });
-        return next;
-    }
-
-    /** Returns the number of waiting records for each partition that has any. */
-    private Map<TopicPartition, Long> waiting(Map<TopicPartition, Long> next) {
-        Set<String> there = KafkaInspector.get(admin.listTopics().names());
-        next.keySet().removeIf(partition -> !there.contains(partition.topic()));
-        Map<TopicPartition, Long> begins = offsets(next.keySet(), OffsetSpec.earliest());
-        Map<TopicPartition, Long> ends = offsets(next.keySet(), OffsetSpec.latest());
-        next.replaceAll((partition, offset) -> Math.max(offset, begins.getOrDefault(partition, 0L)));
-        Map<TopicPartition, Long> waiting = new HashMap<>();
-        next.forEach((partition, offset) -> {
-            long records = ends.getOrDefault(partition, 0L) - offset;
-            if (records > 0) {
-                waiting.put(partition, records);
-            }
-        });
-        return waiting;
-    }
-
-    private Map<TopicPartition, Long> offsets(Set<TopicPartition> partitions, OffsetSpec which) {
-        Map<TopicPartition, OffsetSpec> question = new HashMap<>();
-        partitions.forEach(partition -> question.put(partition, which));
-        Map<TopicPartition, Long> offsets = new HashMap<>();
-        KafkaInspector.get(admin.listOffsets(question).all())
-                .forEach((partition, found) -> offsets.put(partition, found.offset()));
-        return offsets;
     }
 
     /** Returns when the oldest record at these offsets was written, by the broker's clock; null = there is none. */

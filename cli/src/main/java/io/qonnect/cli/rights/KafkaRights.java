@@ -44,12 +44,6 @@ public final class KafkaRights {
         }
     }
 
-    /** The Streams application that follows the reports of clusters, and its consumer group. */
-    public static final String ASSESS = Topics.ASSESS_GROUP;
-
-    /** The Streams application that accepts and scores wishes, and its consumer group. */
-    public static final String SCORE = Topics.SCORE_GROUP;
-
     /** Prefix of all topics of QONNECT. */
     private static final String ALL = "qonnect.";
 
@@ -82,8 +76,8 @@ public final class KafkaRights {
                 List.of(
                         topics("Everything is shown, and checked by doctor.", ALL, "Read", "DescribeConfigs"),
                         BROKERS,
-                        group("Whether Streams works off what comes.", ASSESS, "Describe"),
-                        group("Whether Streams works off what comes.", SCORE, "Describe"),
+                        group("Whether Streams works off what comes.", Topics.ASSESS_GROUP, "Describe"),
+                        group("Whether Streams works off what comes.", Topics.SCORE_GROUP, "Describe"),
                         topics("`join` makes the topics of a cluster, and on a new Kafka all others.", ALL, "Create"),
                         topic("Wishes.", Topics.SPECS, "Write"),
                         topic("Members, and what is declared of them.", Topics.CLUSTERS, "Write"),
@@ -107,8 +101,8 @@ public final class KafkaRights {
                 topic("Where everything is.", Topics.PLACEMENTS, "Write"),
                 topic("That more candidates are wanted.", Topics.RESCORE, "Write"),
                 topic("What people read.", Topics.EVENTS, "Write"),
-                group("The lag of Streams, for metrics.", ASSESS, "Describe"),
-                group("The lag of Streams, for metrics.", SCORE, "Describe"));
+                group("The lag of Streams, for metrics.", Topics.ASSESS_GROUP, "Describe"),
+                group("The lag of Streams, for metrics.", Topics.SCORE_GROUP, "Describe"));
     }
 
     private static List<Right> streams() {
@@ -125,7 +119,7 @@ public final class KafkaRights {
             rights.add(topic("What it finds.", topic, "Write"));
         }
         rights.add(topics("Dead letters of reports, whose topics begin like those of reports.", REPORTS, "Write"));
-        for (String application : List.of(ASSESS, SCORE)) {
+        for (String application : List.of(Topics.ASSESS_GROUP, Topics.SCORE_GROUP)) {
             rights.add(topics("What it remembers.", application + "-", "All"));
             rights.add(group("Its instances share the work.", application, "Read"));
         }

@@ -3,7 +3,6 @@ package io.qonnect.cli.doctor;
 import static io.qonnect.cli.doctor.Fixture.copy;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.cli.rights.KafkaRights;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.decision.CopyState;
@@ -213,8 +212,8 @@ class DiagnosisTest {
     @Test
     void findsMissingStreamsInstances() {
         fixture.groupsAre(
-                new Snapshot.Group(KafkaRights.SCORE, null, 0, 2, 9, Fixture.AT.minusSeconds(59)),
-                new Snapshot.Group(KafkaRights.ASSESS, null, 0, 0, 0, null));
+                new Snapshot.Group(Topics.SCORE_GROUP, null, 0, 2, 9, Fixture.AT.minusSeconds(59)),
+                new Snapshot.Group(Topics.ASSESS_GROUP, null, 0, 0, 0, null));
         assertThat(fixture.complaints())
                 .containsExactly(
                         "problem scoring: No instance of Streams takes in wishes and scores them (consumer group"
@@ -228,7 +227,7 @@ class DiagnosisTest {
 
     @Test
     void findsHangingStreamsInstance() {
-        fixture.groupsAre(new Snapshot.Group(KafkaRights.ASSESS, null, 1, 0, 40, Fixture.AT.minusSeconds(20)));
+        fixture.groupsAre(new Snapshot.Group(Topics.ASSESS_GROUP, null, 1, 0, 40, Fixture.AT.minusSeconds(20)));
         assertThat(fixture.complaints()).isEmpty();
         fixture.secondsLater(60);
         assertThat(fixture.complaints())
@@ -240,7 +239,7 @@ class DiagnosisTest {
 
     @Test
     void warnsWhenGroupsCannotBeInspected() {
-        fixture.groupsAre(new Snapshot.Group(KafkaRights.SCORE, "Not authorized to access group", 0, 0, 0, null));
+        fixture.groupsAre(new Snapshot.Group(Topics.SCORE_GROUP, "Not authorized to access group", 0, 0, 0, null));
         assertThat(fixture.complaints())
                 .containsExactly(
                         "warning scoring: Cannot check whether Streams accepts and scores wishes. Kafka's answer about"

@@ -1,7 +1,6 @@
 package io.qonnect.cli.doctor;
 
 import io.qonnect.cli.Commands;
-import io.qonnect.cli.rights.KafkaRights;
 import io.qonnect.cli.view.TopicRecord;
 import io.qonnect.cli.view.View;
 import io.qonnect.kb.application.Objective;
@@ -45,7 +44,7 @@ final class Fixture {
     private List<Snapshot.Etcd> etcd = List.of(member(List.of(), 0, new Snapshot.Holder("lead-1", EPOCH)));
     private Instant now = AT.plusSeconds(1);
     private boolean started = true;
-    private List<Snapshot.Group> groups = List.of(works(KafkaRights.SCORE), works(KafkaRights.ASSESS));
+    private List<Snapshot.Group> groups = List.of(works(Topics.SCORE_GROUP), works(Topics.ASSESS_GROUP));
     private long specsEnd = 1_000;
     private long offset;
     private long seq;

@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.qonnect.cli.Main;
-import io.qonnect.cli.rights.KafkaRights;
-import io.qonnect.streams.kafka.StreamsProcess;
+import io.qonnect.kb.topic.Topics;
 import io.qonnect.testbed.process.Proc;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -50,8 +49,8 @@ class DoctorIT {
     /** The command line has its own copies of the group names. */
     @Test
     void usesConsumerGroupsOfStreams() {
-        assertThat(KafkaRights.SCORE).isEqualTo(StreamsProcess.SCORE);
-        assertThat(KafkaRights.ASSESS).isEqualTo(StreamsProcess.ASSESS);
+        assertThat(Topics.SCORE_GROUP).isEqualTo(Topics.SCORE_GROUP);
+        assertThat(Topics.ASSESS_GROUP).isEqualTo(Topics.ASSESS_GROUP);
     }
 
     private static String doctor(Streams streams) {

@@ -5,19 +5,14 @@ import io.micrometer.core.instrument.Metrics;
 import io.qonnect.kb.access.LogThrottle;
 import io.qonnect.kb.access.kafka.Refusal;
 import io.qonnect.kb.topic.Topics;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
+import io.qonnect.kb.topic.kafka.GroupBacklog;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +23,6 @@ import org.slf4j.LoggerFactory;
 public final class StreamsLag implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StreamsLag.class);
     private static final long INTERVAL_SECONDS = 5;
-    private static final TopicPartition INBOX = new TopicPartition(Topics.SPECS, 0);
 
     private final Admin admin;
     private final Stage intake = new Stage("intake");
@@ -56,7 +50,9 @@ public final class StreamsLag implements AutoCloseable {
                     .register(Metrics.globalRegistry);
         }
 
-        void measured(long nowRead, long waiting) {
+        void measured(List<GroupBacklog> partitions) {
+            long nowRead = partitions.stream().mapToLong(GroupBacklog::next).sum();
+            long waiting = partitions.stream().mapToLong(GroupBacklog::waiting).sum();
             long now = System.nanoTime();
             if (waiting == 0 || nowRead != read) {
                 advanced = now;
@@ -84,11 +80,10 @@ public final class StreamsLag implements AutoCloseable {
 
     private void measure() {
         try {
-            Set<String> topics = admin.listTopics().names().get();
-            Map<TopicPartition, Long> scored = committed(Topics.SCORE_GROUP, topics);
-            measure(intake, Map.of(INBOX, Objects.requireNonNullElse(scored.remove(INBOX), 0L)));
-            measure(score, scored);
-            measure(assess, committed(Topics.ASSESS_GROUP, topics));
+            List<GroupBacklog> scored = GroupBacklog.read(admin, Topics.SCORE_GROUP);
+            intake.measured(scored.stream().filter(GroupBacklog::isInbox).toList());
+            score.measured(scored.stream().filter(backlog -> !backlog.isInbox()).toList());
+            assess.measured(GroupBacklog.read(admin, Topics.ASSESS_GROUP));
         } catch (ExecutionException failed) {
             Stream.of(intake, score, assess).forEach(Stage::unknown);
             String why = Refusal.why(failed);
@@ -100,46 +95,6 @@ public final class StreamsLag implements AutoCloseable {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
-    }
-
-    private Map<TopicPartition, Long> committed(String group, Set<String> topics)
-            throws ExecutionException, InterruptedException {
-        Map<TopicPartition, Long> offsets = new HashMap<>();
-        admin.listConsumerGroupOffsets(group)
-                .partitionsToOffsetAndMetadata()
-                .get()
-                .forEach((partition, offset) -> {
-                    if (offset != null && topics.contains(partition.topic())) {
-                        offsets.put(partition, offset.offset());
-                    }
-                });
-        return offsets;
-    }
-
-    private void measure(Stage stage, Map<TopicPartition, Long> committed)
-            throws ExecutionException, InterruptedException {
-        Map<TopicPartition, Long> begins = offsets(committed.keySet(), OffsetSpec.earliest());
-        Map<TopicPartition, Long> ends = offsets(committed.keySet(), OffsetSpec.latest());
-        long read = 0;
-        long waiting = 0;
-        for (Map.Entry<TopicPartition, Long> next : committed.entrySet()) {
-            long position = Math.max(next.getValue(), begins.getOrDefault(next.getKey(), 0L));
-            read += position;
-            waiting += Math.max(0, ends.getOrDefault(next.getKey(), 0L) - position);
-        }
-        stage.measured(read, waiting);
-    }
-
-    private Map<TopicPartition, Long> offsets(Set<TopicPartition> partitions, OffsetSpec which)
-            throws ExecutionException, InterruptedException {
-        return admin
-                .listOffsets(partitions.stream().collect(Collectors.toMap(partition -> partition, partition -> which)))
-                .all()
-                .get()
-                .entrySet()
-                .stream()
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey, found -> found.getValue().offset()));
     }
 
     @Override

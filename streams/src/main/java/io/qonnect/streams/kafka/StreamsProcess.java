@@ -28,9 +28,6 @@ import org.slf4j.LoggerFactory;
 
 /** The two Kafka Streams applications of one process: {@code qonnect-assess}, and {@code qonnect-score} with Intake. */
 public final class StreamsProcess implements AutoCloseable {
-    public static final String ASSESS = Topics.ASSESS_GROUP;
-    public static final String SCORE = Topics.SCORE_GROUP;
-
     private static final Logger LOG = LoggerFactory.getLogger(StreamsProcess.class);
     private static final Duration TOPICS_WITHIN = Duration.ofSeconds(60);
     private static final Duration CLOSE_WITHIN = Duration.ofSeconds(10);
@@ -72,10 +69,13 @@ public final class StreamsProcess implements AutoCloseable {
         StreamsProcess process = new StreamsProcess(
                 admin,
                 watched(
-                        ASSESS,
-                        new KafkaStreams(assess, properties(settings, ASSESS, topics, true), clients),
+                        Topics.ASSESS_GROUP,
+                        new KafkaStreams(assess, properties(settings, Topics.ASSESS_GROUP, topics, true), clients),
                         readiness),
-                watched(SCORE, new KafkaStreams(score, properties(settings, SCORE, topics, false), clients), readiness),
+                watched(
+                        Topics.SCORE_GROUP,
+                        new KafkaStreams(score, properties(settings, Topics.SCORE_GROUP, topics, false), clients),
+                        readiness),
                 readiness);
         process.assess.start();
         process.score.start();

@@ -2,6 +2,7 @@ package io.qonnect.streams.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.kb.topic.Topics;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -37,7 +38,7 @@ class StreamsSettingsTest {
 
     @Test
     void isAStaticMemberOfAClassicGroup() {
-        Properties fast = StreamsProperties.of(settings("fast"), StreamsProcess.ASSESS, 3, SHORTEST, true);
+        Properties fast = StreamsProperties.of(settings("fast"), Topics.ASSESS_GROUP, 3, SHORTEST, true);
         assertThat(fast)
                 .containsEntry("application.id", "qonnect-assess")
                 .containsEntry("group.protocol", "classic")
@@ -48,7 +49,7 @@ class StreamsSettingsTest {
                 .containsEntry("main.consumer.session.timeout.ms", 1000)
                 .containsEntry("main.consumer.heartbeat.interval.ms", 150)
                 .containsEntry("main.consumer.metadata.max.age.ms", 1000L);
-        assertThat(StreamsProperties.of(settings("default"), StreamsProcess.SCORE, 1, SHORTEST, false))
+        assertThat(StreamsProperties.of(settings("default"), Topics.SCORE_GROUP, 1, SHORTEST, false))
                 .containsEntry("main.consumer.session.timeout.ms", 6000)
                 .doesNotContainKeys("metadata.max.age.ms", "main.consumer.metadata.max.age.ms");
     }
@@ -57,15 +58,15 @@ class StreamsSettingsTest {
     @Test
     void respectsShortestSessionOfBrokers() {
         Duration usual = Duration.ofSeconds(6);
-        assertThat(StreamsProperties.of(settings("fast"), StreamsProcess.SCORE, 1, usual, false))
+        assertThat(StreamsProperties.of(settings("fast"), Topics.SCORE_GROUP, 1, usual, false))
                 .containsEntry("main.consumer.session.timeout.ms", 6000);
-        assertThat(StreamsProperties.of(settings("default"), StreamsProcess.SCORE, 1, usual.multipliedBy(2), false))
+        assertThat(StreamsProperties.of(settings("default"), Topics.SCORE_GROUP, 1, usual.multipliedBy(2), false))
                 .containsEntry("main.consumer.session.timeout.ms", 12000);
     }
 
     @Test
     void keepsOneRequestInFlight() {
-        assertThat(StreamsProperties.of(settings("default"), StreamsProcess.SCORE, 1, SHORTEST, false))
+        assertThat(StreamsProperties.of(settings("default"), Topics.SCORE_GROUP, 1, SHORTEST, false))
                 .containsEntry("producer.max.in.flight.requests.per.connection", 1);
     }
 
