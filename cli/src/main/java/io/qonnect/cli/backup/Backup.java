@@ -8,7 +8,7 @@ import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.reading.ClusterReader;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.Read;
+import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.StrictReader;
 import io.qonnect.kb.record.Json;
 import java.nio.charset.StandardCharsets;
@@ -100,7 +100,7 @@ public record Backup(List<ClusterRegistration> clusters, Map<AppKey, JsonNode> a
         return new Backup(clusters, applications);
     }
 
-    private static <T> T valid(int line, Read<T> read) {
+    private static <T> T valid(int line, ReadResult<T> read) {
         if (!read.isOk()) {
             throw damaged(line, read.sentences());
         }

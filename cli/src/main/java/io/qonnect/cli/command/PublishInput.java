@@ -14,7 +14,7 @@ import io.qonnect.cli.publish.SpecFile;
 import io.qonnect.cli.publish.SpecFile.Published;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.Read;
+import io.qonnect.kb.reader.ReadResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -120,7 +120,7 @@ final class PublishInput {
         List<Source> sources = files.stream().map(Source::of).toList();
         sources.forEach(source -> check(source, console));
         boolean made = sources.size() > 1 || hasOptions() || sources.get(0).isRendered();
-        Read<Published> read = made ? made(sources, console) : asItIs(sources.get(0));
+        ReadResult<Published> read = made ? made(sources, console) : asItIs(sources.get(0));
         if (read.isOk()) {
             return adopt ? read.orElseThrow().adopting() : read.orElseThrow();
         }
@@ -169,13 +169,13 @@ final class PublishInput {
         }
     }
 
-    private Read<Published> asItIs(Source source) throws IOException {
+    private ReadResult<Published> asItIs(Source source) throws IOException {
         return isStandardInput()
                 ? SpecFile.read(System.in, Path.of("").toAbsolutePath(), "standard input")
                 : SpecFile.read(source.path());
     }
 
-    private Read<Published> made(List<Source> sources, Console console) throws IOException {
+    private ReadResult<Published> made(List<Source> sources, Console console) throws IOException {
         if (sources.stream().noneMatch(s -> s.form() == Form.Chart) && !(values.isEmpty() && settings.isEmpty())) {
             throw CommandFailed.usage("--values and --set are for charts of Helm, and -f names none.");
         }

@@ -7,7 +7,7 @@ import io.qonnect.cli.view.TopicRecord;
 import io.qonnect.cli.view.View;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.reading.ClusterReader;
-import io.qonnect.kb.reader.Read;
+import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ final class Registrations {
     /** Serialises a registration; fails with every problem that its readers would find. */
     static byte[] bytes(ClusterRegistration registration) {
         byte[] bytes = Json.bytes(registration);
-        Read<ClusterRegistration> read = ClusterReader.read(registration.name(), bytes);
+        ReadResult<ClusterRegistration> read = ClusterReader.read(registration.name(), bytes);
         if (!read.isOk()) {
             throw CommandFailed.refused(read.sentences());
         }

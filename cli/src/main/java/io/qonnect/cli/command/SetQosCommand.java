@@ -10,7 +10,7 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.Read;
+import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.record.Json;
 import java.util.EnumMap;
 import java.util.Iterator;
@@ -87,7 +87,7 @@ final class SetQosCommand extends BaseCommand {
                 .orElseThrow(() -> CommandFailed.notAccepted(Arguments.noApplication(name)));
         ObjectNode document = WishToApplication.document(key, newest, wanted);
         byte[] bytes = Json.bytes(document);
-        Read<Application> read = ApplicationReader.read(bytes);
+        ReadResult<Application> read = ApplicationReader.read(bytes);
         if (!read.isOk()) {
             throw CommandFailed.refused(read.sentences());
         }

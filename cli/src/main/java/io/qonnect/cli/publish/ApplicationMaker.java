@@ -6,10 +6,10 @@ import io.qonnect.cli.publish.SpecFile.Published;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.reading.ManifestFiles;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.Inspected;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.InspectedDocument;
+import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.Problem;
-import io.qonnect.kb.reader.Read;
+import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.StrictReader;
 import io.qonnect.kb.record.Json;
 import java.util.ArrayList;
@@ -41,14 +41,14 @@ public record ApplicationMaker(
     private static final Pattern OBJECT = Pattern.compile("^spec\\.components\\[0]\\.manifests\\[\\d+]\\.?");
 
     /** Returns the application, or all of its problems. */
-    public Read<Published> make(ManifestBundle bundle) {
+    public ReadResult<Published> make(ManifestBundle bundle) {
         byte[] document = Json.bytes(document(bundle.files.keySet()));
-        Inspected whole = ManifestFiles.inline(
+        InspectedDocument whole = ManifestFiles.inline(
                 StrictReader.inspect(document), name -> Optional.ofNullable(bundle.files.get(name)));
         NamespaceRewriter namespaces = new NamespaceRewriter(key.namespace());
         HookRule rule = new HookRule(hooks);
         KindRule kinds = new KindRule(without);
-        Located application = whole.document()
+        LocatedValue application = whole.document()
                 .map(at -> at.with(
                         "spec",
                         spec(
@@ -70,7 +70,8 @@ public record ApplicationMaker(
         remarks.addAll(namespaces.remarks());
         remarks.addAll(kinds.remarks());
         remarks.addAll(rule.remarks());
-        return SpecFile.judge(new Inspected(application, problems), ApplicationMaker::shown, bundle.sizes, remarks);
+        return SpecFile.judge(
+                new InspectedDocument(application, problems), ApplicationMaker::shown, bundle.sizes, remarks);
     }
 
     private ObjectNode document(Set<String> files) {
@@ -89,11 +90,11 @@ public record ApplicationMaker(
         return document;
     }
 
-    private static Located spec(Located spec, Predicate<Located> kept, NamespaceRewriter namespaces) {
-        Located components = spec.field("components").orElseThrow();
-        Located component = components.items().get(0);
-        Located manifests = component.field("manifests").orElseThrow();
-        List<Located> objects = manifests.items().stream()
+    private static LocatedValue spec(LocatedValue spec, Predicate<LocatedValue> kept, NamespaceRewriter namespaces) {
+        LocatedValue components = spec.field("components").orElseThrow();
+        LocatedValue component = components.items().get(0);
+        LocatedValue manifests = component.field("manifests").orElseThrow();
+        List<LocatedValue> objects = manifests.items().stream()
                 .flatMap(ManifestObjects::flat)
                 .filter(kept)
                 .toList();

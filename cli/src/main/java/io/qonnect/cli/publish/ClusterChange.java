@@ -6,7 +6,7 @@ import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.NodeLimits;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.quantity.MetricValue;
-import io.qonnect.kb.quantity.Parsed;
+import io.qonnect.kb.quantity.ParsedQuantity;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -150,7 +150,7 @@ public final class ClusterChange {
                     + " or the id of a metric such as power.node.");
             return;
         }
-        Parsed<Double> parsed = MetricValue.parse(metric.get(), value);
+        ParsedQuantity<Double> parsed = MetricValue.parse(metric.get(), value);
         if (value.isBlank() || parsed.isOk()) {
             put(facts, metric.get().id(), value);
         } else {

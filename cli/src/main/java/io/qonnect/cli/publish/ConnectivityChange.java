@@ -6,7 +6,7 @@ import io.qonnect.kb.link.Driver;
 import io.qonnect.kb.link.Exposure;
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.quantity.MetricValue;
-import io.qonnect.kb.quantity.Parsed;
+import io.qonnect.kb.quantity.ParsedQuantity;
 import io.qonnect.kb.reader.DidYouMean;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +53,7 @@ final class ConnectivityChange {
     }
 
     private void distance(String cluster, String value) {
-        Parsed<Double> parsed = MetricValue.parse(Metric.LATENCY, value);
+        ParsedQuantity<Double> parsed = MetricValue.parse(Metric.LATENCY, value);
         if (value.isBlank()) {
             distances.remove(cluster);
         } else if (parsed.isOk()) {

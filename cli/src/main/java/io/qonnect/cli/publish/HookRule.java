@@ -1,6 +1,6 @@
 package io.qonnect.cli.publish;
 
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.Problem;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,8 +39,8 @@ public final class HookRule {
     }
 
     /** Whether the object becomes part of the application. Records hooks that are refused or left out. */
-    boolean keeps(Located object) {
-        Optional<Located> hook = object.field("metadata")
+    boolean keeps(LocatedValue object) {
+        Optional<LocatedValue> hook = object.field("metadata")
                 .flatMap(metadata -> metadata.field("annotations"))
                 .flatMap(annotations -> annotations.field(ANNOTATION));
         if (hook.isEmpty()) {

@@ -1,7 +1,7 @@
 package io.qonnect.cli.publish;
 
 import io.qonnect.kb.application.reading.ApplicationCodes;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.Problem;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -32,7 +32,7 @@ public final class KindRule {
                 .toList();
     }
 
-    boolean keeps(Located object) {
+    boolean keeps(LocatedValue object) {
         boolean keeps = !kinds.contains(object.value().path("kind").asText());
         if (!keeps) {
             leftOut.add(ManifestObjects.name(object));

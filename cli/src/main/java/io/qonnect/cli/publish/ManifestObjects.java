@@ -1,6 +1,6 @@
 package io.qonnect.cli.publish;
 
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.LocatedValue;
 import java.util.stream.Stream;
 
 /** Functions for Kubernetes objects of any kind. */
@@ -8,13 +8,13 @@ final class ManifestObjects {
     private ManifestObjects() {}
 
     /** Returns kind and name, such as {@code Deployment web}. */
-    static String name(Located object) {
+    static String name(LocatedValue object) {
         return object.value().path("kind").asText() + " "
                 + object.value().path("metadata").path("name").asText();
     }
 
     /** Returns the items of a List, as {@code kubectl get} prints it; for any other object, the object itself. */
-    static Stream<Located> flat(Located object) {
+    static Stream<LocatedValue> flat(LocatedValue object) {
         boolean list = object.value().path("kind").asText().endsWith("List")
                 && object.value().path("items").isArray()
                 && !object.value().has("spec");

@@ -1,7 +1,7 @@
 package io.qonnect.cli.publish;
 
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.SafeText;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,8 +33,8 @@ final class NamespaceRewriter {
     }
 
     /** Returns the objects without a namespace; Namespace objects are left out. */
-    List<Located> rewrite(List<Located> objects) {
-        for (Located object : objects) {
+    List<LocatedValue> rewrite(List<LocatedValue> objects) {
+        for (LocatedValue object : objects) {
             if (isNamespace(object)) {
                 leftOut.add(object.value().path("metadata").path("name").asText());
             } else {
@@ -69,27 +69,27 @@ final class NamespaceRewriter {
         return SafeText.plain(names) + (more > 0 ? " and " + more + " more" : "");
     }
 
-    private static boolean isNamespace(Located object) {
+    private static boolean isNamespace(LocatedValue object) {
         return object.value().path("kind").asText().equals("Namespace")
                 && object.value().path("apiVersion").asText().equals("v1");
     }
 
     /** Returns the object's namespace if it is not that of the application. */
-    private Optional<String> foreignNamespace(Located object) {
+    private Optional<String> foreignNamespace(LocatedValue object) {
         return Optional.of(object.value().path("metadata").path("namespace").asText(""))
                 .filter(other -> !other.isEmpty() && !other.equals(namespace));
     }
 
-    private Located withoutNamespace(Located object) {
+    private LocatedValue withoutNamespace(LocatedValue object) {
         String text = object.value().toString();
         moved.keySet().stream()
                 .filter(other -> text.contains("." + other + ".svc"))
                 .forEach(inTexts::add);
-        Located own = object.field("metadata")
+        LocatedValue own = object.field("metadata")
                 .filter(metadata -> metadata.value().has("namespace"))
                 .map(metadata -> object.with("metadata", metadata.without("namespace")))
                 .orElse(object);
-        Optional<Located> subjects =
+        Optional<LocatedValue> subjects =
                 own.field("subjects").filter(list -> list.value().isArray());
         return subjects.isEmpty()
                 ? own
@@ -102,7 +102,7 @@ final class NamespaceRewriter {
     }
 
     /** Adapts the subject of a role binding: the service account may have moved, too. */
-    private Located subject(Located subject) {
+    private LocatedValue subject(LocatedValue subject) {
         return subject.field("namespace")
                 .filter(at -> moved.containsKey(at.value().asText()))
                 .map(at -> subject.with("namespace", at.another(TextNode.valueOf(namespace))))

@@ -3,7 +3,7 @@ package io.qonnect.cli.publish;
 import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.application.reading.PaperForm;
 import io.qonnect.kb.name.DnsLabel;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.StrictReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -132,7 +132,7 @@ public record Source(Form form, Path path) {
                         .find());
     }
 
-    private static boolean isOurs(Located document) {
+    private static boolean isOurs(LocatedValue document) {
         String version = document.value().path("apiVersion").asText();
         return document.value().path("kind").asText().equals(ApplicationReader.KIND)
                 && (version.isEmpty() || version.startsWith("qonnect.io/"));
@@ -150,7 +150,7 @@ public record Source(Form form, Path path) {
         return StrictReader.readFile(bytes(file))
                 .value()
                 .filter(documents -> documents.stream()
-                        .map(Located::value)
+                        .map(LocatedValue::value)
                         .noneMatch(object -> object.has("kind") || object.has("apiVersion")))
                 .isPresent();
     }

@@ -6,10 +6,10 @@ import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.application.reading.ManifestFiles;
 import io.qonnect.kb.application.reading.PaperFiles;
-import io.qonnect.kb.reader.Inspected;
+import io.qonnect.kb.reader.InspectedDocument;
 import io.qonnect.kb.reader.OlderYaml;
 import io.qonnect.kb.reader.Problem;
-import io.qonnect.kb.reader.Read;
+import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.StrictReader;
 import io.qonnect.kb.record.Json;
 import java.io.IOException;
@@ -74,13 +74,13 @@ public final class SpecFile {
     }
 
     /** Reads a file, or the {@value #DOCUMENT} of a folder. */
-    public static Read<Published> read(Path given) {
+    public static ReadResult<Published> read(Path given) {
         Path file = Files.isDirectory(given) ? given.resolve(DOCUMENT) : given;
         Path parent = file.toAbsolutePath().getParent();
         try (InputStream in = Files.newInputStream(file)) {
             return read(in, parent == null ? file.toAbsolutePath() : parent, file.toString());
         } catch (IOException e) {
-            return Read.refused(List.of(unreadable(file, e)));
+            return ReadResult.refused(List.of(unreadable(file, e)));
         }
     }
 
@@ -97,11 +97,11 @@ public final class SpecFile {
     }
 
     /** Reads an application from a stream. File names in it are relative to the directory. */
-    public static Read<Published> read(InputStream in, Path directory, String shown) throws IOException {
+    public static ReadResult<Published> read(InputStream in, Path directory, String shown) throws IOException {
         FileSizes sizes = new FileSizes();
         byte[] bytes = sizes.read(in, shown);
         if (Source.isKustomization(bytes)) {
-            return Read.refused(List.of(Refusal.ofKustomization(shown)));
+            return ReadResult.refused(List.of(Refusal.ofKustomization(shown)));
         }
         Collection<String> remarks = new LinkedHashSet<>(OlderYaml.remarks(bytes, shown));
         Function<String, Optional<byte[]>> files = name -> {
@@ -109,7 +109,7 @@ public final class SpecFile {
             content.ifPresent(c -> remarks.addAll(OlderYaml.remarks(c, name)));
             return content;
         };
-        Inspected written = PaperFiles.inline(withoutStatus(StrictReader.inspect(bytes)), files);
+        InspectedDocument written = PaperFiles.inline(withoutStatus(StrictReader.inspect(bytes)), files);
         return judge(ManifestFiles.inline(written, files), p -> p.file() == null ? p.in(shown) : p, sizes, remarks);
     }
 
@@ -118,24 +118,25 @@ public final class SpecFile {
      *
      * @param shown adapts the location of a problem for the user
      */
-    static Read<Published> judge(
-            Inspected inlined, UnaryOperator<Problem> shown, FileSizes sizes, Collection<String> remarks) {
-        Read<Application> application = ApplicationReader.read(inlined);
+    static ReadResult<Published> judge(
+            InspectedDocument inlined, UnaryOperator<Problem> shown, FileSizes sizes, Collection<String> remarks) {
+        ReadResult<Application> application = ApplicationReader.read(inlined);
         return application.isOk()
-                ? application.then(a -> Read.ok(
+                ? application.then(a -> ReadResult.ok(
                         new Published(a, inlined.document().orElseThrow().value(), List.copyOf(remarks))))
                 : refused(application.problems(), shown, sizes);
     }
 
-    static Read<Published> refused(List<Problem> problems, UnaryOperator<Problem> shown, FileSizes sizes) {
-        return Read.refused(problems.stream().map(shown).map(sizes::corrected).toList());
+    static ReadResult<Published> refused(List<Problem> problems, UnaryOperator<Problem> shown, FileSizes sizes) {
+        return ReadResult.refused(
+                problems.stream().map(shown).map(sizes::corrected).toList());
     }
 
     /** Removes the {@code status} that {@code get app -o yaml} adds to the wish. */
-    private static Inspected withoutStatus(Inspected written) {
+    private static InspectedDocument withoutStatus(InspectedDocument written) {
         return written.document()
                 .filter(document -> document.value().has("status"))
-                .map(document -> new Inspected(document.without("status"), written.problems()))
+                .map(document -> new InspectedDocument(document.without("status"), written.problems()))
                 .orElse(written);
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.cli.publish.SpecFile.Published;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.Read;
+import io.qonnect.kb.reader.ReadResult;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -134,7 +134,7 @@ class ApplicationMakerTest {
                 .containsExactly("web");
     }
 
-    private static Read<Published> make(HookRule.@Nullable Choice hooks, String... objects) throws IOException {
+    private static ReadResult<Published> make(HookRule.@Nullable Choice hooks, String... objects) throws IOException {
         ManifestBundle bundle = new ManifestBundle();
         byte[] text = String.join("\n---\n", objects).getBytes(StandardCharsets.UTF_8);
         bundle.add(new ByteArrayInputStream(text), "objects.yaml");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.qonnect.cli.Main;
 import io.qonnect.cli.publish.SpecFile.Published;
 import io.qonnect.kb.application.reading.ApplicationReader;
-import io.qonnect.kb.reader.Read;
+import io.qonnect.kb.reader.ReadResult;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -86,7 +86,7 @@ class SpecFileTest {
     void reportsAllProblemsWithTheirFiles() throws IOException {
         write("web.yaml", "apiVersion: v1\nkind: Namespace\nmetadata: {name: web}\n");
         write("application.yaml", DOCUMENT.formatted("web.yaml, ../outside.yaml") + "  extra: 1\n");
-        Read<Published> read = SpecFile.read(folder);
+        ReadResult<Published> read = SpecFile.read(folder);
         assertThat(read.sentences())
                 .anySatisfy(s ->
                         assertThat(s).startsWith("web.yaml, line 2, column 1:").contains("is \"Namespace\""))

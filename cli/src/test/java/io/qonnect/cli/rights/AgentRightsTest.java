@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.reading.AllowedKind;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.StrictReader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class AgentRightsTest {
     private final List<JsonNode> objects =
             StrictReader.readAll(AgentRights.yaml().getBytes(StandardCharsets.UTF_8)).orElseThrow().stream()
-                    .map(Located::value)
+                    .map(LocatedValue::value)
                     .toList();
 
     @Test

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.cli.rights.AgentRights;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.StrictReader;
 import io.qonnect.testbed.kubernetes.ApiRefused;
 import io.qonnect.testbed.kubernetes.ClusterView;
@@ -32,7 +32,7 @@ public final class LeastRights {
      * @return the new content of the kubeconfig
      */
     public static String only(ClusterView administrator, Path kubeconfig) throws IOException {
-        for (Located object : StrictReader.readAll(AgentRights.yaml().getBytes(StandardCharsets.UTF_8))
+        for (LocatedValue object : StrictReader.readAll(AgentRights.yaml().getBytes(StandardCharsets.UTF_8))
                 .orElseThrow()) {
             create(administrator, object.value());
         }

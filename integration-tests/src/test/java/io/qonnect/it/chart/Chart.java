@@ -6,7 +6,7 @@ import com.marcnuri.helm.InstallCommand;
 import com.marcnuri.helm.LintResult;
 import com.marcnuri.helm.TemplateCommand;
 import com.marcnuri.helm.UpgradeCommand;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.StrictReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -54,7 +54,7 @@ public record Chart(Path folder) {
         TemplateCommand command = new Helm(folder).template().withName(release).withNamespace(namespace);
         values.forEach(command::set);
         return StrictReader.readAll(command.call().getBytes(StandardCharsets.UTF_8)).orElseThrow().stream()
-                .map(Located::value)
+                .map(LocatedValue::value)
                 .toList();
     }
 

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.cli.rights.AgentRights;
 import io.qonnect.kb.link.Driver;
 import io.qonnect.kb.link.Links;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.StrictReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -281,7 +281,7 @@ class ChartTest {
 
     private static List<JsonNode> read(String yaml) {
         return StrictReader.readAll(yaml.getBytes(StandardCharsets.UTF_8)).orElseThrow().stream()
-                .map(Located::value)
+                .map(LocatedValue::value)
                 .toList();
     }
 }

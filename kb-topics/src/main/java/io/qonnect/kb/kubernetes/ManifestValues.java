@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.qonnect.kb.reader.Located;
-import io.qonnect.kb.reader.Unquoted;
+import io.qonnect.kb.reader.LocatedValue;
+import io.qonnect.kb.reader.UnquotedWord;
 import java.util.List;
 import java.util.Map;
 
@@ -21,7 +21,7 @@ public final class ManifestValues {
     private ManifestValues() {}
 
     /** An application, or a document that is not yet known to be one, with the values of its manifests. */
-    public static Located inApplication(Located document) {
+    public static LocatedValue inApplication(LocatedValue document) {
         JsonNode root = document.value();
         JsonNode valued = root;
         for (String tier : List.of("cloud_svc", "fog_svc", "edge_svc")) {
@@ -63,7 +63,7 @@ public final class ManifestValues {
     }
 
     private static JsonNode value(JsonNode node, ValueType type) {
-        if (node instanceof Unquoted word) {
+        if (node instanceof UnquotedWord word) {
             return word(word, type.form());
         }
         if (node instanceof ObjectNode object) {
@@ -85,7 +85,7 @@ public final class ManifestValues {
         return whole ? number(node.longValue()) : node;
     }
 
-    private static JsonNode word(Unquoted word, ValueType.Form wanted) {
+    private static JsonNode word(UnquotedWord word, ValueType.Form wanted) {
         boolean text = switch (wanted) {
             case STRING, BYTES, TIME -> true;
             case INT_OR_STRING -> !word.older().isNumber();

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.quantity.KubernetesQuantity;
 import io.qonnect.kb.reader.Checks;
 import io.qonnect.kb.reader.DidYouMean;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.SafeText;
 import java.util.HashSet;
 import java.util.Map;
@@ -39,13 +39,13 @@ public final class SchemaCheck {
     }
 
     /** Checks an object; of a kind that is not Kubernetes' own, only its labels and annotations. */
-    public void check(Located object, String apiVersion, String kind) {
+    public void check(LocatedValue object, String apiVersion, String kind) {
         object.field("metadata")
                 .ifPresent(metadata -> metadata.fields().forEach(field -> rules.check("V1ObjectMeta", field)));
         Schema.of(apiVersion, kind).ifPresent(type -> fields(object, type, OF_ALL));
     }
 
-    private void check(Located at, ValueType type) {
+    private void check(LocatedValue at, ValueType type) {
         JsonNode value = at.value();
         if (value.isNull() || checks.problems().isFull()) {
             return;
@@ -73,10 +73,10 @@ public final class SchemaCheck {
         }
     }
 
-    private void fields(Located object, ValueType type, Set<String> passedOver) {
+    private void fields(LocatedValue object, ValueType type, Set<String> passedOver) {
         Map<String, ValueType> known = Schema.fields(type);
         Set<String> meant = new HashSet<>();
-        for (Located field : object.fields()) {
+        for (LocatedValue field : object.fields()) {
             if (checks.problems().isFull()) {
                 return;
             }
@@ -101,7 +101,7 @@ public final class SchemaCheck {
      *
      * @return the field that is probably meant
      */
-    private Optional<String> unknown(Located field, Set<String> known) {
+    private Optional<String> unknown(LocatedValue field, Set<String> known) {
         Optional<String> nearest = DidYouMean.nearest(field.key(), known);
         if (nearest.isPresent()
                 || Schema.hasField(field.key())
@@ -116,7 +116,7 @@ public final class SchemaCheck {
         return nearest;
     }
 
-    private void isBoolean(Located at) {
+    private void isBoolean(LocatedValue at) {
         if (!at.value().isBoolean()) {
             String said = at.value().asText();
             boolean clear = said.equals("true") || said.equals("false");
@@ -124,7 +124,7 @@ public final class SchemaCheck {
         }
     }
 
-    private void isWhole(Located at, boolean fits, int bits) {
+    private void isWhole(LocatedValue at, boolean fits, int bits) {
         if (!fits) {
             String said = at.value().asText();
             wrong(
@@ -136,13 +136,13 @@ public final class SchemaCheck {
         }
     }
 
-    private void isNumberOrText(Located at) {
+    private void isNumberOrText(LocatedValue at) {
         if (!at.value().isInt() && !at.value().isTextual()) {
             wrong(at, "it must be a whole number or text", "Write one of the two");
         }
     }
 
-    private void isQuantity(Located at) {
+    private void isQuantity(LocatedValue at) {
         if (!at.value().isNumber() && !at.value().isTextual()) {
             wrong(at, "it must be an amount, such as \"1.5Gi\"", "Write one");
             return;
@@ -153,7 +153,7 @@ public final class SchemaCheck {
         }
     }
 
-    private void isBase64(Located at, String text) {
+    private void isBase64(LocatedValue at, String text) {
         String data = text.replace("\n", "").replace("\r", "");
         if (data.length() % 4 == 0 && ENCODED.matcher(data).matches()) {
             return;
@@ -167,11 +167,11 @@ public final class SchemaCheck {
                         : "Encode it, or write it under stringData as it is"));
     }
 
-    private void wrong(Located at, String allowed, String fix) {
+    private void wrong(LocatedValue at, String allowed, String fix) {
         checks.add(at.wrong(Checks.TYPE, allowed, fix));
     }
 
-    private static String written(Located at, String value) {
+    private static String written(LocatedValue at, String value) {
         return at.key().isEmpty() ? "Write " + value : "Write " + SafeText.plain(at.key()) + ": " + value;
     }
 }

@@ -2,7 +2,7 @@ package io.qonnect.kb.kubernetes;
 
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.reader.Checks;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.LocatedValue;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -29,7 +29,7 @@ final class ValueRules {
     }
 
     /** Checks a field of an object of the named type. */
-    void check(String type, Located at) {
+    void check(String type, LocatedValue at) {
         switch (type + "." + at.key()) {
             case "V1ObjectMeta.labels",
                     "V1LabelSelector.matchLabels",
@@ -58,34 +58,34 @@ final class ValueRules {
         }
     }
 
-    private static List<Located> entries(Located map) {
+    private static List<LocatedValue> entries(LocatedValue map) {
         return map.fields().stream().filter(entry -> entry.value().isTextual()).toList();
     }
 
-    private void label(Located at) {
+    private void label(LocatedValue at) {
         key(at, at.key());
         matches(at, LABEL, "the value of a label has at most " + OF_WORD, "Change it, or make it an annotation");
     }
 
-    private void key(Located at, String key) {
+    private void key(LocatedValue at, String key) {
         if (!KEY.matcher(key).matches()) {
             refuseKey(at, "after an optional domain and '/', it has at most " + OF_WORD);
         }
     }
 
-    private void dataKey(Located at) {
+    private void dataKey(LocatedValue at) {
         if (!DATA_KEY.matcher(at.key()).matches()) {
             refuseKey(at, "it has at most 253 of a-z, A-Z, 0-9, '-', '_' and '.'");
         }
     }
 
-    private void refuseKey(Located at, String allowed) {
+    private void refuseKey(LocatedValue at, String allowed) {
         if (!checks.problems().isFull()) {
             checks.add(at.problem(Checks.NAME, "is a key that no cluster takes", allowed, "Rename it"));
         }
     }
 
-    private void name(Located at) {
+    private void name(LocatedValue at) {
         if (isFinalText(at)
                 && !at.value().textValue().isEmpty()
                 && !DnsLabel.is(at.value().textValue())) {
@@ -93,26 +93,26 @@ final class ValueRules {
         }
     }
 
-    private void matches(Located at, Pattern form, String allowed, String fix) {
+    private void matches(LocatedValue at, Pattern form, String allowed, String fix) {
         if (isFinalText(at) && !form.matcher(at.value().textValue()).matches()) {
             checks.add(at.wrong(Checks.VALUE, allowed, fix));
         }
     }
 
     /** Whether a value is a text that reaches the cluster as it is, without a placeholder being filled. */
-    private boolean isFinalText(Located at) {
+    private boolean isFinalText(LocatedValue at) {
         return at.value().isTextual()
                 && !at.value().textValue().contains("${")
                 && !checks.problems().isFull();
     }
 
-    private void port(Located at) {
+    private void port(LocatedValue at) {
         if (at.value().isInt()) {
             checks.wholeNumber(at, 1, HIGHEST_PORT);
         }
     }
 
-    private void mode(Located at) {
+    private void mode(LocatedValue at) {
         if (at.value().isInt() && (at.value().intValue() < 0 || at.value().intValue() > HIGHEST_MODE)) {
             String digits = at.value().asText();
             checks.add(at.wrong(
@@ -125,7 +125,7 @@ final class ValueRules {
     }
 
     /** Refuses a known choice in another letter case. Unknown choices may belong to a newer Kubernetes. */
-    private void letterCase(Located at, String... choices) {
+    private void letterCase(LocatedValue at, String... choices) {
         String said = at.value().asText();
         for (String choice : choices) {
             if (choice.equalsIgnoreCase(said) && !choice.equals(said)) {

@@ -24,39 +24,39 @@ public final class KubernetesQuantity {
     private KubernetesQuantity() {}
 
     /** Returns the amount in thousandths, such as millicores. */
-    public static Parsed<Long> millis(String text) {
+    public static ParsedQuantity<Long> millis(String text) {
         return whole(text, 3);
     }
 
     /** Returns the amount in whole units, such as bytes. */
-    public static Parsed<Long> units(String text) {
+    public static ParsedQuantity<Long> units(String text) {
         return whole(text, 0);
     }
 
-    private static Parsed<Long> whole(String text, int scale) {
-        Parsed<BigDecimal> exact = parse(text);
+    private static ParsedQuantity<Long> whole(String text, int scale) {
+        ParsedQuantity<BigDecimal> exact = parse(text);
         BigDecimal value = exact.orNull();
         if (value == null) {
             return exact.map(BigDecimal::longValue);
         }
         BigDecimal scaled = value.movePointRight(scale).setScale(0, RoundingMode.UP);
         return scaled.toBigInteger().bitLength() > 63
-                ? Parsed.wrong(text, "too large", ALLOWED)
-                : Parsed.ok(scaled.longValue());
+                ? ParsedQuantity.wrong(text, "too large", ALLOWED)
+                : ParsedQuantity.ok(scaled.longValue());
     }
 
     /** The exact amount. */
-    static Parsed<BigDecimal> parse(String text) {
+    static ParsedQuantity<BigDecimal> parse(String text) {
         Matcher matcher = FORM.matcher(text);
         if (text.length() > LONGEST || !matcher.matches()) {
-            return Parsed.wrong(text, "", ALLOWED);
+            return ParsedQuantity.wrong(text, "", ALLOWED);
         }
         BigDecimal number = new BigDecimal(matcher.group(1));
         if (number.signum() < 0) {
-            return Parsed.wrong(text, "negative", ALLOWED);
+            return ParsedQuantity.wrong(text, "negative", ALLOWED);
         }
         String suffix = matcher.group(2) == null ? "" : matcher.group(2);
-        return Parsed.ok(number.multiply(factor(suffix)));
+        return ParsedQuantity.ok(number.multiply(factor(suffix)));
     }
 
     private static BigDecimal factor(String suffix) {

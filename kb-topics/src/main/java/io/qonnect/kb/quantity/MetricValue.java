@@ -21,7 +21,7 @@ public final class MetricValue {
     private MetricValue() {}
 
     /** Reads a text with its unit; the value is in the metric's unit, finite and at least 0. */
-    public static Parsed<Double> parse(Metric metric, String text) {
+    public static ParsedQuantity<Double> parse(Metric metric, String text) {
         return switch (metric) {
             case POWER -> withUnit(text, Unit.POWER, "2.4 W");
             case COST -> withUnit(text, Unit.PRICE, "16.3884 EUR/h");
@@ -47,33 +47,33 @@ public final class MetricValue {
     }
 
     /** Parses a reading of a node, which has number and unit in separate fields. */
-    public static Parsed<Double> reading(Metric metric, Reading reading) {
+    public static ParsedQuantity<Double> reading(Metric metric, Reading reading) {
         return parse(metric, reading.unit().isEmpty() ? reading.value() : reading.value() + " " + reading.unit());
     }
 
-    private static Parsed<Double> withUnit(String text, List<Unit> units, String example) {
+    private static ParsedQuantity<Double> withUnit(String text, List<Unit> units, String example) {
         String allowed = "it must be a number of at least 0 with its unit ("
                 + units.stream().map(Unit::name).collect(Collectors.joining(", ")) + "), such as \"" + example + "\"";
         Matcher matcher = FORM.matcher(text.strip());
         if (text.length() > LONGEST || !matcher.matches()) {
-            return Parsed.wrong(text, "", allowed);
+            return ParsedQuantity.wrong(text, "", allowed);
         }
         String name = matcher.group(2);
         if (name == null) {
-            return Parsed.wrong(text, "a number without a unit", allowed);
+            return ParsedQuantity.wrong(text, "a number without a unit", allowed);
         }
         return units.stream()
                 .filter(unit -> unit.name().equals(name))
                 .findFirst()
                 .map(unit -> checked(text, new BigDecimal(matcher.group(1)), unit, allowed))
-                .orElseGet(() -> Parsed.wrong(text, "in a unit that is not known here", allowed));
+                .orElseGet(() -> ParsedQuantity.wrong(text, "in a unit that is not known here", allowed));
     }
 
-    private static Parsed<Double> checked(String text, BigDecimal number, Unit unit, String allowed) {
+    private static ParsedQuantity<Double> checked(String text, BigDecimal number, Unit unit, String allowed) {
         double value = number.multiply(BigDecimal.valueOf(unit.factor())).doubleValue();
         if (!Double.isFinite(value)) {
-            return Parsed.wrong(text, "too large", allowed);
+            return ParsedQuantity.wrong(text, "too large", allowed);
         }
-        return value < 0 ? Parsed.wrong(text, "negative", allowed) : Parsed.ok(value);
+        return value < 0 ? ParsedQuantity.wrong(text, "negative", allowed) : ParsedQuantity.ok(value);
     }
 }

@@ -17,16 +17,16 @@ public final class Span {
 
     private Span() {}
 
-    public static Parsed<Duration> parse(String text) {
+    public static ParsedQuantity<Duration> parse(String text) {
         if (text.matches("0+")) {
-            return Parsed.ok(Duration.ZERO); // in every unit
+            return ParsedQuantity.ok(Duration.ZERO); // in every unit
         }
         if (text.matches("[0-9]+(\\.[0-9]+)?")) {
-            return Parsed.wrong(text, "a number without a unit", ALLOWED);
+            return ParsedQuantity.wrong(text, "a number without a unit", ALLOWED);
         }
         Duration span = text.length() > 64 ? null : text.startsWith("P") ? iso(text) : parts(text.strip());
         boolean fits = span != null && !span.isNegative() && span.compareTo(LONGEST) <= 0;
-        return fits && span != null ? Parsed.ok(span) : Parsed.wrong(text, "", ALLOWED);
+        return fits && span != null ? ParsedQuantity.ok(span) : ParsedQuantity.wrong(text, "", ALLOWED);
     }
 
     private static @Nullable Duration iso(String text) {

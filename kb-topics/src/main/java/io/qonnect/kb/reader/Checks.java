@@ -37,8 +37,8 @@ public final class Checks {
     }
 
     /** Refuses every field that is not in {@code allowed}; those in {@code planned} exist and are not enforced yet. */
-    public void fields(Located object, Collection<String> allowed, Collection<String> planned) {
-        for (Located field : object.fields()) {
+    public void fields(LocatedValue object, Collection<String> allowed, Collection<String> planned) {
+        for (LocatedValue field : object.fields()) {
             if (problems.isFull()) {
                 return;
             }
@@ -58,29 +58,29 @@ public final class Checks {
     }
 
     /** A field that must be there. */
-    public Optional<Located> required(Located object, String name, String fix) {
-        Optional<Located> field = object.field(name);
+    public Optional<LocatedValue> required(LocatedValue object, String name, String fix) {
+        Optional<LocatedValue> field = object.field(name);
         if (field.isEmpty()) {
             add(object.missing(name, fix));
         }
         return field;
     }
 
-    public boolean isObject(Located at) {
+    public boolean isObject(LocatedValue at) {
         return is(at.value().isObject(), at, "it must be an object", "Write fields under it");
     }
 
-    public boolean isList(Located at) {
+    public boolean isList(LocatedValue at) {
         return is(at.value().isArray(), at, "it must be a list", "Write its items with '- ' before each");
     }
 
     /** The items of a list; none, and a problem, when it is not one. */
-    public List<Located> items(Located at) {
+    public List<LocatedValue> items(LocatedValue at) {
         return isList(at) ? at.items() : List.of();
     }
 
-    public Optional<String> text(Located at) {
-        boolean isNumber = at.value() instanceof Unquoted word && !word.isText();
+    public Optional<String> text(LocatedValue at) {
+        boolean isNumber = at.value() instanceof UnquotedWord word && !word.isText();
         String fix =
                 at.value().isContainerNode() ? "Write one text in its place, or quote it if it is one" : "Quote it";
         return is(at.value().isTextual() && !isNumber, at, "it must be text", fix)
@@ -89,7 +89,7 @@ public final class Checks {
     }
 
     /** A text that is a DNS label. */
-    public Optional<String> dnsLabel(Located at) {
+    public Optional<String> dnsLabel(LocatedValue at) {
         Optional<String> text = text(at);
         if (text.isPresent() && !DnsLabel.is(text.get())) {
             add(at.wrong(
@@ -102,7 +102,7 @@ public final class Checks {
     }
 
     /** A whole number within bounds. */
-    public OptionalInt wholeNumber(Located at, int least, int most) {
+    public OptionalInt wholeNumber(LocatedValue at, int least, int most) {
         boolean fits = at.value().isInt()
                 && at.value().intValue() >= least
                 && at.value().intValue() <= most;
@@ -116,7 +116,7 @@ public final class Checks {
     }
 
     /** A number within bounds, not text. */
-    public OptionalDouble number(Located at, double least, double most) {
+    public OptionalDouble number(LocatedValue at, double least, double most) {
         double value = at.value().doubleValue();
         boolean fits = at.value().isNumber() && value >= least && value <= most;
         if (!fits) {
@@ -133,7 +133,7 @@ public final class Checks {
     }
 
     /** Suggests the corrected number for input such as {@code "3"}, {@code 10%} or {@code 0,5}. */
-    public static String asNumber(Located at, double least, double most, boolean whole) {
+    public static String asNumber(LocatedValue at, double least, double most, boolean whole) {
         Matcher said = NUMBER.matcher(at.value().asText());
         if (said.matches() && (!whole || said.group(2) == null)) {
             String number = said.group(1) + (said.group(2) == null ? "" : "." + said.group(2));
@@ -146,7 +146,7 @@ public final class Checks {
     }
 
     /** Reads one of the named choices. */
-    public <T> Optional<T> oneOf(Located at, Map<String, T> choices) {
+    public <T> Optional<T> oneOf(LocatedValue at, Map<String, T> choices) {
         return oneOf(at, choices, Map.of());
     }
 
@@ -155,7 +155,7 @@ public final class Checks {
      *
      * @param meant choices by common alternative spellings, for hints
      */
-    public <T> Optional<T> oneOf(Located at, Map<String, T> choices, Map<String, String> meant) {
+    public <T> Optional<T> oneOf(LocatedValue at, Map<String, T> choices, Map<String, String> meant) {
         String said = at.value().asText();
         T choice = at.value().isTextual() ? choices.get(said) : null;
         if (choice == null) {
@@ -171,7 +171,7 @@ public final class Checks {
     }
 
     /** The fields of an object whose values must be text. */
-    public Map<String, String> texts(Located at) {
+    public Map<String, String> texts(LocatedValue at) {
         Map<String, String> all = new LinkedHashMap<>();
         if (isObject(at)) {
             at.fields().forEach(field -> text(field).ifPresent(text -> all.put(field.key(), text)));
@@ -179,7 +179,7 @@ public final class Checks {
         return all;
     }
 
-    private boolean is(boolean condition, Located at, String allowed, String fix) {
+    private boolean is(boolean condition, LocatedValue at, String allowed, String fix) {
         if (!condition && !problems.isFull()) {
             add(at.wrong(TYPE, allowed, fix));
         }

@@ -25,9 +25,9 @@ final class JsonTokens {
     private JsonTokens() {}
 
     /** The documents, none when a limit was hit; empty when the text is not JSON (problems are then untouched). */
-    static Optional<List<Located>> read(String text, int mostDocuments, Problems problems) {
+    static Optional<List<LocatedValue>> read(String text, int mostDocuments, Problems problems) {
         Problems found = new Problems();
-        List<Located> documents = new ArrayList<>();
+        List<LocatedValue> documents = new ArrayList<>();
         TreeBuilder tree = new TreeBuilder(found, Region.NOWHERE);
         try (JsonParser parser = FACTORY.createParser(withoutSeparators(text))) {
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {

@@ -76,7 +76,7 @@ final class KubectlScalars {
         Optional<JsonNode> core = CoreSchema.resolve(word);
         boolean isText = core.filter(JsonNode::isTextual).isPresent();
         boolean differs = value.filter(v -> !v.isTextual()).isPresent() && (isText || core.isEmpty());
-        return differs ? value.map(older -> new Unquoted(word, older, isText)) : value;
+        return differs ? value.map(older -> new UnquotedWord(word, older, isText)) : value;
     }
 
     /** Returns the name that kubectl reads for a field name without quotes; empty when kubectl refuses the name. */

@@ -63,7 +63,7 @@ public final class OlderYaml {
     private static void remark(ScalarEvent scalar, String file, List<String> all) {
         String word = scalar.getValue();
         if (!CoreSchema.isPlainText(word)
-                && KubectlScalars.inManifest(word).orElse(null) instanceof Unquoted unquoted
+                && KubectlScalars.inManifest(word).orElse(null) instanceof UnquotedWord unquoted
                 && unquoted.isText()) {
             int line = scalar.getStartMark().map(mark -> mark.getLine() + 1).orElse(0);
             all.add(SafeText.file(file) + ", line " + line + ": " + word + " is " + unquoted.older()

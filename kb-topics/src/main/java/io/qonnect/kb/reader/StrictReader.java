@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * Parses all YAML, and all JSON that comes from outside. Input is UTF-8, at most 1 MiB, at most 1 MiB as JSON, and at
  * most 32 levels deep, without aliases, anchors, tags, merge keys or duplicate keys; plain scalars follow YAML 1.2.
- * Manifests are read like kubectl does: with aliases, anchors, merge keys, and {@link Unquoted} words.
+ * Manifests are read like kubectl does: with aliases, anchors, merge keys, and {@link UnquotedWord} words.
  */
 public final class StrictReader {
     /** Most bytes of a text, and most bytes of JSON that may come of it. */
@@ -25,35 +25,35 @@ public final class StrictReader {
     private StrictReader() {}
 
     /** Reads a text of exactly one document that has no manifests. */
-    public static Read<Located> read(byte[] bytes) {
-        Read<List<Located>> all = read(bytes, 1, Region.NOWHERE);
-        return all.then(documents -> Read.ok(documents.get(0)));
+    public static ReadResult<LocatedValue> read(byte[] bytes) {
+        ReadResult<List<LocatedValue>> all = read(bytes, 1, Region.NOWHERE);
+        return all.then(documents -> ReadResult.ok(documents.get(0)));
     }
 
     /** Reads a text of one or more manifests, at most 100 documents; empty ones are left out. */
-    public static Read<List<Located>> readAll(byte[] bytes) {
+    public static ReadResult<List<LocatedValue>> readAll(byte[] bytes) {
         return read(bytes, MOST_DOCUMENTS, Region.EVERYWHERE);
     }
 
     /** Reads a file of manifests before it is published: as {@link #readAll}, with up to 5,000 documents. */
-    public static Read<List<Located>> readFile(byte[] bytes) {
+    public static ReadResult<List<LocatedValue>> readFile(byte[] bytes) {
         return read(bytes, MOST_IN_FILE, Region.EVERYWHERE);
     }
 
     /** Reads a text of exactly one document, which may be an application, as far as it can be read, whatever is wrong with it. */
-    public static Inspected inspect(byte[] bytes) {
+    public static InspectedDocument inspect(byte[] bytes) {
         Problems problems = new Problems();
-        List<Located> documents = read(bytes, 1, Region.OF_APPLICATION, problems);
-        return new Inspected(documents.isEmpty() ? null : documents.get(0), problems.list());
+        List<LocatedValue> documents = read(bytes, 1, Region.OF_APPLICATION, problems);
+        return new InspectedDocument(documents.isEmpty() ? null : documents.get(0), problems.list());
     }
 
-    private static Read<List<Located>> read(byte[] bytes, int mostDocuments, Region manifests) {
+    private static ReadResult<List<LocatedValue>> read(byte[] bytes, int mostDocuments, Region manifests) {
         Problems problems = new Problems();
-        List<Located> documents = read(bytes, mostDocuments, manifests, problems);
-        return problems.isEmpty() ? Read.ok(documents) : Read.refused(problems.list());
+        List<LocatedValue> documents = read(bytes, mostDocuments, manifests, problems);
+        return problems.isEmpty() ? ReadResult.ok(documents) : ReadResult.refused(problems.list());
     }
 
-    private static List<Located> read(byte[] bytes, int mostDocuments, Region manifests, Problems problems) {
+    private static List<LocatedValue> read(byte[] bytes, int mostDocuments, Region manifests, Problems problems) {
         if (bytes.length > LIMIT) {
             problems.add(document(
                     Codes.TOO_LARGE,
@@ -76,7 +76,7 @@ public final class StrictReader {
             return List.of();
         }
         Problems found = new Problems();
-        List<Located> documents = parse(text.get(), mostDocuments, manifests, found);
+        List<LocatedValue> documents = parse(text.get(), mostDocuments, manifests, found);
         Optional<Problem> template = found.isEmpty() ? Optional.empty() : HelmTemplate.in(text.get(), found);
         if (template.isPresent()) {
             problems.add(template.get());
@@ -92,10 +92,10 @@ public final class StrictReader {
         return documents;
     }
 
-    private static List<Located> parse(String text, int mostDocuments, Region manifests, Problems problems) {
+    private static List<LocatedValue> parse(String text, int mostDocuments, Region manifests, Problems problems) {
         char first = text.isBlank() ? ' ' : text.stripLeading().charAt(0);
         if (first == '{' || first == '[') {
-            Optional<List<Located>> json = JsonTokens.read(text, mostDocuments, problems);
+            Optional<List<LocatedValue>> json = JsonTokens.read(text, mostDocuments, problems);
             if (json.isPresent()) {
                 return json.get();
             }
@@ -103,7 +103,7 @@ public final class StrictReader {
         return YamlEvents.read(text, mostDocuments, manifests, problems);
     }
 
-    private static void checkDocuments(List<Located> documents, boolean mayGrow, Problems problems) {
+    private static void checkDocuments(List<LocatedValue> documents, boolean mayGrow, Problems problems) {
         if (documents.isEmpty()) {
             problems.add(document(Codes.EMPTY, "is empty", "it must hold a value", "Write the document"));
         }

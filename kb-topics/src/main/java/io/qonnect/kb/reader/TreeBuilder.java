@@ -45,8 +45,8 @@ final class TreeBuilder {
         return stopped || problems.isFull();
     }
 
-    Located document() {
-        return Located.root(root, rootPlace);
+    LocatedValue document() {
+        return LocatedValue.root(root, rootPlace);
     }
 
     /** Whether the next thing said is the key of an object. */
@@ -264,7 +264,7 @@ final class TreeBuilder {
                         .append(Math.max(0, frame.place().items().size() - 1))
                         .append(']');
             } else if (!frame.shownKey().isEmpty()) {
-                String longer = Located.child(path.toString(), frame.shownKey());
+                String longer = LocatedValue.child(path.toString(), frame.shownKey());
                 path.setLength(0);
                 path.append(longer);
             }

@@ -27,7 +27,7 @@ final class YamlEvents {
     private final Problems problems;
     private final int mostDocuments;
     private final Region manifests;
-    private final List<Located> documents = new ArrayList<>();
+    private final List<LocatedValue> documents = new ArrayList<>();
     private TreeBuilder tree;
     private int startLine;
     private int startColumn;
@@ -41,7 +41,7 @@ final class YamlEvents {
     }
 
     /** The documents of a text, those that are null left out. */
-    static List<Located> read(String text, int mostDocuments, Region manifests, Problems problems) {
+    static List<LocatedValue> read(String text, int mostDocuments, Region manifests, Problems problems) {
         YamlEvents reader = new YamlEvents(problems, mostDocuments, manifests);
         try {
             LoadSettings settings = settings(text);
@@ -104,7 +104,7 @@ final class YamlEvents {
 
     /** Empty ones do not count: many tools end a text with {@code ---}. */
     private void endDocument() {
-        Located document = tree.document();
+        LocatedValue document = tree.document();
         if (document.value().isNull()) {
             return;
         }

@@ -10,7 +10,7 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.placement.Placement;
 import io.qonnect.kb.reader.Problems;
-import io.qonnect.kb.reader.Read;
+import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.StrictReader;
 import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.record.Json;
@@ -34,7 +34,7 @@ public enum Decoder {
     application {
         @Override
         void decode(byte[] bytes) {
-            Read<?> read = ApplicationReader.read(bytes);
+            ReadResult<?> read = ApplicationReader.read(bytes);
             answered(read);
             ApplicationReader.read(bytes).value().ifPresent(a -> again(Json.bytes(a.wish(1)), Wish.class));
         }
@@ -71,7 +71,7 @@ public enum Decoder {
 
     abstract void decode(byte[] bytes);
 
-    private static void answered(Read<?> read) {
+    private static void answered(ReadResult<?> read) {
         require(read.isOk() == read.problems().isEmpty(), "a value and problems, or neither");
         require(read.problems().size() <= Problems.MOST, "too many problems");
         for (String sentence : read.sentences()) {

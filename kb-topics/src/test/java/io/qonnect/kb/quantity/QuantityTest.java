@@ -53,7 +53,7 @@ class QuantityTest {
         "cpu.allocatable, -1, negative"
     })
     void explainsInvalidValue(String metric, String text, String why) {
-        Parsed<Double> parsed = MetricValue.parse(Metric.byId(metric).orElseThrow(), text);
+        ParsedQuantity<Double> parsed = MetricValue.parse(Metric.byId(metric).orElseThrow(), text);
         assertThat(parsed.isOk()).isFalse();
         assertThat(parsed.problem()).startsWith("is \"" + text + "\", " + why + "; it must be a ");
     }
@@ -136,7 +136,7 @@ class QuantityTest {
         assertThat(Span.parse(text).problem()).startsWith("is \"" + text + "\"; it must be a span of time");
     }
 
-    private static Parsed<Double> reading(String value, String unit) {
+    private static ParsedQuantity<Double> reading(String value, String unit) {
         return MetricValue.reading(Metric.POWER, new Reading(value, unit, Instant.EPOCH, "label"));
     }
 }

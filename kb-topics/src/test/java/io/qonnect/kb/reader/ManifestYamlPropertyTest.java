@@ -82,7 +82,7 @@ class ManifestYamlPropertyTest {
         assertThat(read(saved)).as(saved).isEqualTo(whole(OlderYamlReader.read(spaced)));
     }
 
-    /** Those of our own examples and tests. */
+    /** The manifests of the project's examples and tests. */
     @Test
     void savedManifestsAreReadAsTheReferenceReadsThem() throws IOException {
         try (Stream<Path> files = Files.walk(Path.of("..", "examples"))) {
@@ -141,7 +141,7 @@ class ManifestYamlPropertyTest {
 
     private static List<JsonNode> read(String manifests) {
         return whole(StrictReader.readAll(manifests.getBytes(StandardCharsets.UTF_8)).orElseThrow().stream()
-                .map(Located::value)
+                .map(LocatedValue::value)
                 .toList());
     }
 
@@ -161,7 +161,7 @@ class ManifestYamlPropertyTest {
             list.forEach(item -> copy.add(whole(item)));
             return copy;
         }
-        JsonNode value = node instanceof Unquoted word ? word.older() : node;
+        JsonNode value = node instanceof UnquotedWord word ? word.older() : node;
         return value.isNumber() ? Json.mapper().getNodeFactory().numberNode(value.doubleValue()) : value;
     }
 }

@@ -64,7 +64,7 @@ class ManifestYamlTest {
     })
     void keepsBothMeaningsOfAWord(String word, String older, boolean isText) {
         JsonNode value = all("a: " + word).get(0).value().get("a");
-        assertThat(value).isInstanceOfSatisfying(Unquoted.class, unquoted -> {
+        assertThat(value).isInstanceOfSatisfying(UnquotedWord.class, unquoted -> {
             assertThat(unquoted.older()).hasToString(older);
             assertThat(unquoted.isText()).isEqualTo(isText);
             assertThat(unquoted.textValue()).isEqualTo(word);
@@ -111,7 +111,7 @@ class ManifestYamlTest {
 
     @Test
     void saysWhereAnAliasedValueIsWritten() {
-        Located c = all("a: &x\n  b: 1\nc: *x").get(0).field("c").orElseThrow();
+        LocatedValue c = all("a: &x\n  b: 1\nc: *x").get(0).field("c").orElseThrow();
         assertThat(c.line()).isEqualTo(3);
         assertThat(c.field("b").orElseThrow().line()).isEqualTo(2);
         assertThat(c.field("b").orElseThrow().path()).isEqualTo("c.b");
@@ -179,11 +179,11 @@ class ManifestYamlTest {
         return read(all(text));
     }
 
-    private static String read(List<Located> documents) {
+    private static String read(List<LocatedValue> documents) {
         return documents.stream().map(d -> d.value().toString()).collect(Collectors.joining(" "));
     }
 
-    private static List<Located> all(String text) {
+    private static List<LocatedValue> all(String text) {
         return StrictReader.readAll(bytes(text)).orElseThrow();
     }
 

@@ -68,7 +68,7 @@ class StrictReaderPropertyTest {
         if (random.nextInt(4) == 0) {
             bytes[random.nextInt(bytes.length)] = (byte) random.nextInt(256);
         }
-        Read<Located> read = StrictReader.read(bytes);
+        ReadResult<LocatedValue> read = StrictReader.read(bytes);
         assertThat(read.isOk()).isEqualTo(read.problems().isEmpty());
         assertThat(read.problems())
                 .hasSizeLessThanOrEqualTo(Problems.MOST)

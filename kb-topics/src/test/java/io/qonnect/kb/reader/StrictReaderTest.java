@@ -57,18 +57,18 @@ class StrictReaderTest {
 
     @Test
     void knowsThePlaceOfEveryValue() {
-        Located root = read("spec:\n  components:\n  - name: reviews\n    a.b/c: 1\n");
-        Located item = root.field("spec")
+        LocatedValue root = read("spec:\n  components:\n  - name: reviews\n    a.b/c: 1\n");
+        LocatedValue item = root.field("spec")
                 .orElseThrow()
                 .field("components")
                 .orElseThrow()
                 .items()
                 .get(0);
         assertThat(item.path()).isEqualTo("spec.components[0]");
-        Located name = item.field("name").orElseThrow();
+        LocatedValue name = item.field("name").orElseThrow();
         assertThat(name.path()).isEqualTo("spec.components[0].name");
         assertThat(List.of(name.line(), name.column())).containsExactly(3, 5);
-        Located odd = item.fields().get(1);
+        LocatedValue odd = item.fields().get(1);
         assertThat(odd.path()).isEqualTo("spec.components[0][\"a.b/c\"]");
         assertThat(List.of(odd.line(), odd.column())).containsExactly(4, 5);
     }
@@ -207,7 +207,7 @@ class StrictReaderTest {
 
     @Test
     void readsSeveralDocumentsWhenAsked() {
-        List<Located> all = StrictReader.readAll(bytes("---\na: 1\n---\n# none\n---\nb: 2\n"))
+        List<LocatedValue> all = StrictReader.readAll(bytes("---\na: 1\n---\n# none\n---\nb: 2\n"))
                 .orElseThrow();
         assertThat(all).extracting(d -> d.value().toString()).containsExactly("{\"a\":1}", "{\"b\":2}");
         assertThat(all.get(1).field("b").orElseThrow().line()).isEqualTo(6);
@@ -226,7 +226,7 @@ class StrictReaderTest {
                 .startsWith("line 3, column 1: the document is document number 2 of the text;");
     }
 
-    private static Located read(String text) {
+    private static LocatedValue read(String text) {
         return StrictReader.read(bytes(text)).orElseThrow();
     }
 

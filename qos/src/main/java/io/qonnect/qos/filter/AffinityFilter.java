@@ -6,7 +6,7 @@ import java.util.Map;
 /** Rejects clusters that {@code placement.clusterAffinity} rules out by name, label or exclusion. */
 final class AffinityFilter implements TraitFilter {
     @Override
-    public Feasibility check(Candidacy c) {
+    public Feasibility check(FilterInput c) {
         ClusterAffinity affinity = c.component().affinity();
         if (affinity.exclude().contains(c.name())) {
             return no(c, "is excluded by name");
@@ -26,7 +26,7 @@ final class AffinityFilter implements TraitFilter {
         return Feasibility.FEASIBLE;
     }
 
-    private static Feasibility no(Candidacy c, String why) {
+    private static Feasibility no(FilterInput c, String why) {
         return Feasibility.no(
                 Codes.NOT_IN_AFFINITY,
                 c.name() + " " + why + " (clusterAffinity of " + c.component().name() + ").");

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CapacityFilter implements Filter {
     @Override
-    public Feasibility check(Candidacy c) {
+    public Feasibility check(FilterInput c) {
         ComponentSpec component = c.component();
         if (c.present()) {
             return Feasibility.FEASIBLE;
@@ -36,7 +36,7 @@ final class CapacityFilter implements Filter {
     }
 
     @Override
-    public boolean mayChange(ProfileChange change, ApplicationSpec spec, MostNeeded most) {
+    public boolean mayChange(ProfileChange change, ApplicationSpec spec, LargestRequest most) {
         return !most.fitsIn(change.before().capacity())
                 || !most.fitsIn(change.after().capacity());
     }
@@ -52,7 +52,7 @@ final class CapacityFilter implements Filter {
                 : ", and " + lacking + " on the largest that may be added";
     }
 
-    private static Feasibility no(Candidacy c, String what) {
+    private static Feasibility no(FilterInput c, String what) {
         return Feasibility.no(
                 Codes.INSUFFICIENT_CAPACITY,
                 c.name() + " has no room for " + c.component().name() + ": " + what + ".");

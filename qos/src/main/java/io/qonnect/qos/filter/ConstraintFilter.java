@@ -11,7 +11,7 @@ import java.util.Optional;
 /** Rejects clusters that violate a Required constraint, or whose value for it is stale or unknown. */
 public final class ConstraintFilter implements Filter {
     @Override
-    public Feasibility check(Candidacy c) {
+    public Feasibility check(FilterInput c) {
         for (Constraint constraint : c.qos().constraints()) {
             Feasibility one = constraint.preferred() ? Feasibility.FEASIBLE : check(c, constraint);
             if (one instanceof Feasibility.Infeasible) {
@@ -22,18 +22,18 @@ public final class ConstraintFilter implements Filter {
     }
 
     @Override
-    public boolean mayChange(ProfileChange change, ApplicationSpec spec, MostNeeded most) {
+    public boolean mayChange(ProfileChange change, ApplicationSpec spec, LargestRequest most) {
         return spec.qos().constraints().stream().anyMatch(c -> !c.preferred() && change.isOf(c.metric()));
     }
 
     /** Returns the number of violated Preferred constraints. A stale or unknown value counts as a violation. */
-    public static int broken(Candidacy c) {
+    public static int broken(FilterInput c) {
         return (int) c.qos().constraints().stream()
                 .filter(constraint -> constraint.preferred() && check(c, constraint) instanceof Feasibility.Infeasible)
                 .count();
     }
 
-    private static Feasibility check(Candidacy c, Constraint constraint) {
+    private static Feasibility check(FilterInput c, Constraint constraint) {
         Optional<Metric> metric = Metric.byId(constraint.metric());
         String wanted = constraint.metric() + " " + constraint.op() + " " + constraint.text();
         if (metric.isEmpty()) {

@@ -4,14 +4,14 @@ import io.qonnect.kb.application.ApplicationSpec;
 
 /** Decides whether a cluster can take a component. {@link Filters} lists all filters. */
 public interface Filter {
-    Feasibility check(Candidacy candidacy);
+    Feasibility check(FilterInput candidacy);
 
     /**
      * Whether a changed profile can change the result for any component of an application. Returning true is always
      * safe. Filters that read few fields should override this method: it is called for every application whenever a pod
      * starts anywhere.
      */
-    default boolean mayChange(ProfileChange change, ApplicationSpec spec, MostNeeded most) {
+    default boolean mayChange(ProfileChange change, ApplicationSpec spec, LargestRequest most) {
         return true;
     }
 }

@@ -24,7 +24,7 @@ public final class Filters {
     }
 
     /** Whether a changed profile can change the result for any component of an application. */
-    static boolean mayChange(ProfileChange change, ApplicationSpec spec, MostNeeded most) {
+    static boolean mayChange(ProfileChange change, ApplicationSpec spec, LargestRequest most) {
         return ALL.stream().anyMatch(filter -> filter.mayChange(change, spec, most));
     }
 
@@ -32,7 +32,7 @@ public final class Filters {
      * Returns the result of the first filter that rejects, with its position. The later the filter, the closer the
      * cluster came to being feasible.
      */
-    public static Verdict check(Candidacy candidacy) {
+    public static Verdict check(FilterInput candidacy) {
         for (int i = 0; i < ALL.size(); i++) {
             Feasibility feasibility = ALL.get(i).check(candidacy);
             if (feasibility instanceof Infeasible) {

@@ -11,7 +11,7 @@ import io.qonnect.qos.objective.Objectives;
 /** With {@code whenUnknown: Exclude}, rejects clusters without a fresh value for a weighted objective. */
 final class KnownValuesFilter implements Filter {
     @Override
-    public Feasibility check(Candidacy c) {
+    public Feasibility check(FilterInput c) {
         if (c.qos().whenUnknown() != WhenUnknown.Exclude) {
             return Feasibility.FEASIBLE;
         }
@@ -32,7 +32,7 @@ final class KnownValuesFilter implements Filter {
     }
 
     @Override
-    public boolean mayChange(ProfileChange change, ApplicationSpec spec, MostNeeded most) {
+    public boolean mayChange(ProfileChange change, ApplicationSpec spec, LargestRequest most) {
         return spec.qos().whenUnknown() == WhenUnknown.Exclude
                 && Objectives.weighted(spec.qos()).stream()
                         .flatMap(objective -> Objectives.of(objective).needed().stream())

@@ -64,7 +64,7 @@ public final class ProfileChange {
      * Whether the change can affect the score sheet of an application. This runs for every application and every
      * change, so the common case, an application that fits as before, must need few comparisons.
      */
-    public boolean concerns(ApplicationSpec spec, MostNeeded most, Map<String, Set<String>> present) {
+    public boolean concerns(ApplicationSpec spec, LargestRequest most, Map<String, Set<String>> present) {
         boolean weighed = before.tier() != after.tier() || isWeighed(spec.qos());
         return (weighed || Filters.mayChange(this, spec, most))
                 && spec.components().stream().anyMatch(c -> concerns(spec, c, present, weighed));
@@ -88,7 +88,7 @@ public final class ProfileChange {
 
     private static Filters.Verdict verdict(
             ApplicationSpec spec, ComponentSpec component, ClusterProfile profile, boolean here) {
-        return Filters.check(new Candidacy(component, spec.qos(), profile, here));
+        return Filters.check(new FilterInput(component, spec.qos(), profile, here));
     }
 
     private static boolean same(@Nullable Fact a, @Nullable Fact b) {

@@ -3,7 +3,7 @@ package io.qonnect.qos.filter;
 /** Rejects clusters without fresh heartbeats, and those that have no ready node and cannot add one. */
 final class ReadinessFilter implements TraitFilter {
     @Override
-    public Feasibility check(Candidacy c) {
+    public Feasibility check(FilterInput c) {
         if (c.cluster().ready()) {
             return Feasibility.FEASIBLE;
         }

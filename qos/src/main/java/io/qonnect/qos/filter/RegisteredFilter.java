@@ -3,7 +3,7 @@ package io.qonnect.qos.filter;
 /** Rejects clusters that are not registered, or not any more. */
 final class RegisteredFilter implements TraitFilter {
     @Override
-    public Feasibility check(Candidacy c) {
+    public Feasibility check(FilterInput c) {
         return c.cluster().registered()
                 ? Feasibility.FEASIBLE
                 : Feasibility.no(Codes.NOT_REGISTERED, c.name() + " is not a registered member.");

@@ -6,7 +6,7 @@ import io.qonnect.kb.cluster.Tier;
 /** Rejects clusters in a tier that the component does not list. A component without tiers accepts all. */
 public final class TierFilter implements TraitFilter {
     @Override
-    public Feasibility check(Candidacy c) {
+    public Feasibility check(FilterInput c) {
         return rank(c.component(), c.cluster().tier()) >= 0
                 ? Feasibility.FEASIBLE
                 : Feasibility.no(

@@ -8,10 +8,10 @@ import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.score.Rejection;
-import io.qonnect.qos.filter.Candidacy;
 import io.qonnect.qos.filter.Codes;
 import io.qonnect.qos.filter.ConstraintFilter;
 import io.qonnect.qos.filter.Feasibility.Infeasible;
+import io.qonnect.qos.filter.FilterInput;
 import io.qonnect.qos.filter.Filters;
 import io.qonnect.qos.filter.Filters.Verdict;
 import io.qonnect.qos.filter.TierFilter;
@@ -44,7 +44,7 @@ record FeasibilityResult(List<Competitor> feasible, List<Rejected> rejected) {
         List<Rejected> rejected = new ArrayList<>();
         for (ClusterProfile profile : request.profiles()) {
             String name = profile.cluster();
-            Candidacy candidacy = new Candidacy(component, request.spec().qos(), profile, present.contains(name));
+            FilterInput candidacy = new FilterInput(component, request.spec().qos(), profile, present.contains(name));
             Verdict verdict = Filters.check(candidacy);
             if (verdict.feasibility() instanceof Infeasible no) {
                 rejected.add(new Rejected(new Rejection(name, no.code().text(), no.text()), verdict.passed()));

@@ -353,7 +353,7 @@ class FiltersTest {
     }
 
     private static Feasibility check(ComponentSpec component, QosSpec qos, ClusterProfile cluster, boolean present) {
-        return Filters.check(new Candidacy(component, qos, cluster, present)).feasibility();
+        return Filters.check(new FilterInput(component, qos, cluster, present)).feasibility();
     }
 
     private static void assertNo(

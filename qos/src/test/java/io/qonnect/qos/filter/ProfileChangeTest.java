@@ -38,7 +38,7 @@ class ProfileChangeTest {
                 for (Filter filter : Filters.ALL) {
                     boolean changes = SPEC.components().stream()
                             .anyMatch(c -> !result(filter, c, before).equals(result(filter, c, after)));
-                    assertThat(filter.mayChange(change, SPEC, MostNeeded.of(SPEC)) || !changes)
+                    assertThat(filter.mayChange(change, SPEC, LargestRequest.of(SPEC)) || !changes)
                             .as(
                                     "%s for a change from %s to %s",
                                     filter.getClass().getSimpleName(), before, after)
@@ -53,8 +53,8 @@ class ProfileChangeTest {
         ApplicationSpec energy = Bookinfo.spec().only(Objective.energy).build();
         ProfileChange change = new ProfileChange(FOG, ProfileEdit.fact(FOG, Metric.COST, 1000));
 
-        assertThat(change.concerns(energy, MostNeeded.of(energy), Map.of())).isFalse();
-        assertThat(change.concerns(SPEC, MostNeeded.of(SPEC), Map.of())).isTrue();
+        assertThat(change.concerns(energy, LargestRequest.of(energy), Map.of())).isFalse();
+        assertThat(change.concerns(SPEC, LargestRequest.of(SPEC), Map.of())).isTrue();
     }
 
     /** Returns the profile with one change each: of a trait, of its capacity, or of the value of any metric. */
@@ -76,6 +76,6 @@ class ProfileChangeTest {
     }
 
     private static Feasibility result(Filter filter, ComponentSpec component, ClusterProfile cluster) {
-        return filter.check(new Candidacy(component, SPEC.qos(), cluster, false));
+        return filter.check(new FilterInput(component, SPEC.qos(), cluster, false));
     }
 }

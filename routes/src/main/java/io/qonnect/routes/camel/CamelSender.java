@@ -2,7 +2,7 @@ package io.qonnect.routes.camel;
 
 import io.qonnect.routes.output.OutputRecord;
 import io.qonnect.routes.process.Adapters;
-import io.qonnect.routes.process.Item;
+import io.qonnect.routes.process.LoopInput;
 import io.qonnect.routes.process.Mailbox;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +53,7 @@ final class CamelSender implements Adapters.Output, AutoCloseable {
     private void sendHere(List<OutputRecord> list) {
         AsyncProducer producer = route;
         if (producer == null) {
-            mailbox.give(new Item.Carried(list, "the output route has not started"));
+            mailbox.give(new LoopInput.Carried(list, "the output route has not started"));
             return;
         }
         Exchange exchange = producer.getEndpoint().createExchange();
@@ -69,7 +69,7 @@ final class CamelSender implements Adapters.Output, AutoCloseable {
                     "A list of records was not sent completely; missing records will be sent again. why={}",
                     failure.toString());
         }
-        mailbox.give(new Item.Carried(list, failure == null ? null : failure.toString()));
+        mailbox.give(new LoopInput.Carried(list, failure == null ? null : failure.toString()));
     }
 
     @Override

@@ -5,7 +5,7 @@ import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.RecordHeaders;
 import io.qonnect.routes.lead.Arrival;
 import io.qonnect.routes.lead.Input;
-import io.qonnect.routes.process.Item;
+import io.qonnect.routes.process.LoopInput;
 import io.qonnect.routes.process.Mailbox;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ final class DecisionLogReader implements Processor {
     private final Mailbox mailbox;
     private final EtcdClusterService leadership;
     private final Consumer<Throwable> fatal;
-    private final List<Item> poll = new ArrayList<>();
+    private final List<LoopInput> poll = new ArrayList<>();
 
     /** First offset that was not passed to the loop; -1 = no record was read yet. */
     private long nextOffset = -1;
@@ -76,7 +76,7 @@ final class DecisionLogReader implements Processor {
         long expected = nextOffset + poll.size();
         if (offset > expected && begin.getAsLong() <= expected) {
             for (; expected < offset; expected++) {
-                poll.add(new Item.Given(
+                poll.add(new LoopInput.Given(
                         new Arrival(System.nanoTime(), Instant.now(), null), new Input.DecisionUnreadable(expected)));
             }
         }
@@ -98,7 +98,7 @@ final class DecisionLogReader implements Processor {
         }
     }
 
-    private static Item item(Message message, long offset) {
+    private static LoopInput item(Message message, long offset) {
         byte[] value = message.getBody(byte[].class);
         Optional<Decision> decision = value == null ? Optional.empty() : Json.tryRead(value, Decision.class);
         Headers headers = message.getHeader(KafkaConstants.HEADERS, Headers.class);
@@ -106,6 +106,6 @@ final class DecisionLogReader implements Processor {
         Input input = value != null && decision.isPresent()
                 ? new Input.DecisionRead(offset, decision.get(), value.length)
                 : new Input.DecisionUnreadable(offset);
-        return new Item.Given(new Arrival(System.nanoTime(), Instant.now(), trace), input);
+        return new LoopInput.Given(new Arrival(System.nanoTime(), Instant.now(), trace), input);
     }
 }

@@ -7,7 +7,7 @@ import io.qonnect.kb.topic.Topics;
 import io.qonnect.kb.topic.kafka.FromStart;
 import io.qonnect.routes.lead.Input;
 import io.qonnect.routes.process.Adapters;
-import io.qonnect.routes.process.Item;
+import io.qonnect.routes.process.LoopInput;
 import io.qonnect.routes.process.Mailbox;
 import java.time.Duration;
 import java.time.Instant;
@@ -203,7 +203,7 @@ public final class InputReader implements Adapters.Inputs, AutoCloseable {
         assigned.anew()
                 .forEach(topic -> LOG.warn("A topic was deleted and made anew: it is read again. topic={}", topic));
         if (share == Share.MEMBERS) {
-            mailbox.give(new Item.CommandTopics(assigned.commandedClusters(), assigned.newlyCommandedClusters()));
+            mailbox.give(new LoopInput.CommandTopics(assigned.commandedClusters(), assigned.newlyCommandedClusters()));
         }
         if (first) {
             start.expect(kept);
@@ -315,10 +315,10 @@ public final class InputReader implements Adapters.Inputs, AutoCloseable {
         records.nextOffsets().forEach((partition, next) -> positions.put(partition, next.offset()));
     }
 
-    private List<Item> decode(ConsumerRecords<byte[], byte[]> records) {
+    private List<LoopInput> decode(ConsumerRecords<byte[], byte[]> records) {
         long nanos = System.nanoTime();
         Instant at = Instant.now();
-        List<Item> items = new ArrayList<>(records.count());
+        List<LoopInput> items = new ArrayList<>(records.count());
         for (ConsumerRecord<byte[], byte[]> record : records) {
             boolean old = !hot.isDone()
                     && start.isAwaited(new TopicPartition(record.topic(), record.partition()), record.offset());
@@ -342,9 +342,9 @@ public final class InputReader implements Adapters.Inputs, AutoCloseable {
         }
         CatchUpTracker<Input> now = term;
         if (now != null) {
-            now.complete(this::position).forEach(input -> mailbox.give(new Item.CaughtUp(epoch, input)));
+            now.complete(this::position).forEach(input -> mailbox.give(new LoopInput.CaughtUp(epoch, input)));
         }
-        silences.complete(this::position).forEach(input -> mailbox.give(new Item.CaughtUp(epoch, input)));
+        silences.complete(this::position).forEach(input -> mailbox.give(new LoopInput.CaughtUp(epoch, input)));
     }
 
     private long position(TopicPartition partition) {

@@ -17,7 +17,7 @@ import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.routes.lead.Arrival;
 import io.qonnect.routes.lead.Input;
-import io.qonnect.routes.process.Item;
+import io.qonnect.routes.process.LoopInput;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Optional;
@@ -34,23 +34,23 @@ final class RecordDecoder {
      * @param old whether the record existed before this process started to read
      * @throws UnreadableRecord when the record does not match its topic
      */
-    static Optional<Item> decode(ConsumerRecord<byte[], byte[]> record, long nanos, Instant at, boolean old)
+    static Optional<LoopInput> decode(ConsumerRecord<byte[], byte[]> record, long nanos, Instant at, boolean old)
             throws UnreadableRecord {
         String topic = record.topic();
         byte[] value = record.value();
         if (topic.equals(Topics.PLACEMENTS)) {
-            return Optional.of(new Item.PlacementTail(componentKey(record), value));
+            return Optional.of(new LoopInput.PlacementTail(componentKey(record), value));
         }
         Optional<String> commanded = Topics.clusterOfCommands(topic);
         if (commanded.isPresent() && isOfLinks(key(record))) {
-            return Optional.of(new Item.LinkTail(commanded.get(), key(record), value));
+            return Optional.of(new LoopInput.LinkTail(commanded.get(), key(record), value));
         }
         if (commanded.isPresent()) {
-            return Optional.of(new Item.CommandTail(commanded.get(), componentKey(record), value));
+            return Optional.of(new LoopInput.CommandTail(commanded.get(), componentKey(record), value));
         }
         Input input = value == null ? tombstone(record) : input(record, value, old);
         String trace = RecordHeaders.trace(record.headers()).orElse(null);
-        return Optional.ofNullable(input).map(i -> new Item.Given(new Arrival(nanos, at, trace), i));
+        return Optional.ofNullable(input).map(i -> new LoopInput.Given(new Arrival(nanos, at, trace), i));
     }
 
     private static @Nullable Input tombstone(ConsumerRecord<byte[], byte[]> record) throws UnreadableRecord {

@@ -68,7 +68,7 @@ public record Adapters(Log log, Inputs inputs, Lease lease, Outbox outbox, Outpu
 
     /** Sends commands and placements. */
     public interface Output {
-        /** Sends a list of records; several lists may be in flight. The answer is {@link Item.Carried}. */
+        /** Sends a list of records; several lists may be in flight. The answer is {@link LoopInput.Carried}. */
         void send(List<OutputRecord> list);
     }
 }

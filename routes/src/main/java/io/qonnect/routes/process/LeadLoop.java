@@ -74,7 +74,7 @@ public final class LeadLoop {
     /** Runs until {@link #stop}. An exception indicates a bug, and the process must end. */
     public void run() throws InterruptedException {
         while (!stopping) {
-            List<Item> items = mailbox.take(Math.max(0, next() - System.nanoTime()));
+            List<LoopInput> items = mailbox.take(Math.max(0, next() - System.nanoTime()));
             roundBegun = Instant.now();
             for (int batches = 1; items != null; batches++) {
                 items.forEach(this::handle);
@@ -130,22 +130,22 @@ public final class LeadLoop {
         return epoch >= 0 ? Math.min(at, askAt) : at;
     }
 
-    private void handle(Item item) {
-        if (item instanceof Item.Given given) {
+    private void handle(LoopInput item) {
+        if (item instanceof LoopInput.Given given) {
             give(given.arrival(), given.input());
-        } else if (item instanceof Item.CaughtUp caught) {
+        } else if (item instanceof LoopInput.CaughtUp caught) {
             if (caught.epoch() == epoch) {
                 give(now(), caught.input());
             }
-        } else if (item instanceof Item.CommandTail tail) {
+        } else if (item instanceof LoopInput.CommandTail tail) {
             reconciler.commandTail(tail.cluster(), tail.key(), tail.value());
-        } else if (item instanceof Item.LinkTail tail) {
+        } else if (item instanceof LoopInput.LinkTail tail) {
             links.tail(tail.cluster(), tail.key(), tail.value());
-        } else if (item instanceof Item.PlacementTail tail) {
+        } else if (item instanceof LoopInput.PlacementTail tail) {
             reconciler.placementTail(tail.key(), tail.value());
-        } else if (item instanceof Item.Carried carried) {
+        } else if (item instanceof LoopInput.Carried carried) {
             sender.carried(carried, System.nanoTime());
-        } else if (item instanceof Item.CommandTopics topics) {
+        } else if (item instanceof LoopInput.CommandTopics topics) {
             sender.topics(topics.clusters(), topics.anew());
         }
     }

@@ -20,10 +20,10 @@ public final class Mailbox {
     private final LinkedBlockingQueue<Batch> queue = new LinkedBlockingQueue<>();
     private final Semaphore room = new Semaphore(MAX_BATCHES);
 
-    private record Batch(List<Item> items, boolean counted) {}
+    private record Batch(List<LoopInput> items, boolean counted) {}
 
     /** Adds records; blocks while too many batches are queued. */
-    public void giveRecords(List<Item> items) throws InterruptedException {
+    public void giveRecords(List<LoopInput> items) throws InterruptedException {
         if (!items.isEmpty()) {
             room.acquire();
             queue.add(new Batch(List.copyOf(items), true));
@@ -31,18 +31,18 @@ public final class Mailbox {
     }
 
     /** Adds an item without blocking. */
-    public void give(Item item) {
+    public void give(LoopInput item) {
         queue.add(new Batch(List.of(item), false));
     }
 
     /** Adds an input for the core with the present time, without blocking. */
     public void tell(Input input) {
-        give(new Item.Given(new Arrival(System.nanoTime(), Instant.now()), input));
+        give(new LoopInput.Given(new Arrival(System.nanoTime(), Instant.now()), input));
     }
 
     /** Returns the next items; null = none arrived within that time. */
     @Nullable
-    List<Item> take(long waitNanos) throws InterruptedException {
+    List<LoopInput> take(long waitNanos) throws InterruptedException {
         Batch batch = waitNanos <= 0 ? queue.poll() : queue.poll(waitNanos, TimeUnit.NANOSECONDS);
         if (batch == null) {
             return null;

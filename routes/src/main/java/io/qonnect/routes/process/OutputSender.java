@@ -79,7 +79,7 @@ final class OutputSender {
         }
     }
 
-    void carried(Item.Carried carried, long now) {
+    void carried(LoopInput.Carried carried, long now) {
         String cluster = carried.list().get(0).cluster();
         boolean failed = carried.failure() != null;
         if (cluster != null && asked.remove(cluster)) {

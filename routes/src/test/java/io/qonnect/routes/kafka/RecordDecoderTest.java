@@ -10,7 +10,7 @@ import io.qonnect.kb.record.UnreadableRecord;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.routes.lead.Arrival;
 import io.qonnect.routes.lead.Input;
-import io.qonnect.routes.process.Item;
+import io.qonnect.routes.process.LoopInput;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Map;
@@ -25,7 +25,7 @@ class RecordDecoderTest {
     @Test
     void decodesTombstoneOfCopyReport() throws Exception {
         assertThat(tombstone(REPORTS, "component/shop/shop/web"))
-                .contains(new Item.Given(
+                .contains(new LoopInput.Given(
                         new Arrival(7, Instant.EPOCH, null),
                         new Input.ReportForgotten("fog-1", ComponentKey.parse("shop/shop/web"))));
     }
@@ -52,16 +52,17 @@ class RecordDecoderTest {
     }
 
     private static Input registration(String text) throws UnreadableRecord {
-        Item item = decode(Topics.CLUSTERS, "edge-cost", text.getBytes(StandardCharsets.UTF_8))
+        LoopInput item = decode(Topics.CLUSTERS, "edge-cost", text.getBytes(StandardCharsets.UTF_8))
                 .orElseThrow();
-        return ((Item.Given) item).input();
+        return ((LoopInput.Given) item).input();
     }
 
-    private static Optional<Item> tombstone(String topic, String key) throws UnreadableRecord {
+    private static Optional<LoopInput> tombstone(String topic, String key) throws UnreadableRecord {
         return decode(topic, key, null);
     }
 
-    private static Optional<Item> decode(String topic, String key, byte @Nullable [] value) throws UnreadableRecord {
+    private static Optional<LoopInput> decode(String topic, String key, byte @Nullable [] value)
+            throws UnreadableRecord {
         return RecordDecoder.decode(
                 new ConsumerRecord<>(topic, 0, 0, key.getBytes(StandardCharsets.UTF_8), value),
                 7,

@@ -58,7 +58,7 @@ class OutputSenderTest {
 
         assertThat(clusters()).containsExactly(Set.of("b"));
         answer(null);
-        sender.carried(new Item.Carried(waited, "no leader"), now);
+        sender.carried(new LoopInput.Carried(waited, "no leader"), now);
         carry();
         assertThat(clusters()).containsExactly(Set.of("a"));
         answer(null);
@@ -96,6 +96,6 @@ class OutputSenderTest {
     private void answer(@Nullable String failure) {
         List<List<OutputRecord>> all = List.copyOf(sent);
         sent.clear();
-        all.forEach(list -> sender.carried(new Item.Carried(list, failure), now));
+        all.forEach(list -> sender.carried(new LoopInput.Carried(list, failure), now));
     }
 }

@@ -6,7 +6,7 @@ import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.reading.ClusterReader;
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.name.DnsLabel;
-import io.qonnect.kb.reader.Read;
+import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecord;
 import io.qonnect.kb.report.Heartbeat;
@@ -110,7 +110,7 @@ public final class AssessCore {
         if (value == null) {
             return key == null || !DnsLabel.is(key) ? List.of() : register(record, key, null, now);
         }
-        Read<ClusterRegistration> read = ClusterReader.read(key, value);
+        ReadResult<ClusterRegistration> read = ClusterReader.read(key, value);
         if (!read.isOk() || key == null) {
             List<String> sentences = read.isOk() ? List.of("A registration has its cluster as key.") : read.sentences();
             String code = read.isOk() ? "KEY_MISSING" : read.problems().get(0).code();

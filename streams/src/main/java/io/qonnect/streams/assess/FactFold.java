@@ -6,7 +6,7 @@ import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.quantity.MetricValue;
-import io.qonnect.kb.quantity.Parsed;
+import io.qonnect.kb.quantity.ParsedQuantity;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Reading;
 import java.math.BigDecimal;
@@ -65,7 +65,7 @@ final class FactFold {
         ClusterRegistration declared = registration;
         String text = declared == null ? null : declared.facts().get(metric.id());
         if (text != null) {
-            Parsed<Double> parsed = MetricValue.parse(metric, text);
+            ParsedQuantity<Double> parsed = MetricValue.parse(metric, text);
             return parsed.value()
                     .map(v -> new Fact(v, metric.unit(), FactState.Fresh, DECLARED, null, null))
                     .orElseGet(() ->

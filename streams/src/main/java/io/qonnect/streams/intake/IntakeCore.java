@@ -7,9 +7,9 @@ import io.qonnect.kb.application.WishHash;
 import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.Inspected;
+import io.qonnect.kb.reader.InspectedDocument;
 import io.qonnect.kb.reader.Problem;
-import io.qonnect.kb.reader.Read;
+import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.reader.StrictReader;
 import io.qonnect.kb.record.DeadLetters;
@@ -95,8 +95,8 @@ public final class IntakeCore {
         if (value == null) {
             return delete(record);
         }
-        Inspected inspected = StrictReader.inspect(value);
-        Read<Application> read = ApplicationReader.read(inspected);
+        InspectedDocument inspected = StrictReader.inspect(value);
+        ReadResult<Application> read = ApplicationReader.read(inspected);
         List<Problem> problems = new ArrayList<>(read.problems());
         AppKey key = read.value().map(Application::key).orElse(null);
         AppKey said = key == null ? ApplicationReader.keyOf(inspected).orElse(null) : key;

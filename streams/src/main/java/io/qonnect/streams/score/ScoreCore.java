@@ -11,8 +11,8 @@ import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecord;
 import io.qonnect.kb.score.Rescore;
 import io.qonnect.kb.score.ScoreSheet;
-import io.qonnect.qos.filter.Candidacy;
 import io.qonnect.qos.filter.Feasibility;
+import io.qonnect.qos.filter.FilterInput;
 import io.qonnect.qos.filter.Filters;
 import io.qonnect.qos.filter.ProfileChange;
 import io.qonnect.qos.sheet.ScoreRequest;
@@ -226,7 +226,7 @@ public final class ScoreCore {
     }
 
     private static boolean isFeasible(ApplicationSpec spec, ComponentSpec component, ClusterProfile profile) {
-        return Filters.check(new Candidacy(component, spec.qos(), profile, true))
+        return Filters.check(new FilterInput(component, spec.qos(), profile, true))
                 .feasibility()
                 .equals(Feasibility.FEASIBLE);
     }

@@ -8,7 +8,7 @@ import io.qonnect.kb.score.Candidate;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.kb.score.Term;
-import io.qonnect.qos.filter.MostNeeded;
+import io.qonnect.qos.filter.LargestRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,21 +19,21 @@ import org.jspecify.annotations.Nullable;
 /** State of one application in Score. */
 final class ScoredApplication {
     private final Wish wish;
-    private final MostNeeded mostNeeded;
+    private final LargestRequest mostNeeded;
     private final Map<String, Set<String>> full = new TreeMap<>();
     private @Nullable ScoreSheet shown;
 
     ScoredApplication(Wish wish) {
         this.wish = wish;
         ApplicationSpec spec = wish.spec();
-        this.mostNeeded = spec == null ? new MostNeeded(Resources.ZERO, Resources.ZERO) : MostNeeded.of(spec);
+        this.mostNeeded = spec == null ? new LargestRequest(Resources.ZERO, Resources.ZERO) : LargestRequest.of(spec);
     }
 
     Wish wish() {
         return wish;
     }
 
-    MostNeeded mostNeeded() {
+    LargestRequest mostNeeded() {
         return mostNeeded;
     }
 

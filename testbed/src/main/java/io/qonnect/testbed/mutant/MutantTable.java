@@ -1,6 +1,6 @@
 package io.qonnect.testbed.mutant;
 
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.StrictReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,25 +25,25 @@ public final class MutantTable {
         }
     }
 
-    private static Mutant mutant(Located entry) {
+    private static Mutant mutant(LocatedValue entry) {
         return new Mutant(
                 text(entry, "name"),
                 text(entry, "breaks"),
                 field(entry, "patches").items().stream().map(MutantTable::patch).toList());
     }
 
-    private static Patch patch(Located entry) {
+    private static Patch patch(LocatedValue entry) {
         return new Patch(
                 text(entry, "source"),
                 text(entry, "find").strip(),
                 text(entry, "put").strip());
     }
 
-    private static String text(Located entry, String name) {
+    private static String text(LocatedValue entry, String name) {
         return field(entry, name).value().asText();
     }
 
-    private static Located field(Located entry, String name) {
+    private static LocatedValue field(LocatedValue entry, String name) {
         return entry.field(name)
                 .orElseThrow(() -> new IllegalStateException("mutants.yaml, line " + entry.line() + ": no " + name));
     }

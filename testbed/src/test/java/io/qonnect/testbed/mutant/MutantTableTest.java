@@ -11,7 +11,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /** Checks that every patch of the table fits the present source and compiles, so that no mutant silently disappears. */
 class MutantTableTest {
-    private final Hunt hunt = new Hunt();
+    private final MutantSearch hunt = new MutantSearch();
 
     @TestFactory
     List<DynamicTest> everyMutantFitsAndCompiles() {

@@ -10,11 +10,11 @@ import io.qonnect.kb.kubernetes.ManifestValues;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.reader.Checks;
-import io.qonnect.kb.reader.Inspected;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.InspectedDocument;
+import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.Problems;
-import io.qonnect.kb.reader.Read;
+import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.StrictReader;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,28 +35,28 @@ public final class ApplicationReader {
 
     private final Checks checks = new Checks(new Problems());
     private final HelmHooks hooks = new HelmHooks();
-    private final Located root;
+    private final LocatedValue root;
     private final @Nullable PaperForm paper;
 
-    private ApplicationReader(Located root, @Nullable PaperForm paper) {
+    private ApplicationReader(LocatedValue root, @Nullable PaperForm paper) {
         this.root = root;
         this.paper = paper;
     }
 
     /** Returns the normalised application, or all syntax and validation problems in order of lines. */
-    public static Read<Application> read(byte[] bytes) {
+    public static ReadResult<Application> read(byte[] bytes) {
         return read(StrictReader.inspect(bytes));
     }
 
     /** Reads a document that was parsed before. */
-    public static Read<Application> read(Inspected inspected) {
-        Located document = inspected.orNull();
+    public static ReadResult<Application> read(InspectedDocument inspected) {
+        LocatedValue document = inspected.orNull();
         if (document == null) {
-            return Read.refused(inspected.problems());
+            return ReadResult.refused(inspected.problems());
         }
         Optional<Problem> manifest = manifest(document);
         if (manifest.isPresent()) {
-            return Read.refused(List.of(manifest.get()));
+            return ReadResult.refused(List.of(manifest.get()));
         }
         if (!PaperForm.is(document)) {
             return new ApplicationReader(ManifestValues.inApplication(document), null).read(inspected.problems());
@@ -71,7 +71,7 @@ public final class ApplicationReader {
      * Returns a single problem for a Kubernetes manifest given as application. Listing its missing and unknown fields
      * would only mislead.
      */
-    private static Optional<Problem> manifest(Located document) {
+    private static Optional<Problem> manifest(LocatedValue document) {
         String version = document.value().path("apiVersion").asText();
         boolean others = !version.isEmpty() && !version.startsWith("qonnect.io/") && !PaperForm.is(document);
         return document.field("kind")
@@ -84,9 +84,9 @@ public final class ApplicationReader {
     }
 
     /** Returns the key of an application, even an invalid one, as far as the document has it. */
-    public static Optional<AppKey> keyOf(Inspected inspected) {
+    public static Optional<AppKey> keyOf(InspectedDocument inspected) {
         return inspected.document().flatMap(document -> {
-            Optional<Located> metadata = document.field("metadata");
+            Optional<LocatedValue> metadata = document.field("metadata");
             Optional<String> name = metadata.flatMap(m -> label(m, "name"));
             Optional<String> namespace =
                     metadata.flatMap(m -> label(m, "namespace")).or(() -> name);
@@ -94,17 +94,17 @@ public final class ApplicationReader {
         });
     }
 
-    private static Optional<String> label(Located metadata, String field) {
+    private static Optional<String> label(LocatedValue metadata, String field) {
         return metadata.field(field)
                 .filter(f -> f.value().isTextual())
                 .map(f -> f.value().textValue())
                 .filter(DnsLabel::is);
     }
 
-    private Read<Application> read(List<Problem> ofWriting) {
+    private ReadResult<Application> read(List<Problem> ofWriting) {
         Optional<Application> application = checks.isObject(root) ? document() : Optional.empty();
         List<Problem> all = merged(ofWriting);
-        return all.isEmpty() && application.isPresent() ? Read.ok(application.get()) : Read.refused(all);
+        return all.isEmpty() && application.isPresent() ? ReadResult.ok(application.get()) : ReadResult.refused(all);
     }
 
     /** Merges syntax and validation problems, without validation problems that only follow from a syntax problem. */
@@ -151,7 +151,7 @@ public final class ApplicationReader {
     }
 
     private void exactly(String field, String wanted) {
-        Optional<Located> at = checks.required(root, field, "Write " + field + ": " + wanted);
+        Optional<LocatedValue> at = checks.required(root, field, "Write " + field + ": " + wanted);
         at.flatMap(checks::text)
                 .filter(text -> !text.equals(wanted))
                 .ifPresent(text -> checks.add(
@@ -161,9 +161,9 @@ public final class ApplicationReader {
     /**
      * Removes labels, annotations and server fields, which tools write to every object and which have no meaning here.
      */
-    static Located ofOthers(Located metadata) {
-        Located own = metadata;
-        for (Located field : metadata.fields()) {
+    static LocatedValue ofOthers(LocatedValue metadata) {
+        LocatedValue own = metadata;
+        for (LocatedValue field : metadata.fields()) {
             boolean isOfTools = List.of("labels", "annotations").contains(field.key())
                     && field.value().isObject();
             if (isOfTools || ServerFields.isOfMetadata(field)) {
@@ -173,10 +173,10 @@ public final class ApplicationReader {
         return own;
     }
 
-    private Optional<AppKey> key(Located metadata) {
+    private Optional<AppKey> key(LocatedValue metadata) {
         checks.fields(ofOthers(metadata), List.of("name", "namespace"), List.of());
-        Optional<Located> nameAt = checks.required(metadata, "name", "Name the application");
-        Optional<Located> namespaceAt = metadata.field("namespace").or(() -> nameAt);
+        Optional<LocatedValue> nameAt = checks.required(metadata, "name", "Name the application");
+        Optional<LocatedValue> namespaceAt = metadata.field("namespace").or(() -> nameAt);
         Optional<String> name = nameAt.flatMap(checks::dnsLabel);
         Optional<String> namespace =
                 metadata.field("namespace").isPresent() ? namespaceAt.flatMap(checks::dnsLabel) : name;
@@ -195,7 +195,7 @@ public final class ApplicationReader {
                 : Optional.empty();
     }
 
-    private Optional<ApplicationSpec> spec(Located at, Optional<AppKey> key) {
+    private Optional<ApplicationSpec> spec(LocatedValue at, Optional<AppKey> key) {
         checks.fields(
                 at,
                 List.of("components", "placement", "startDeadline", "adopt", "qos", "failover", "rescheduling"),
@@ -209,7 +209,7 @@ public final class ApplicationReader {
                 components(drafts, placement.orElse(ClusterAffinity.ANY), startDeadline, adopt);
         QosSpec qos = at.field("qos").map(q -> new QosReader(checks).read(q)).orElse(QosReader.DEFAULT);
         FailoverReader failover = new FailoverReader(checks, at.field("failover"));
-        Optional<Located> rescheduling = at.field("rescheduling").filter(checks::isObject);
+        Optional<LocatedValue> rescheduling = at.field("rescheduling").filter(checks::isObject);
         rescheduling.ifPresent(
                 r -> checks.fields(r, List.of("minImprovementPercent", "cooldown"), Vocabulary.RESCHEDULING));
         double improvement = rescheduling
@@ -224,8 +224,8 @@ public final class ApplicationReader {
                 components, qos, failover.tolerationSeconds(), failover.fencing(drafts), improvement, cooldown, null));
     }
 
-    private List<UnresolvedComponent> drafts(Located spec, Optional<AppKey> key) {
-        Optional<Located> list = checks.required(spec, "components", "Write at least one component");
+    private List<UnresolvedComponent> drafts(LocatedValue spec, Optional<AppKey> key) {
+        Optional<LocatedValue> list = checks.required(spec, "components", "Write at least one component");
         if (list.isPresent()
                 && list.get().value().isArray()
                 && list.get().value().isEmpty()) {
@@ -295,7 +295,7 @@ public final class ApplicationReader {
     }
 
     /** An object with the tiers in which it may be placed. */
-    private record Owned(List<Tier> tiers, Located at) {
+    private record Owned(List<Tier> tiers, LocatedValue at) {
         /**
          * Whether both may be placed in the same cluster. Each cluster has one tier, so disjoint tiers never conflict.
          */
@@ -309,7 +309,7 @@ public final class ApplicationReader {
         Optional<Owned> met = same.stream().filter(o -> o.meets(draft.tiers())).findFirst();
         same.add(new Owned(draft.tiers(), object.at()));
         if (met.isPresent() && !checks.problems().isFull()) {
-            Located first = met.get().at();
+            LocatedValue first = met.get().at();
             checks.add(object.at()
                     .problem(
                             ApplicationCodes.DUPLICATE_OBJECT,

@@ -1,7 +1,7 @@
 package io.qonnect.kb.application.reading;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.LocatedValue;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -21,12 +21,12 @@ final class CamelTraits {
     private CamelTraits() {}
 
     /** Returns the trait {@code container}. */
-    static Optional<Located> container(Located integration) {
+    static Optional<LocatedValue> container(LocatedValue integration) {
         return trait(integration, "container");
     }
 
     /** Returns the trait {@code security-context}, which applies to the whole pod and has the same properties. */
-    static Optional<Located> securityContext(Located integration) {
+    static Optional<LocatedValue> securityContext(LocatedValue integration) {
         return trait(integration, "security-context");
     }
 
@@ -34,16 +34,16 @@ final class CamelTraits {
      * Returns a trait the way the operator resolves it: annotations override the spec. A Pipe may have the traits in
      * the spec of its integration, which is the only place in older versions of Camel K.
      */
-    private static Optional<Located> trait(Located integration, String name) {
-        Optional<Located> spec = integration.field("spec");
-        Optional<Located> trait = spec.flatMap(s -> traitOf(s, name))
+    private static Optional<LocatedValue> trait(LocatedValue integration, String name) {
+        Optional<LocatedValue> spec = integration.field("spec");
+        Optional<LocatedValue> trait = spec.flatMap(s -> traitOf(s, name))
                 .or(() -> spec.flatMap(s -> s.field("integration")).flatMap(s -> traitOf(s, name)));
-        Optional<Located> annotations = integration.field("metadata").flatMap(m -> m.field("annotations"));
+        Optional<LocatedValue> annotations = integration.field("metadata").flatMap(m -> m.field("annotations"));
         String start = ANNOTATION + name + ".";
-        for (Located annotation : annotations.map(Located::fields).orElse(List.of())) {
+        for (LocatedValue annotation : annotations.map(LocatedValue::fields).orElse(List.of())) {
             if (annotation.key().startsWith(start) && annotation.value().isTextual()) {
                 String property = property(annotation.key().substring(start.length()));
-                Located before = trait.filter(t -> t.value().isObject())
+                LocatedValue before = trait.filter(t -> t.value().isObject())
                         .orElseGet(() -> annotations.orElseThrow().another(JsonNodeFactory.instance.objectNode()));
                 trait = Optional.of(before.with(property, value(property, annotation)));
             }
@@ -63,7 +63,7 @@ final class CamelTraits {
      * Converts the text of an annotation to a list where the property needs one, such as {@code ["NET_ADMIN"]} or a
      * single value.
      */
-    private static Located value(String property, Located annotation) {
+    private static LocatedValue value(String property, LocatedValue annotation) {
         String text = annotation.value().textValue().strip();
         if (!text.startsWith("[") && !property.equals("capabilitiesAdd")) {
             return annotation;
@@ -74,12 +74,12 @@ final class CamelTraits {
                 .toList());
     }
 
-    private static Optional<Located> traitOf(Located spec, String name) {
+    private static Optional<LocatedValue> traitOf(LocatedValue spec, String name) {
         return spec.field("traits").flatMap(traits -> traits.field(name));
     }
 
     /** Returns the port of the Service that the operator creates, if the integration serves requests. */
-    static int servicePort(Located integration) {
+    static int servicePort(LocatedValue integration) {
         return container(integration)
                 .flatMap(container -> container.field("servicePort"))
                 .map(port -> port.value().asInt(SERVICE_PORT))

@@ -3,7 +3,7 @@ package io.qonnect.kb.application.reading;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.reader.Checks;
 import io.qonnect.kb.reader.DidYouMean;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.LocatedValue;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -47,8 +47,8 @@ final class ComponentReader {
         this.bindings = new RoleBindings(checks, namespace);
     }
 
-    UnresolvedComponent read(Located at) {
-        Optional<Located> files = at.field("manifestFiles");
+    UnresolvedComponent read(LocatedValue at) {
+        Optional<LocatedValue> files = at.field("manifestFiles");
         files.ifPresent(this::refuseFiles);
         checks.fields(at, FIELDS, Vocabulary.COMPONENT);
         Optional<String> name =
@@ -59,7 +59,7 @@ final class ComponentReader {
                 name,
                 at.field("tier").map(placement::tiers).orElse(List.of()),
                 replicas(at, objects),
-                Requested.of(objects, this::request),
+                ComponentRequest.of(objects, this::request),
                 at.field("placement").map(placement::placement),
                 new TimeSpans(checks).startDeadline(at),
                 adopt(at, checks),
@@ -67,7 +67,7 @@ final class ComponentReader {
     }
 
     /** Reads whether objects created by others are taken over; empty = not given. */
-    static Optional<Boolean> adopt(Located parent, Checks checks) {
+    static Optional<Boolean> adopt(LocatedValue parent, Checks checks) {
         return parent.field("adopt").map(at -> {
             if (!at.value().isBoolean()) {
                 checks.add(at.wrong(Checks.TYPE, "it must be true or false", "Write adopt: true, or leave it out"));
@@ -76,7 +76,7 @@ final class ComponentReader {
         });
     }
 
-    private void refuseFiles(Located at) {
+    private void refuseFiles(LocatedValue at) {
         checks.add(at.problem(
                 Checks.FIELD_NOT_ENFORCED,
                 "names files that only their owner can read",
@@ -85,15 +85,15 @@ final class ComponentReader {
     }
 
     /** Whether an unknown field is probably a misspelt {@code manifests} or {@code manifestFiles}. */
-    private static boolean isMisspelt(Located at) {
+    private static boolean isMisspelt(LocatedValue at) {
         return at.fields().stream()
                 .filter(field -> !FIELDS.contains(field.key()))
                 .flatMap(field -> DidYouMean.nearest(field.key(), FIELDS).stream())
                 .anyMatch(meant -> meant.startsWith("manifest"));
     }
 
-    private List<Manifest> objects(Located at) {
-        Optional<Located> list = isMisspelt(at)
+    private List<Manifest> objects(LocatedValue at) {
+        Optional<LocatedValue> list = isMisspelt(at)
                 ? at.field("manifests")
                 : checks.required(at, "manifests", "Write the component's Kubernetes objects");
         int hooksBefore = hooks.leftOut();
@@ -120,13 +120,13 @@ final class ComponentReader {
 
     /** Returns the request of one pod of an object, and checks the pod template. */
     private Resources request(Manifest object) {
-        Optional<Located> pod = object.kind().template(object.at()).flatMap(t -> t.field("spec"));
+        Optional<LocatedValue> pod = object.kind().template(object.at()).flatMap(t -> t.field("spec"));
         pod.ifPresent(security::check);
         selector.check(object);
         bindings.check(object);
         lists.check(object, pod);
         if (object.kind().isIntegration()) {
-            Optional<Located> container = CamelTraits.container(object.at());
+            Optional<LocatedValue> container = CamelTraits.container(object.at());
             container.ifPresent(security::checkTrait);
             CamelTraits.securityContext(object.at()).ifPresent(security::checkTrait);
             return requests.ofTrait(container);
@@ -139,10 +139,10 @@ final class ComponentReader {
      * Determines the replicas and writes them into the workloads. The component's value wins over that of the
      * workloads; the default is 1. Workloads with different values keep them, and the result is their sum.
      */
-    private int replicas(Located at, List<Manifest> objects) {
+    private int replicas(LocatedValue at, List<Manifest> objects) {
         List<Manifest> workloads =
                 objects.stream().filter(o -> o.kind().hasReplicas()).toList();
-        Optional<Located> own = at.field("replicas");
+        Optional<LocatedValue> own = at.field("replicas");
         OptionalInt wanted = own.isPresent() ? checks.wholeNumber(own.get(), 0, MOST_REPLICAS) : OptionalInt.empty();
         if (own.isPresent() && workloads.isEmpty() && !objects.isEmpty()) {
             checks.add(own.get()
@@ -155,7 +155,7 @@ final class ComponentReader {
             workload.object().withObject("/spec").put("replicas", replicas);
             sum += replicas;
         }
-        return Requested.haveOwnReplicas(workloads)
+        return ComponentRequest.haveOwnReplicas(workloads)
                 ? sum
                 : workloads.stream().findFirst().map(Manifest::replicas).orElse(wanted.orElse(1));
     }

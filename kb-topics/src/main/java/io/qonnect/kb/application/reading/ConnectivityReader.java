@@ -7,7 +7,7 @@ import io.qonnect.kb.application.Placeholders.Placeholder;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.reader.Checks;
 import io.qonnect.kb.reader.DidYouMean;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.LocatedValue;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -35,7 +35,7 @@ final class ConnectivityReader {
     List<Edge> edges(UnresolvedComponent consumer) {
         Map<String, Edge> edges = new LinkedHashMap<>();
         Set<String> targets = new LinkedHashSet<>();
-        for (Located item :
+        for (LocatedValue item :
                 consumer.at().field("connectivity").map(checks::items).orElse(List.of())) {
             if (checks.isObject(item)) {
                 checks.fields(item, List.of("target", "port", "service", "maxLatency", "enforcement"), Vocabulary.EDGE);
@@ -57,10 +57,10 @@ final class ConnectivityReader {
         return List.copyOf(edges.values());
     }
 
-    private Optional<Edge.Limit> maxLatency(Located edge) {
+    private Optional<Edge.Limit> maxLatency(LocatedValue edge) {
         QosReader qos = new QosReader(checks);
         boolean preferred = qos.isPreferred(edge);
-        Optional<Located> at = edge.field("enforcement").isPresent()
+        Optional<LocatedValue> at = edge.field("enforcement").isPresent()
                 ? checks.required(
                         edge, "maxLatency", "Write the limit to enforce, such as 20 ms, or remove enforcement")
                 : edge.field("maxLatency");
@@ -68,8 +68,8 @@ final class ConnectivityReader {
                 .map(millis -> new Edge.Limit(millis, value.value().asText(), preferred)));
     }
 
-    private Optional<UnresolvedComponent> provider(Located edge, UnresolvedComponent consumer) {
-        Optional<Located> at = checks.required(edge, "target", "Name the component that is consumed");
+    private Optional<UnresolvedComponent> provider(LocatedValue edge, UnresolvedComponent consumer) {
+        Optional<LocatedValue> at = checks.required(edge, "target", "Name the component that is consumed");
         Optional<String> target = at.flatMap(checks::text);
         if (at.isEmpty() || target.isEmpty()) {
             return Optional.empty();
@@ -92,7 +92,7 @@ final class ConnectivityReader {
     }
 
     /** Finds the Service and port of an edge. Both may be omitted when there is only one choice. */
-    private Optional<Edge> edge(Located at, UnresolvedComponent provider) {
+    private Optional<Edge> edge(LocatedValue at, UnresolvedComponent provider) {
         Map<String, Set<Integer>> written = services(provider);
         Map<String, Set<Integer>> services = new TreeMap<>(servicesOfIntegrations(provider));
         services.putAll(written);
@@ -105,7 +105,7 @@ final class ConnectivityReader {
                     "Add a Service to the manifests of " + target));
             return Optional.empty();
         }
-        Optional<Located> portAt = at.field("port");
+        Optional<LocatedValue> portAt = at.field("port");
         OptionalInt port = portAt.isPresent() ? checks.wholeNumber(portAt.get(), 1, 65535) : OptionalInt.empty();
         Optional<String> service = at.field("service").flatMap(checks::text);
         if (portAt.isPresent() && port.isEmpty()) {
@@ -165,7 +165,7 @@ final class ConnectivityReader {
         consumer.manifests().forEach(m -> check(m.at(), consumer.name(), targets));
     }
 
-    private void check(Located at, Optional<String> own, Set<String> targets) {
+    private void check(LocatedValue at, Optional<String> own, Set<String> targets) {
         if (at.value().isTextual()) {
             Placeholders.in(at.value().textValue()).stream()
                     .filter(p -> components.containsKey(p.component()) && !own.equals(Optional.of(p.component())))
@@ -179,7 +179,7 @@ final class ConnectivityReader {
      * Checks a placeholder. Text such as {@code ${server.port}} may be meant for the container, so only placeholders
      * with a component's name and a valid or misspelt attribute are reported.
      */
-    private void check(Located at, Placeholder placeholder, Set<String> targets) {
+    private void check(LocatedValue at, Placeholder placeholder, Set<String> targets) {
         String name = placeholder.component();
         boolean known = Placeholders.ATTRIBUTES.contains(placeholder.attribute());
         if (!known

@@ -2,7 +2,7 @@ package io.qonnect.kb.application.reading;
 
 import io.qonnect.kb.application.Fencing;
 import io.qonnect.kb.reader.Checks;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.LocatedValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,16 +17,17 @@ final class FailoverReader {
     private static final Map<String, String> TRUTH = Map.of("true", "Strict", "false", "None");
 
     private final Checks checks;
-    private final Optional<Located> failover;
+    private final Optional<LocatedValue> failover;
 
-    FailoverReader(Checks checks, Optional<Located> failover) {
+    FailoverReader(Checks checks, Optional<LocatedValue> failover) {
         this.checks = checks;
         this.failover = failover.filter(checks::isObject);
         this.failover.ifPresent(f -> checks.fields(f, List.of("cluster", "fencing"), Vocabulary.FAILOVER));
     }
 
     int tolerationSeconds() {
-        Optional<Located> cluster = failover.flatMap(f -> f.field("cluster")).filter(checks::isObject);
+        Optional<LocatedValue> cluster =
+                failover.flatMap(f -> f.field("cluster")).filter(checks::isObject);
         cluster.ifPresent(c -> checks.fields(c, List.of("tolerationSeconds"), Vocabulary.FAILOVER_CLUSTER));
         return cluster.flatMap(c -> c.field("tolerationSeconds"))
                 .map(t -> checks.wholeNumber(t, 0, MOST_SECONDS).orElse(0))

@@ -1,7 +1,7 @@
 package io.qonnect.kb.application.reading;
 
 import io.qonnect.kb.application.Conversion;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.LocatedValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +24,7 @@ final class HelmHooks {
     private final List<String> applied = new ArrayList<>();
 
     /** Whether an object must be left out. Also records every hook for the notes. */
-    boolean leavesOut(Located object) {
+    boolean leavesOut(LocatedValue object) {
         String events = object.value()
                 .path("metadata")
                 .path("annotations")

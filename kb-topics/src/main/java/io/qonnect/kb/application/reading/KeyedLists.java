@@ -2,7 +2,7 @@ package io.qonnect.kb.application.reading;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.reader.Checks;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.SafeText;
 import java.util.HashMap;
 import java.util.List;
@@ -40,7 +40,7 @@ final class KeyedLists {
         this.checks = checks;
     }
 
-    void check(Manifest object, Optional<Located> pod) {
+    void check(Manifest object, Optional<LocatedValue> pod) {
         if (object.kind() == Kind.Service) {
             object.at().field("spec").ifPresent(spec -> check(spec, OF_SERVICES));
         }
@@ -49,15 +49,15 @@ final class KeyedLists {
             for (String containers : List.of("initContainers", "containers")) {
                 pod.get()
                         .field(containers)
-                        .map(Located::items)
+                        .map(LocatedValue::items)
                         .orElse(List.of())
                         .forEach(c -> check(c, OF_CONTAINERS));
             }
         }
     }
 
-    private void check(Located at, Map<String, List<String>> lists) {
-        for (Located field : at.fields()) {
+    private void check(LocatedValue at, Map<String, List<String>> lists) {
+        for (LocatedValue field : at.fields()) {
             List<String> keys = lists.get(field.key());
             if (keys != null) {
                 check(field, keys);
@@ -65,13 +65,13 @@ final class KeyedLists {
         }
     }
 
-    private void check(Located list, List<String> keys) {
-        Map<List<String>, Located> known = new HashMap<>();
-        for (Located entry : list.items()) {
+    private void check(LocatedValue list, List<String> keys) {
+        Map<List<String>, LocatedValue> known = new HashMap<>();
+        for (LocatedValue entry : list.items()) {
             List<String> identity =
                     keys.stream().map(key -> value(entry.value(), key)).toList();
             // entries without a key are reported by other checks
-            Located first = identity.contains("") ? null : known.putIfAbsent(identity, entry);
+            LocatedValue first = identity.contains("") ? null : known.putIfAbsent(identity, entry);
             if (first != null && !checks.problems().isFull()) {
                 checks.add(entry.problem(
                         ApplicationCodes.DUPLICATE_ENTRY,

@@ -1,6 +1,6 @@
 package io.qonnect.kb.application.reading;
 
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.LocatedValue;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -155,11 +155,11 @@ public enum Kind {
     }
 
     /** The pod template of an object of this kind. */
-    Optional<Located> template(Located object) {
+    Optional<LocatedValue> template(LocatedValue object) {
         if (templatePath.isEmpty()) {
             return Optional.empty();
         }
-        Optional<Located> at = Optional.of(object);
+        Optional<LocatedValue> at = Optional.of(object);
         for (String step : List.of(templatePath.split("/", -1))) {
             at = at.flatMap(o -> o.field(step));
         }

@@ -1,7 +1,7 @@
 package io.qonnect.kb.application.reading;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.LocatedValue;
 
 /**
  * One object of a component.
@@ -12,7 +12,7 @@ import io.qonnect.kb.reader.Located;
  * @param at as it was written
  * @param object in apply form
  */
-record Manifest(Kind kind, String kindName, String name, Located at, ObjectNode object) {
+record Manifest(Kind kind, String kindName, String name, LocatedValue at, ObjectNode object) {
     /** Two objects of one id are the same object. */
     String id() {
         return kindName + "/" + name;

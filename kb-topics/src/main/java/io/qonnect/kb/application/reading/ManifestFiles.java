@@ -2,11 +2,11 @@ package io.qonnect.kb.application.reading;
 
 import io.qonnect.kb.kubernetes.ManifestValues;
 import io.qonnect.kb.reader.Checks;
-import io.qonnect.kb.reader.Inspected;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.InspectedDocument;
+import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.Problems;
-import io.qonnect.kb.reader.Read;
+import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.StrictReader;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,45 +30,47 @@ public final class ManifestFiles {
      *
      * @param files gives the content of a file by its name as written, or nothing when there is none that may be read
      */
-    public static Inspected inline(Inspected application, Function<String, Optional<byte[]>> files) {
-        Inspected whole = withFiles(application, files);
+    public static InspectedDocument inline(InspectedDocument application, Function<String, Optional<byte[]>> files) {
+        InspectedDocument whole = withFiles(application, files);
         return whole.document()
-                .map(document -> new Inspected(ManifestValues.inApplication(document), whole.problems()))
+                .map(document -> new InspectedDocument(ManifestValues.inApplication(document), whole.problems()))
                 .orElse(whole);
     }
 
-    private static Inspected withFiles(Inspected application, Function<String, Optional<byte[]>> files) {
-        Located document = application.orNull();
-        Optional<Located> spec = application.document().flatMap(d -> d.field("spec"));
-        Optional<Located> components = spec.flatMap(s -> s.field("components"));
+    private static InspectedDocument withFiles(
+            InspectedDocument application, Function<String, Optional<byte[]>> files) {
+        LocatedValue document = application.orNull();
+        Optional<LocatedValue> spec = application.document().flatMap(d -> d.field("spec"));
+        Optional<LocatedValue> components = spec.flatMap(s -> s.field("components"));
         if (document == null
                 || components.isEmpty()
                 || !components.get().value().isArray()) {
             return application;
         }
         ManifestFiles inliner = new ManifestFiles(files);
-        Located list = components
+        LocatedValue list = components
                 .get()
                 .list(components.get().items().stream().map(inliner::component).toList());
         List<Problem> problems = new ArrayList<>(application.problems());
         problems.addAll(inliner.checks.problems().list());
-        return new Inspected(document.with("spec", spec.get().with("components", list)), problems);
+        return new InspectedDocument(document.with("spec", spec.get().with("components", list)), problems);
     }
 
-    private Located component(Located component) {
-        Optional<Located> names = component.field("manifestFiles");
+    private LocatedValue component(LocatedValue component) {
+        Optional<LocatedValue> names = component.field("manifestFiles");
         if (names.isEmpty()) {
             return component;
         }
-        Optional<Located> manifests = component.field("manifests");
-        List<Located> objects = new ArrayList<>(manifests.map(Located::items).orElse(List.of()));
+        Optional<LocatedValue> manifests = component.field("manifests");
+        List<LocatedValue> objects =
+                new ArrayList<>(manifests.map(LocatedValue::items).orElse(List.of()));
         checks.items(names.get())
                 .forEach(name -> checks.text(name).ifPresent(file -> objects.addAll(read(name, file))));
-        Located list = manifests.orElse(names.get()).list(objects);
+        LocatedValue list = manifests.orElse(names.get()).list(objects);
         return component.without("manifestFiles").with("manifests", list);
     }
 
-    private List<Located> read(Located name, String file) {
+    private List<LocatedValue> read(LocatedValue name, String file) {
         Optional<byte[]> content = files.apply(file);
         if (content.isEmpty()) {
             checks.add(name.wrong(
@@ -77,7 +79,7 @@ public final class ManifestFiles {
                     "Correct the name, or add the file"));
             return List.of();
         }
-        Read<List<Located>> documents = StrictReader.readFile(content.get());
+        ReadResult<List<LocatedValue>> documents = StrictReader.readFile(content.get());
         documents.problems().forEach(p -> checks.add(p.in(file)));
         return documents.value().orElse(List.of()).stream().map(d -> d.in(file)).toList();
     }

@@ -7,7 +7,7 @@ import io.qonnect.kb.kubernetes.SchemaCheck;
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.reader.Checks;
 import io.qonnect.kb.reader.DidYouMean;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.SafeText;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -45,9 +45,9 @@ final class ManifestReader {
         this.namespace = namespace;
     }
 
-    List<Manifest> read(Located manifests) {
+    List<Manifest> read(LocatedValue manifests) {
         List<Manifest> all = new ArrayList<>();
-        for (Located item : checks.items(manifests)) {
+        for (LocatedValue item : checks.items(manifests)) {
             if (checks.problems().isFull()) {
                 return all;
             }
@@ -58,7 +58,7 @@ final class ManifestReader {
         return all;
     }
 
-    private void readObject(Located at, List<Manifest> all) {
+    private void readObject(LocatedValue at, List<Manifest> all) {
         if (isKustomization(at)) {
             checks.add(at.problem(
                     ApplicationCodes.KIND_NOT_ALLOWED,
@@ -69,7 +69,7 @@ final class ManifestReader {
         }
         Optional<String> apiVersion = checks.required(at, "apiVersion", "Write the object's apiVersion")
                 .flatMap(checks::text);
-        Optional<Located> kindAt = checks.required(at, "kind", "Write the object's kind");
+        Optional<LocatedValue> kindAt = checks.required(at, "kind", "Write the object's kind");
         Optional<String> kindName = kindAt.flatMap(checks::text);
         if (kindName.isEmpty() || apiVersion.isEmpty()) {
             return;
@@ -104,7 +104,7 @@ final class ManifestReader {
     }
 
     /** Whether the object is a Kustomization, which may omit kind and apiVersion. */
-    private static boolean isKustomization(Located at) {
+    private static boolean isKustomization(LocatedValue at) {
         String version = at.value().path("apiVersion").asText();
         boolean isBare =
                 version.isEmpty() && !at.value().has("kind") && !at.value().has("metadata");
@@ -113,7 +113,7 @@ final class ManifestReader {
     }
 
     /** Returns the objects of a List, including nested ones, or the object itself. */
-    static Stream<Located> flat(Located at) {
+    static Stream<LocatedValue> flat(LocatedValue at) {
         return isList(at, at.value().path("kind").asText())
                 ? at.field("items").stream()
                         .flatMap(items -> items.items().stream())
@@ -122,7 +122,7 @@ final class ManifestReader {
     }
 
     /** {@code List} and the lists of one kind, such as {@code ConfigMapList}: what {@code kubectl get} prints. */
-    private static boolean isList(Located at, String kind) {
+    private static boolean isList(LocatedValue at, String kind) {
         return kind.endsWith("List")
                 && at.value().path("items").isArray()
                 && !at.value().has("spec");
@@ -132,14 +132,14 @@ final class ManifestReader {
      * Checks the labels of templates: Jobs and claims created from them inherit the labels, and with reserved ones they
      * would be taken for objects of another component.
      */
-    private void labelsOfWhatItMakes(Located spec) {
+    private void labelsOfWhatItMakes(LocatedValue spec) {
         spec.field("jobTemplate").flatMap(t -> t.field("metadata")).ifPresent(this::labels);
-        spec.field("volumeClaimTemplates").map(Located::items).orElse(List.of()).stream()
+        spec.field("volumeClaimTemplates").map(LocatedValue::items).orElse(List.of()).stream()
                 .flatMap(claim -> claim.field("metadata").stream())
                 .forEach(this::labels);
     }
 
-    private Optional<Kind> allowed(Located at, String name, String apiVersion) {
+    private Optional<Kind> allowed(LocatedValue at, String name, String apiVersion) {
         Optional<Kind> kind = Kind.of(apiVersion, name);
         if (kind.isEmpty()) {
             checks.add(at.wrong(
@@ -156,13 +156,13 @@ final class ManifestReader {
         return kind;
     }
 
-    private Optional<String> metadata(Located at, Optional<Kind> kind) {
-        Optional<Located> metadata = checks.required(at, "metadata", "Write metadata with the object's name");
+    private Optional<String> metadata(LocatedValue at, Optional<Kind> kind) {
+        Optional<LocatedValue> metadata = checks.required(at, "metadata", "Write metadata with the object's name");
         if (metadata.isEmpty() || !checks.isObject(metadata.get())) {
             return Optional.empty();
         }
-        Located meta = metadata.get();
-        for (Located field : meta.fields()) {
+        LocatedValue meta = metadata.get();
+        for (LocatedValue field : meta.fields()) {
             if (!METADATA.contains(field.key()) && !ServerFields.isOfMetadata(field)) {
                 checks.add(field.problem(
                         Checks.UNKNOWN_FIELD,
@@ -181,7 +181,7 @@ final class ManifestReader {
         return guess.isEmpty() ? "Remove it" : guess;
     }
 
-    private void namespace(Located at) {
+    private void namespace(LocatedValue at) {
         Optional<String> text = checks.text(at);
         boolean isSaid = text.filter(said -> !said.isEmpty()).isPresent();
         if (isSaid && namespace.isPresent() && !text.equals(namespace)) {
@@ -192,7 +192,7 @@ final class ManifestReader {
         }
     }
 
-    private Optional<String> name(Located at, Optional<Kind> kind) {
+    private Optional<String> name(LocatedValue at, Optional<Kind> kind) {
         Optional<String> text = checks.text(at);
         boolean label = kind.filter(k -> k == Kind.Service).isPresent();
         boolean ofRights =
@@ -211,9 +211,9 @@ final class ManifestReader {
         return fits ? text : Optional.empty();
     }
 
-    private void labels(Located metadata) {
+    private void labels(LocatedValue metadata) {
         for (String which : List.of("labels", "annotations")) {
-            Optional<Located> map = metadata.field(which);
+            Optional<LocatedValue> map = metadata.field(which);
             if (map.isEmpty()) {
                 continue;
             }
@@ -239,7 +239,7 @@ final class ManifestReader {
     }
 
     /** Leaves out fields without a value, as {@code kubectl apply} does. */
-    private static Located withoutNullFields(Located map) {
+    private static LocatedValue withoutNullFields(LocatedValue map) {
         return map.value().isObject() ? map.alike(withoutNulls(map.value())) : map;
     }
 

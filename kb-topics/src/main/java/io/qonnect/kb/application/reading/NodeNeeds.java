@@ -2,7 +2,7 @@ package io.qonnect.kb.application.reading;
 
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.reader.Checks;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.LocatedValue;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -35,7 +35,7 @@ final class NodeNeeds {
         }
     }
 
-    private void checkPod(Located pod) {
+    private void checkPod(LocatedValue pod) {
         pod.field("nodeName").ifPresent(this::refuse);
         pod.field("nodeSelector").stream()
                 .flatMap(labels -> labels.fields().stream())
@@ -52,8 +52,8 @@ final class NodeNeeds {
         }
     }
 
-    private void checkResources(Located at) {
-        Optional<Located> resources = at.field("resources");
+    private void checkResources(LocatedValue at) {
+        Optional<LocatedValue> resources = at.field("resources");
         for (String which : List.of("requests", "limits")) {
             resources.flatMap(r -> r.field(which)).stream()
                     .flatMap(amounts -> amounts.fields().stream())
@@ -64,7 +64,7 @@ final class NodeNeeds {
         }
     }
 
-    private void refuse(Located at) {
+    private void refuse(LocatedValue at) {
         if (!checks.problems().isFull()) {
             checks.add(at.problem(
                     ApplicationCodes.NOT_EVERYWHERE,

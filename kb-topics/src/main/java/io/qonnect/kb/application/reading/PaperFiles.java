@@ -2,11 +2,11 @@ package io.qonnect.kb.application.reading;
 
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.reader.Checks;
-import io.qonnect.kb.reader.Inspected;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.InspectedDocument;
+import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.Problems;
-import io.qonnect.kb.reader.Read;
+import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.StrictReader;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,24 +30,24 @@ public final class PaperFiles {
      *
      * @param files gives the content of a file by its name as written, or nothing when there is none that may be read
      */
-    public static Inspected inline(Inspected application, Function<String, Optional<byte[]>> files) {
-        Located document = application.orNull();
+    public static InspectedDocument inline(InspectedDocument application, Function<String, Optional<byte[]>> files) {
+        LocatedValue document = application.orNull();
         if (document == null || !PaperForm.is(document)) {
             return application;
         }
         PaperFiles inliner = new PaperFiles(files);
-        Located whole = document;
+        LocatedValue whole = document;
         for (Tier tier : PaperTier.TIERS) {
-            Optional<Located> objects = inliner.objects(document, PaperTier.fieldOf(tier));
+            Optional<LocatedValue> objects = inliner.objects(document, PaperTier.fieldOf(tier));
             whole = objects.isPresent() ? whole.with(PaperTier.fieldOf(tier), objects.get()) : whole;
         }
         List<Problem> problems = new ArrayList<>(application.problems());
         problems.addAll(inliner.checks.problems().list());
-        return new Inspected(whole, problems);
+        return new InspectedDocument(whole, problems);
     }
 
-    private Optional<Located> objects(Located document, String field) {
-        Optional<Located> named = document.field(field);
+    private Optional<LocatedValue> objects(LocatedValue document, String field) {
+        Optional<LocatedValue> named = document.field(field);
         if (named.isEmpty()) {
             String file = field + ".yaml";
             return files.apply(file).map(content -> list(document, file, content));
@@ -68,8 +68,8 @@ public final class PaperFiles {
         return Optional.of(list(named.get(), text.strip(), content.get()));
     }
 
-    private Located list(Located at, String file, byte[] content) {
-        Read<List<Located>> documents = StrictReader.readFile(content);
+    private LocatedValue list(LocatedValue at, String file, byte[] content) {
+        ReadResult<List<LocatedValue>> documents = StrictReader.readFile(content);
         documents.problems().forEach(p -> checks.add(p.in(file)));
         return at.list(documents.value().orElse(List.of()).stream()
                 .map(d -> d.in(file))

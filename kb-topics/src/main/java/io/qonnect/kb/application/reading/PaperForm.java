@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.application.Conversion;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.reader.Checks;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.Problems;
 import io.qonnect.kb.reader.SafeText;
@@ -29,14 +29,14 @@ public final class PaperForm {
     private final Checks checks = new Checks(new Problems());
     private final Map<Tier, PaperTier> tiers = new LinkedHashMap<>();
     private final List<Tier> order = new ArrayList<>();
-    private final Located root;
+    private final LocatedValue root;
 
-    private PaperForm(Located root) {
+    private PaperForm(LocatedValue root) {
         this.root = root;
     }
 
     /** Whether a document says that it is of this form. */
-    public static boolean is(Located document) {
+    public static boolean is(LocatedValue document) {
         return document.field("apiVersion")
                 .filter(v -> API_VERSION.equals(v.value().textValue()))
                 .isPresent();
@@ -48,7 +48,7 @@ public final class PaperForm {
     }
 
     /** Converts a document of this format, valid or not. */
-    static PaperForm convert(Located root) {
+    static PaperForm convert(LocatedValue root) {
         PaperForm form = new PaperForm(root);
         List<String> fields = new ArrayList<>(List.of("apiVersion", "kind", "metadata"));
         fields.addAll(tierFields());
@@ -97,23 +97,23 @@ public final class PaperForm {
     }
 
     /** Returns the converted document. */
-    Located document() {
-        Located spec = root.another(object());
+    LocatedValue document() {
+        LocatedValue spec = root.another(object());
         if (!tiers.isEmpty()) {
             spec = spec.with(
                     "components",
                     root.list(tiers.values().stream().map(this::component).toList()));
         }
-        Located metadata = root.field("metadata").orElse(null);
-        Optional<Located> qos = metadata == null ? Optional.empty() : metadata.field("qos");
+        LocatedValue metadata = root.field("metadata").orElse(null);
+        Optional<LocatedValue> qos = metadata == null ? Optional.empty() : metadata.field("qos");
         if (qos.isPresent()) {
             spec = spec.with("qos", qos.get().another(object()).with("weights", qos.get()));
         }
-        Located document = root.another(object().put("apiVersion", ApplicationReader.API_VERSION));
-        Optional<Located> kind = root.field("kind");
+        LocatedValue document = root.another(object().put("apiVersion", ApplicationReader.API_VERSION));
+        Optional<LocatedValue> kind = root.field("kind");
         document = kind.isPresent() ? document.with("kind", kind.get()) : document;
         if (metadata != null) {
-            Located bare =
+            LocatedValue bare =
                     metadata.value().isObject() ? metadata.without("labels").without("qos") : metadata;
             document = document.with("metadata", known(bare));
         }
@@ -121,9 +121,9 @@ public final class PaperForm {
     }
 
     /** Removes unknown fields, which were reported before. */
-    private static Located known(Located metadata) {
-        Located known = metadata;
-        for (Located field : metadata.fields()) {
+    private static LocatedValue known(LocatedValue metadata) {
+        LocatedValue known = metadata;
+        for (LocatedValue field : metadata.fields()) {
             if (!List.of("name", "namespace").contains(field.key())) {
                 known = known.without(field.key());
             }
@@ -131,11 +131,11 @@ public final class PaperForm {
         return known;
     }
 
-    private Located component(PaperTier tier) {
-        Located component = tier.at()
+    private LocatedValue component(PaperTier tier) {
+        LocatedValue component = tier.at()
                 .another(object().put("name", tier.name()).put("tier", tier.name()))
                 .with("manifests", tier.converted());
-        List<Located> edges = new ArrayList<>();
+        List<LocatedValue> edges = new ArrayList<>();
         for (Tier target : targets(tier)) {
             ObjectNode edge = object().put("target", target.name());
             PaperTier provider = tiers.get(target);

@@ -2,8 +2,8 @@ package io.qonnect.kb.application.reading;
 
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.reader.Checks;
-import io.qonnect.kb.reader.Located;
-import io.qonnect.kb.reader.Read;
+import io.qonnect.kb.reader.LocatedValue;
+import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.StrictReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -23,8 +23,8 @@ final class PaperTier {
     private static final Pattern FILE = Pattern.compile("[^\\n]{1,255}\\.(yaml|yml|json)");
 
     private final Tier tier;
-    private final Located at;
-    private final List<Located> items;
+    private final LocatedValue at;
+    private final List<LocatedValue> items;
     private final List<Address> addresses = new ArrayList<>();
 
     /**
@@ -34,12 +34,12 @@ final class PaperTier {
      * @param text the placeholder in it
      * @param tier empty = there is no such tier
      */
-    record Address(Located at, String text, Optional<Tier> tier) {}
+    record Address(LocatedValue at, String text, Optional<Tier> tier) {}
 
     /** A Service of the tier, and its first port. */
     record Endpoint(String name, int port) {}
 
-    private PaperTier(Tier tier, Located at, List<Located> items) {
+    private PaperTier(Tier tier, LocatedValue at, List<LocatedValue> items) {
         this.tier = tier;
         this.at = at;
         this.items = items.stream().flatMap(ManifestReader::flat).toList();
@@ -47,7 +47,7 @@ final class PaperTier {
     }
 
     /** Reads a list of objects, or a text of several documents. */
-    static PaperTier read(Tier tier, Located at, Checks checks) {
+    static PaperTier read(Tier tier, LocatedValue at, Checks checks) {
         if (!at.value().isTextual()) {
             return new PaperTier(tier, at, checks.items(at));
         }
@@ -59,7 +59,7 @@ final class PaperTier {
                     "Publish it with `qonnect publish -f`, which puts the file's content there"));
             return new PaperTier(tier, at, List.of());
         }
-        Read<List<Located>> documents = StrictReader.readAll(text.getBytes(StandardCharsets.UTF_8));
+        ReadResult<List<LocatedValue>> documents = StrictReader.readAll(text.getBytes(StandardCharsets.UTF_8));
         documents.problems().forEach(p -> checks.add(p.in(fieldOf(tier))));
         return new PaperTier(
                 tier,
@@ -81,7 +81,7 @@ final class PaperTier {
         return "[" + tier.name().toUpperCase(Locale.ROOT) + "_CLUSTER_IP]";
     }
 
-    private void collect(Located located) {
+    private void collect(LocatedValue located) {
         if (located.value().isTextual()) {
             Matcher matcher = ADDRESS.matcher(located.value().textValue());
             while (matcher.find()) {
@@ -110,7 +110,7 @@ final class PaperTier {
         return fieldOf(tier);
     }
 
-    Located at() {
+    LocatedValue at() {
         return at;
     }
 
@@ -119,7 +119,7 @@ final class PaperTier {
     }
 
     /** The objects, with our placeholders. */
-    Located converted() {
+    LocatedValue converted() {
         return at.list(items.stream().map(i -> i.mapTexts(this::converted)).toList());
     }
 
@@ -142,7 +142,7 @@ final class PaperTier {
     /** The first Service by name: what is bound to the tier is bound to the address of its cluster. */
     Optional<Endpoint> service() {
         return items.stream()
-                .map(Located::value)
+                .map(LocatedValue::value)
                 .filter(o -> o.path("kind").asText().equals("Service"))
                 .filter(o -> o.at("/spec/ports/0/port").isInt())
                 .map(o -> new Endpoint(

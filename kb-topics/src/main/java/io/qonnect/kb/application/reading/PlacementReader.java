@@ -3,7 +3,7 @@ package io.qonnect.kb.application.reading;
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.reader.Checks;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.LocatedValue;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +21,7 @@ final class PlacementReader {
     }
 
     /** One tier, a list of tiers in order of preference, or {@code any}. */
-    List<Tier> tiers(Located at) {
+    List<Tier> tiers(LocatedValue at) {
         if ("any".equals(at.value().textValue())) {
             return List.of();
         }
@@ -29,7 +29,7 @@ final class PlacementReader {
             return checks.oneOf(at, TIERS).map(List::of).orElse(List.of());
         }
         List<Tier> tiers = new ArrayList<>();
-        for (Located item : at.items()) {
+        for (LocatedValue item : at.items()) {
             Optional<Tier> tier = checks.oneOf(item, TIERS);
             if (tier.isPresent() && tiers.contains(tier.get())) {
                 checks.add(item.wrong(Checks.VALUE, "each tier may be named once", "Remove it"));
@@ -42,7 +42,7 @@ final class PlacementReader {
         return tiers;
     }
 
-    ClusterAffinity placement(Located at) {
+    ClusterAffinity placement(LocatedValue at) {
         if (!checks.isObject(at)) {
             return ClusterAffinity.ANY;
         }
@@ -53,9 +53,9 @@ final class PlacementReader {
                 .orElse(ClusterAffinity.ANY);
     }
 
-    private ClusterAffinity affinity(Located at) {
+    private ClusterAffinity affinity(LocatedValue at) {
         checks.fields(at, List.of("clusterNames", "labelSelector", "exclude"), List.of("fieldSelector"));
-        Optional<Located> selector = at.field("labelSelector").filter(checks::isObject);
+        Optional<LocatedValue> selector = at.field("labelSelector").filter(checks::isObject);
         selector.ifPresent(s -> checks.fields(s, List.of("matchLabels"), List.of("matchExpressions")));
         return new ClusterAffinity(
                 names(at, "clusterNames"),
@@ -63,7 +63,7 @@ final class PlacementReader {
                 names(at, "exclude"));
     }
 
-    private List<String> names(Located at, String field) {
+    private List<String> names(LocatedValue at, String field) {
         List<String> names = new ArrayList<>();
         at.field(field)
                 .map(checks::items)

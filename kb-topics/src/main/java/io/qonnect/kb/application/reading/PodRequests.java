@@ -3,10 +3,10 @@ package io.qonnect.kb.application.reading;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.quantity.KubernetesQuantity;
-import io.qonnect.kb.quantity.Parsed;
+import io.qonnect.kb.quantity.ParsedQuantity;
 import io.qonnect.kb.reader.Checks;
 import io.qonnect.kb.reader.DidYouMean;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.LocatedValue;
 import java.util.Optional;
 import java.util.Set;
 
@@ -34,14 +34,14 @@ final class PodRequests {
     }
 
     /** The request of a pod with this spec. */
-    Resources of(Located pod) {
+    Resources of(LocatedValue pod) {
         Resources running = Resources.ZERO;
-        for (Located container : list(pod, "containers")) {
+        for (LocatedValue container : list(pod, "containers")) {
             running = sum(running, container(container));
         }
         Resources sidecars = Resources.ZERO;
         Resources starting = Resources.ZERO;
-        for (Located container : list(pod, "initContainers")) {
+        for (LocatedValue container : list(pod, "initContainers")) {
             Resources own = container(container);
             boolean sidecar = container
                     .field("restartPolicy")
@@ -55,7 +55,7 @@ final class PodRequests {
             }
         }
         Resources pods = larger(sum(running, sidecars), starting);
-        Optional<Located> whole = pod.field("resources");
+        Optional<LocatedValue> whole = pod.field("resources");
         if (whole.isPresent()) {
             Resources limits = whole.get().field("limits").map(this::amounts).orElse(Resources.ZERO);
             Resources requests =
@@ -68,7 +68,7 @@ final class PodRequests {
     }
 
     /** Returns the request of a Camel K pod, from the trait {@code container} or the operator's defaults. */
-    Resources ofTrait(Optional<Located> container) {
+    Resources ofTrait(Optional<LocatedValue> container) {
         return new Resources(
                 amount(container, "requestCPU", "limitCPU", true, CAMEL_CPU_MILLIS),
                 amount(container, "requestMemory", "limitMemory", false, CAMEL_MEMORY_BYTES),
@@ -77,7 +77,8 @@ final class PodRequests {
     }
 
     /** Reads an amount. A default is capped by the limit, as a request must not exceed it. */
-    private long amount(Optional<Located> container, String request, String limit, boolean millis, long otherwise) {
+    private long amount(
+            Optional<LocatedValue> container, String request, String limit, boolean millis, long otherwise) {
         return container
                 .flatMap(c -> c.field(request))
                 .map(at -> amount(at, millis))
@@ -87,15 +88,15 @@ final class PodRequests {
                         .orElse(otherwise));
     }
 
-    private Iterable<Located> list(Located pod, String name) {
-        return pod.field(name).map(Located::items).orElse(java.util.List.of());
+    private Iterable<LocatedValue> list(LocatedValue pod, String name) {
+        return pod.field(name).map(LocatedValue::items).orElse(java.util.List.of());
     }
 
-    private Resources container(Located container) {
-        Optional<Located> resources = container.field("resources");
+    private Resources container(LocatedValue container) {
+        Optional<LocatedValue> resources = container.field("resources");
         Resources limits =
                 resources.flatMap(r -> r.field("limits")).map(this::amounts).orElse(Resources.ZERO);
-        Optional<Located> requests = resources.flatMap(r -> r.field("requests"));
+        Optional<LocatedValue> requests = resources.flatMap(r -> r.field("requests"));
         if (requests.isEmpty()) {
             return limits;
         }
@@ -107,8 +108,8 @@ final class PodRequests {
                 0);
     }
 
-    private Resources amounts(Located map) {
-        for (Located amount : map.fields()) {
+    private Resources amounts(LocatedValue map) {
+        for (LocatedValue amount : map.fields()) {
             if (checks.problems().isFull()) {
                 return Resources.ZERO;
             }
@@ -126,7 +127,7 @@ final class PodRequests {
         return OWN.contains(name) || name.contains("/") || name.startsWith("hugepages-");
     }
 
-    private void checkOther(Located at) {
+    private void checkOther(LocatedValue at) {
         if (!isResource(at.key())) {
             String guess = DidYouMean.hint(at.key(), OWN);
             checks.add(at.problem(
@@ -139,10 +140,10 @@ final class PodRequests {
         }
     }
 
-    private long amount(Located at, boolean millis) {
+    private long amount(LocatedValue at, boolean millis) {
         JsonNode value = at.value();
         String text = value.isNumber() || value.isTextual() ? value.asText() : "";
-        Parsed<Long> parsed = millis ? KubernetesQuantity.millis(text) : KubernetesQuantity.units(text);
+        ParsedQuantity<Long> parsed = millis ? KubernetesQuantity.millis(text) : KubernetesQuantity.units(text);
         long amount = parsed.value().orElse(0L);
         if (!parsed.isOk() || amount > MOST) {
             checks.add(at.problem(

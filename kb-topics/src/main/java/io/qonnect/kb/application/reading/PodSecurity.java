@@ -1,7 +1,7 @@
 package io.qonnect.kb.application.reading;
 
 import io.qonnect.kb.reader.Checks;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.LocatedValue;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -52,7 +52,7 @@ final class PodSecurity {
     }
 
     /** Checks the spec of a pod template. */
-    void check(Located pod) {
+    void check(LocatedValue pod) {
         if (checks.problems().isFull()) {
             return;
         }
@@ -80,14 +80,14 @@ final class PodSecurity {
     /**
      * Checks the Camel K trait {@code container} or {@code security-context}, which name the same settings differently.
      */
-    void checkTrait(Located container) {
+    void checkTrait(LocatedValue container) {
         refuseIf(container, List.of("allowPrivilegeEscalation"), v -> v.value().asBoolean());
         container.field("capabilitiesAdd").ifPresent(this::checkCapabilities);
         refuseIf(container, List.of("runAsUser"), v -> v.value().asInt(1) == 0);
         refuseIf(container, List.of("seccompProfileType"), isNoneOf(CONFINED));
     }
 
-    private void checkContainer(Located container, boolean ownUsers) {
+    private void checkContainer(LocatedValue container, boolean ownUsers) {
         if (checks.problems().isFull()) {
             return;
         }
@@ -106,12 +106,12 @@ final class PodSecurity {
                                 port, List.of("hostPort"), v -> v.value().asInt(1) != 0)));
     }
 
-    private void checkCapabilities(Located added) {
+    private void checkCapabilities(LocatedValue added) {
         added.items().forEach(capability -> refuseIf(capability, List.of(), isNoneOf(Set.of(BIND))));
     }
 
     /** Checks the settings that pods and containers share. */
-    private void checkContext(Located at, boolean ownUsers) {
+    private void checkContext(LocatedValue at, boolean ownUsers) {
         refuseIf(
                 at,
                 List.of("securityContext", "runAsUser"),
@@ -129,23 +129,23 @@ final class PodSecurity {
         }
     }
 
-    private static Predicate<Located> isNoneOf(Set<String> allowed) {
+    private static Predicate<LocatedValue> isNoneOf(Set<String> allowed) {
         return at -> !allowed.contains(at.value().asText());
     }
 
-    private static Optional<Located> at(Located from, List<String> steps) {
-        Optional<Located> at = Optional.of(from);
+    private static Optional<LocatedValue> at(LocatedValue from, List<String> steps) {
+        Optional<LocatedValue> at = Optional.of(from);
         for (String step : steps) {
             at = at.flatMap(v -> v.field(step));
         }
         return at;
     }
 
-    private void refuseIf(Located from, List<String> steps, Predicate<Located> bad) {
+    private void refuseIf(LocatedValue from, List<String> steps, Predicate<LocatedValue> bad) {
         at(from, steps).filter(bad).ifPresent(v -> refuse(v, PROFILE));
     }
 
-    private void refuse(Located at, String rule) {
+    private void refuse(LocatedValue at, String rule) {
         checks.add(at.wrong(ApplicationCodes.POD_SECURITY, SANDBOX + rule, "Remove it"));
     }
 }

@@ -7,9 +7,9 @@ import io.qonnect.kb.application.QosSpec;
 import io.qonnect.kb.application.WhenUnknown;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.quantity.MetricValue;
-import io.qonnect.kb.quantity.Parsed;
+import io.qonnect.kb.quantity.ParsedQuantity;
 import io.qonnect.kb.reader.Checks;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.SafeText;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -51,7 +51,7 @@ final class QosReader {
         this.checks = checks;
     }
 
-    QosSpec read(Located at) {
+    QosSpec read(LocatedValue at) {
         if (!checks.isObject(at)) {
             return DEFAULT;
         }
@@ -70,14 +70,14 @@ final class QosReader {
                         .orElse(WhenUnknown.Penalize));
     }
 
-    private Map<Objective, Double> weights(Located at) {
+    private Map<Objective, Double> weights(LocatedValue at) {
         if (!checks.isObject(at)) {
             return DEFAULT.weights();
         }
         int before = checks.problems().size();
         checks.fields(at, Objective.byName().keySet(), List.of());
         Map<Objective, Double> weights = new EnumMap<>(Objective.class);
-        for (Located field : at.fields()) {
+        for (LocatedValue field : at.fields()) {
             Objective objective = Objective.byName().get(field.key());
             OptionalDouble weight = objective == null ? OptionalDouble.empty() : weight(field);
             if (objective != null && weight.isPresent() && weights.put(objective, weight.getAsDouble()) != null) {
@@ -99,7 +99,7 @@ final class QosReader {
         return sum > 0 ? normalised(weights) : DEFAULT.weights();
     }
 
-    private OptionalDouble weight(Located at) {
+    private OptionalDouble weight(LocatedValue at) {
         double value = at.value().doubleValue();
         if (at.value().isNumber() && value >= 0) {
             return OptionalDouble.of(value + 0.0);
@@ -111,7 +111,7 @@ final class QosReader {
         return OptionalDouble.empty();
     }
 
-    private Optional<Algorithm> algorithm(Located at) {
+    private Optional<Algorithm> algorithm(LocatedValue at) {
         String text = at.value().asText();
         if (PLANNED.contains(text)) {
             checks.add(at.wrong(
@@ -123,7 +123,7 @@ final class QosReader {
         return checks.oneOf(at, byName(Algorithm.values(), "UNKNOWN"));
     }
 
-    private Optional<Constraint> constraint(Located at) {
+    private Optional<Constraint> constraint(LocatedValue at) {
         if (!checks.isObject(at)) {
             return Optional.empty();
         }
@@ -133,7 +133,7 @@ final class QosReader {
                 .flatMap(m -> checks.oneOf(m, METRICS));
         Optional<Constraint.Op> op =
                 checks.required(at, "op", "Write op: lte or another").flatMap(o -> checks.oneOf(o, OPS, OTHER_OPS));
-        Optional<Located> value = checks.required(at, "value", "Write the limit with its unit");
+        Optional<LocatedValue> value = checks.required(at, "value", "Write the limit with its unit");
         if (metric.isEmpty() || value.isEmpty()) {
             return Optional.empty();
         }
@@ -143,14 +143,14 @@ final class QosReader {
     }
 
     /** Reads the field {@code enforcement} of a limit. The default is Required. */
-    boolean isPreferred(Located at) {
+    boolean isPreferred(LocatedValue at) {
         return at.field("enforcement").flatMap(e -> checks.oneOf(e, PREFERRED)).orElse(false);
     }
 
     /** Reads the value of a limit in the unit of its metric. */
-    Optional<Double> limit(Metric metric, Located value) {
+    Optional<Double> limit(Metric metric, LocatedValue value) {
         String text = value.value().isContainerNode() ? "" : value.value().asText();
-        Parsed<Double> parsed = MetricValue.parse(metric, text);
+        ParsedQuantity<Double> parsed = MetricValue.parse(metric, text);
         if (!parsed.isOk()) {
             checks.add(value.problem(ApplicationCodes.UNIT, parsed.found(), parsed.allowed(), remedy(text)));
         }

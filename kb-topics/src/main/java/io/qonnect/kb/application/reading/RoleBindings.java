@@ -1,7 +1,7 @@
 package io.qonnect.kb.application.reading;
 
 import io.qonnect.kb.reader.Checks;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.LocatedValue;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -31,10 +31,10 @@ final class RoleBindings {
                 .filter(kind -> !ROLES.contains(kind.value().asText()))
                 .ifPresent(kind ->
                         checks.add(kind.wrong(Checks.VALUE, "it must be Role or ClusterRole", "Write kind: Role")));
-        object.at().field("subjects").map(Located::items).orElse(List.of()).forEach(this::subject);
+        object.at().field("subjects").map(LocatedValue::items).orElse(List.of()).forEach(this::subject);
     }
 
-    private void subject(Located subject) {
+    private void subject(LocatedValue subject) {
         subject.field("kind")
                 .filter(kind -> !kind.value().asText().equals("ServiceAccount"))
                 .ifPresent(kind -> checks.add(kind.wrong(

@@ -2,7 +2,7 @@ package io.qonnect.kb.application.reading;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.LocatedValue;
 import java.util.List;
 import java.util.Set;
 
@@ -51,7 +51,7 @@ final class ServerFields {
     private ServerFields() {}
 
     /** Whether a metadata field is written only by servers. */
-    static boolean isOfMetadata(Located field) {
+    static boolean isOfMetadata(LocatedValue field) {
         return OF_METADATA.contains(field.key())
                 || (field.key().equals("finalizers")
                         && field.items().stream()

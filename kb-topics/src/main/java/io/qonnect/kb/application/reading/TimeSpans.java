@@ -1,9 +1,9 @@
 package io.qonnect.kb.application.reading;
 
-import io.qonnect.kb.quantity.Parsed;
+import io.qonnect.kb.quantity.ParsedQuantity;
 import io.qonnect.kb.quantity.Span;
 import io.qonnect.kb.reader.Checks;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.LocatedValue;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -21,13 +21,13 @@ final class TimeSpans {
     }
 
     /** Whole seconds; 0 when the text is refused. */
-    long seconds(Located at) {
+    long seconds(LocatedValue at) {
         return read(at).orElse(Duration.ZERO).toSeconds();
     }
 
     /** How many seconds a component may take to start; empty when that is not said, or refused. */
-    Optional<Integer> startDeadline(Located parent) {
-        Optional<Located> at = parent.field("startDeadline");
+    Optional<Integer> startDeadline(LocatedValue parent) {
+        Optional<LocatedValue> at = parent.field("startDeadline");
         Optional<Duration> span = at.flatMap(this::read);
         if (at.isPresent() && span.isPresent() && span.get().toSeconds() < 1) {
             checks.add(at.get()
@@ -40,8 +40,8 @@ final class TimeSpans {
         return span.map(s -> Math.toIntExact(s.toSeconds()));
     }
 
-    private Optional<Duration> read(Located at) {
-        Parsed<Duration> span =
+    private Optional<Duration> read(LocatedValue at) {
+        ParsedQuantity<Duration> span =
                 Span.parse(at.value().isContainerNode() ? "" : at.value().asText());
         if (!span.isOk()) {
             checks.add(at.problem(ApplicationCodes.UNIT, span.found(), span.allowed(), remedy(at)));
@@ -50,7 +50,7 @@ final class TimeSpans {
     }
 
     /** Suggests the span that was meant where its unit is clear, as in {@code 5 min}. */
-    private static String remedy(Located at) {
+    private static String remedy(LocatedValue at) {
         Matcher said = IN_WORDS.matcher(at.value().asText().toLowerCase(Locale.ROOT));
         return said.matches()
                 ? "Write " + at.key() + ": \"" + said.group(1) + said.group(2).charAt(0) + "\""

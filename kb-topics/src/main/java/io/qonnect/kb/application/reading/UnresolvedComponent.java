@@ -2,7 +2,7 @@ package io.qonnect.kb.application.reading;
 
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.cluster.Tier;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.LocatedValue;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,11 +16,11 @@ import java.util.Optional;
  * @param adopt empty = the application's
  */
 record UnresolvedComponent(
-        Located at,
+        LocatedValue at,
         Optional<String> name,
         List<Tier> tiers,
         int replicas,
-        Requested requested,
+        ComponentRequest requested,
         Optional<ClusterAffinity> affinity,
         Optional<Integer> startDeadline,
         Optional<Boolean> adopt,

@@ -5,10 +5,10 @@ import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.link.Driver;
 import io.qonnect.kb.link.Exposure;
 import io.qonnect.kb.quantity.MetricValue;
-import io.qonnect.kb.quantity.Parsed;
+import io.qonnect.kb.quantity.ParsedQuantity;
 import io.qonnect.kb.reader.Checks;
 import io.qonnect.kb.reader.DidYouMean;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.LocatedValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +24,7 @@ final class ClusterConnectivityReader {
         this.checks = checks;
     }
 
-    Optional<Connectivity> read(Located at) {
+    Optional<Connectivity> read(LocatedValue at) {
         if (!checks.isObject(at)) {
             return Optional.empty();
         }
@@ -40,7 +40,7 @@ final class ClusterConnectivityReader {
                 at.field("distances").map(this::distances).orElse(Map.of())));
     }
 
-    private void checkSpelling(Located field) {
+    private void checkSpelling(LocatedValue field) {
         String guess = DidYouMean.hint(field.key(), FIELDS);
         if (!guess.isEmpty()) {
             checks.add(field.problem(
@@ -48,11 +48,11 @@ final class ClusterConnectivityReader {
         }
     }
 
-    private Map<String, String> distances(Located at) {
+    private Map<String, String> distances(LocatedValue at) {
         Map<String, String> distances = new TreeMap<>();
-        for (Located field : checks.isObject(at) ? at.fields() : List.<Located>of()) {
+        for (LocatedValue field : checks.isObject(at) ? at.fields() : List.<LocatedValue>of()) {
             String text = field.value().isContainerNode() ? "" : field.value().asText();
-            Parsed<Double> parsed = MetricValue.parse(Metric.LATENCY, text);
+            ParsedQuantity<Double> parsed = MetricValue.parse(Metric.LATENCY, text);
             if (!parsed.isOk()) {
                 checks.add(field.problem(
                         ClusterReader.UNIT, parsed.found(), parsed.allowed(), "Write the value with its unit"));

@@ -7,14 +7,14 @@ import io.qonnect.kb.cluster.NodeLimits;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.quantity.MetricValue;
-import io.qonnect.kb.quantity.Parsed;
+import io.qonnect.kb.quantity.ParsedQuantity;
 import io.qonnect.kb.reader.Checks;
 import io.qonnect.kb.reader.DidYouMean;
-import io.qonnect.kb.reader.Inspected;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.InspectedDocument;
+import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.Problems;
-import io.qonnect.kb.reader.Read;
+import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.StrictReader;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -61,9 +61,9 @@ public final class ClusterReader {
      *
      * @param key the record's key, which must be the cluster's name; null = there is no record yet
      */
-    public static Read<ClusterRegistration> read(@Nullable String key, byte[] bytes) {
-        Inspected inspected = StrictReader.inspect(bytes);
-        Located document = inspected.orNull();
+    public static ReadResult<ClusterRegistration> read(@Nullable String key, byte[] bytes) {
+        InspectedDocument inspected = StrictReader.inspect(bytes);
+        LocatedValue document = inspected.orNull();
         ClusterReader reader = new ClusterReader();
         Optional<ClusterRegistration> registration = document != null && reader.checks.isObject(document)
                 ? reader.registration(key, document)
@@ -71,12 +71,12 @@ public final class ClusterReader {
         List<Problem> problems = new ArrayList<>(inspected.problems());
         problems.addAll(reader.checks.problems().list());
         return problems.isEmpty() && registration.isPresent()
-                ? Read.ok(registration.get())
-                : Read.refused(problems.subList(0, Math.min(problems.size(), Problems.MOST)));
+                ? ReadResult.ok(registration.get())
+                : ReadResult.refused(problems.subList(0, Math.min(problems.size(), Problems.MOST)));
     }
 
-    private Optional<ClusterRegistration> registration(@Nullable String key, Located at) {
-        Optional<Located> nameAt = checks.required(at, "name", "Name the cluster");
+    private Optional<ClusterRegistration> registration(@Nullable String key, LocatedValue at) {
+        Optional<LocatedValue> nameAt = checks.required(at, "name", "Name the cluster");
         Optional<String> name = nameAt.flatMap(checks::dnsLabel);
         if (key != null && name.isPresent() && !name.get().equals(key)) {
             checks.add(nameAt.orElse(at)
@@ -114,7 +114,7 @@ public final class ClusterReader {
                 extra(at)));
     }
 
-    private Optional<String> address(Located at) {
+    private Optional<String> address(LocatedValue at) {
         Optional<String> text = checks.text(at);
         if (text.isPresent() && !ADDRESS.matcher(text.get()).matches()) {
             checks.add(at.wrong(
@@ -124,18 +124,18 @@ public final class ClusterReader {
         return text;
     }
 
-    private boolean flag(Located registration, String field) {
+    private boolean flag(LocatedValue registration, String field) {
         return registration.field(field).map(this::flag).orElse(false);
     }
 
-    private boolean flag(Located at) {
+    private boolean flag(LocatedValue at) {
         if (!at.value().isBoolean()) {
             checks.add(at.wrong(Checks.TYPE, "it must be true or false", "Write " + at.key() + ": true"));
         }
         return at.value().asBoolean();
     }
 
-    private Map<String, String> facts(Located at) {
+    private Map<String, String> facts(LocatedValue at) {
         Map<String, String> facts = new LinkedHashMap<>();
         if (checks.isObject(at)) {
             at.fields().forEach(field -> fact(field).ifPresent(text -> facts.put(field.key(), text)));
@@ -143,7 +143,7 @@ public final class ClusterReader {
         return facts;
     }
 
-    private Optional<String> fact(Located at) {
+    private Optional<String> fact(LocatedValue at) {
         Optional<Metric> metric = Metric.byId(at.key());
         String guess = metric.isPresent() ? "" : DidYouMean.hint(at.key(), METRICS);
         if (!guess.isEmpty()) {
@@ -154,14 +154,14 @@ public final class ClusterReader {
             return checks.text(at);
         }
         String text = at.value().isContainerNode() ? "" : at.value().asText();
-        Parsed<Double> parsed = MetricValue.parse(metric.get(), text);
+        ParsedQuantity<Double> parsed = MetricValue.parse(metric.get(), text);
         if (!parsed.isOk()) {
             checks.add(at.problem(UNIT, parsed.found(), parsed.allowed(), "Write the value with its unit"));
         }
         return Optional.of(text);
     }
 
-    private static Map<String, JsonNode> extra(Located at) {
+    private static Map<String, JsonNode> extra(LocatedValue at) {
         Map<String, JsonNode> extra = new LinkedHashMap<>();
         at.fields().stream().filter(f -> !FIELDS.contains(f.key())).forEach(f -> extra.put(f.key(), f.value()));
         return extra;

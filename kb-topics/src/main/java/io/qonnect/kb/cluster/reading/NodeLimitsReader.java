@@ -4,10 +4,10 @@ import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Growth;
 import io.qonnect.kb.cluster.NodeLimits;
 import io.qonnect.kb.quantity.KubernetesQuantity;
-import io.qonnect.kb.quantity.Parsed;
+import io.qonnect.kb.quantity.ParsedQuantity;
 import io.qonnect.kb.reader.Checks;
 import io.qonnect.kb.reader.DidYouMean;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.LocatedValue;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +52,7 @@ public final class NodeLimitsReader {
     }
 
     /** The limits; empty, and a problem, when they are wrong. Fields of a newer version are passed over. */
-    Optional<NodeLimits> read(Located at) {
+    Optional<NodeLimits> read(LocatedValue at) {
         if (!checks.isObject(at)) {
             return Optional.empty();
         }
@@ -66,7 +66,7 @@ public final class NodeLimitsReader {
         return cpu.flatMap(c -> memory.map(m -> new NodeLimits(c, m, nodeCpu.orElse(null), nodeMemory.orElse(null))));
     }
 
-    private void misspelt(Located field) {
+    private void misspelt(LocatedValue field) {
         String guess = DidYouMean.hint(field.key(), FIELDS);
         if (!guess.isEmpty()) {
             checks.add(field.problem(
@@ -74,19 +74,19 @@ public final class NodeLimitsReader {
         }
     }
 
-    private Optional<String> cpu(Located at) {
+    private Optional<String> cpu(LocatedValue at) {
         return amount(at, KubernetesQuantity.millis(text(at)));
     }
 
-    private Optional<String> memory(Located at) {
+    private Optional<String> memory(LocatedValue at) {
         return amount(at, KubernetesQuantity.units(text(at)));
     }
 
-    private static String text(Located at) {
+    private static String text(LocatedValue at) {
         return at.value().isContainerNode() ? "" : at.value().asText();
     }
 
-    private Optional<String> amount(Located at, Parsed<Long> parsed) {
+    private Optional<String> amount(LocatedValue at, ParsedQuantity<Long> parsed) {
         Long value = parsed.orNull();
         if (value == null) {
             checks.add(at.problem(

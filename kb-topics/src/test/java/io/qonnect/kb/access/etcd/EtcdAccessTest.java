@@ -114,7 +114,7 @@ class EtcdAccessTest {
                                 + " must be one or the other.");
     }
 
-    /** Whoever wrote a certificate down believes that it protects. */
+    /** A user who configures a certificate expects an encrypted connection. */
     @Test
     void refusesCertificatesWhereNothingWouldBeSecured() throws Exception {
         Path file = Files.createFile(folder.resolve("ca.crt"));

@@ -59,7 +59,7 @@ class TokenServerTest {
         assertThat(settings).containsEntry("sasl.mechanism", "OAUTHBEARER");
     }
 
-    /** It often starts at the same time, and the settings are not wrong since it is late. */
+    /** The token server often starts at the same time, and its delay does not make the settings wrong. */
     @Test
     void waitsForUnavailableServer() throws IOException {
         status.set(503);

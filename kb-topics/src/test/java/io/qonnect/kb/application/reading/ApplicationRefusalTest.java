@@ -7,7 +7,7 @@ import io.qonnect.kb.fixture.Seeds;
 import io.qonnect.kb.reader.Checks;
 import io.qonnect.kb.reader.Codes;
 import io.qonnect.kb.reader.Problem;
-import io.qonnect.kb.reader.Read;
+import io.qonnect.kb.reader.ReadResult;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -435,7 +435,7 @@ class ApplicationRefusalTest {
                 .contains(sentence);
     }
 
-    /** Nobody is told to take a Deployment apart. */
+    /** The remedy must not ask the user to split a single Deployment. */
     @ParameterizedTest
     @ValueSource(strings = {"", "---\napiVersion: v1\nkind: Service\nmetadata: {name: web}\n"})
     void saysWhereAManifestBelongs(String more) {
@@ -557,7 +557,7 @@ class ApplicationRefusalTest {
         for (int i = 0; i <= random.nextInt(4); i++) {
             Texts.mutate(text, random);
         }
-        Read<Application> read = ApplicationReader.read(Texts.bytes(text.toString()));
+        ReadResult<Application> read = ApplicationReader.read(Texts.bytes(text.toString()));
         if (read.isOk()) {
             assertThat(read.orElseThrow().wish(1).hash()).hasSize(64);
         } else {

@@ -3,7 +3,7 @@ package io.qonnect.kb.application.reading;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.Application;
-import io.qonnect.kb.reader.Read;
+import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.StrictReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DocumentedApplicationTest {
     private static final Pattern YAML = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL);
 
-    /** What a component of an example names as its file. */
+    /** The manifest file that the components of the examples name. */
     private static final byte[] STORE = """
             apiVersion: v1
             kind: Service
@@ -30,7 +30,7 @@ class DocumentedApplicationTest {
     @ParameterizedTest
     @ValueSource(strings = {"README.md", "docs/application.md"})
     void isTaken(String document) throws IOException {
-        List<Read<Application>> applications = YAML.matcher(
+        List<ReadResult<Application>> applications = YAML.matcher(
                         Files.readString(Path.of("..").resolve(document)))
                 .results()
                 .map(found -> found.group(1))

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.Conversion;
-import io.qonnect.kb.reader.Read;
+import io.qonnect.kb.reader.ReadResult;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,7 +55,7 @@ class HelmHooksTest {
                         + events.trim() + ")");
     }
 
-    /** Nobody can be asked to correct what is not used. */
+    /** Mistakes in an object that is left out are not reported. */
     @Test
     void omittedHookMayHaveForbiddenKind() {
         Application application = read(CONFIG, hook("Pod", "v1", "test")).orElseThrow();
@@ -76,7 +76,7 @@ class HelmHooksTest {
         assertThat(read(CONFIG).orElseThrow().spec().converted()).isNull();
     }
 
-    private static Read<Application> read(String... objects) {
+    private static ReadResult<Application> read(String... objects) {
         return ApplicationReader.read(Texts.bytes("apiVersion: qonnect.io/v1alpha1\nkind: Application\n"
                 + "metadata: {name: shop}\nspec:\n  components:\n  - name: web\n    manifests:\n    - "
                 + String.join("\n    - ", objects) + "\n"));

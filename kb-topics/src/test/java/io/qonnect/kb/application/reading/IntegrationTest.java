@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What Camel K runs is a component like any other. */
+/** A Camel K integration is a component like any other. */
 class IntegrationTest {
     private static final String APPLICATION = """
             apiVersion: qonnect.io/v1alpha1

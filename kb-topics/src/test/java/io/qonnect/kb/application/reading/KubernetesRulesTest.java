@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.reader.Problem;
-import io.qonnect.kb.reader.Read;
+import io.qonnect.kb.reader.ReadResult;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -175,7 +175,7 @@ class KubernetesRulesTest {
         return read(manifest).problems().get(0);
     }
 
-    private static Read<Application> read(String manifest) {
+    private static ReadResult<Application> read(String manifest) {
         return ApplicationReader.read(Texts.bytes(Texts.minimal().replace("#manifest", "- " + manifest)));
     }
 }

@@ -3,7 +3,7 @@ package io.qonnect.kb.application.reading;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.Application;
-import io.qonnect.kb.reader.Read;
+import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.StrictReader;
 import java.util.Map;
 import java.util.Optional;
@@ -51,7 +51,7 @@ class ManifestFilesTest {
                         s -> assertThat(s).startsWith("bad.yaml, line 1, column 4: a holds the tag \"!x\""));
     }
 
-    private static Read<Application> read(String component, Map<String, String> files) {
+    private static ReadResult<Application> read(String component, Map<String, String> files) {
         byte[] application = Texts.bytes(Texts.minimal().replace("#component", component));
         return ApplicationReader.read(ManifestFiles.inline(
                 StrictReader.inspect(application),

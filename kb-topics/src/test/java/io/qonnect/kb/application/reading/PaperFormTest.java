@@ -12,8 +12,8 @@ import io.qonnect.kb.application.Edge;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.Inspected;
-import io.qonnect.kb.reader.Read;
+import io.qonnect.kb.reader.InspectedDocument;
+import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.StrictReader;
 import io.qonnect.kb.record.Json;
 import java.io.IOException;
@@ -76,7 +76,7 @@ class PaperFormTest {
 
     @Test
     void acceptsTiersAsListsOrTexts() {
-        Inspected inlined = inlined();
+        InspectedDocument inlined = inlined();
         byte[] lists = Json.bytes(inlined.document().orElseThrow().value());
         String texts = """
             {"apiVersion":"swarmchestrate.tu-berlin.de/v1","kind":"Application",
@@ -191,7 +191,7 @@ class PaperFormTest {
             fog_svc: elsewhere.yaml
             edge_svc: absent.yaml
             """;
-        Read<Application> read = ApplicationReader.read(PaperFiles.inline(
+        ReadResult<Application> read = ApplicationReader.read(PaperFiles.inline(
                 StrictReader.inspect(bytes(named)),
                 name -> name.equals("elsewhere.yaml") ? Optional.of(content("edge_svc.yaml")) : Optional.empty()));
         assertThat(read.sentences())
@@ -226,7 +226,7 @@ class PaperFormTest {
         return ApplicationReader.read(inlined()).orElseThrow();
     }
 
-    private static Inspected inlined() {
+    private static InspectedDocument inlined() {
         return PaperFiles.inline(StrictReader.inspect(content("application.yaml")), name -> Optional.of(content(name)));
     }
 

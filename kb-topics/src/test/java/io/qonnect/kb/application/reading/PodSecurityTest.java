@@ -61,7 +61,7 @@ class PodSecurityTest {
                 .hasSize(1);
     }
 
-    /** What the cluster's admission refuses in every version: no pod of it would ever be made. */
+    /** Pod Security admission refuses these in every version, so no pod would ever be created. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

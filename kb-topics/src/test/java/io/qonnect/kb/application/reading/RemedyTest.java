@@ -3,7 +3,7 @@ package io.qonnect.kb.application.reading;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.Application;
-import io.qonnect.kb.reader.Read;
+import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.StrictReader;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whoever does what a message says gets what they meant. */
+/** A user who follows the remedy of a message gets the intended application. */
 class RemedyTest {
     @ParameterizedTest
     @CsvSource(
@@ -104,7 +104,7 @@ class RemedyTest {
                 .contains(sentence);
     }
 
-    private static Read<Application> read(String text) {
+    private static ReadResult<Application> read(String text) {
         return ApplicationReader.read(Texts.bytes(text));
     }
 }

@@ -3,7 +3,7 @@ package io.qonnect.kb.application.reading;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.Application;
-import io.qonnect.kb.reader.Read;
+import io.qonnect.kb.reader.ReadResult;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,7 +24,7 @@ class RoleBindingsTest {
               rules: [{apiGroups: [coordination.k8s.io], resources: [leases], verbs: [get, create, update]}]
         """;
 
-    private static Read<Application> read(String was, String is) {
+    private static ReadResult<Application> read(String was, String is) {
         assertThat(ROLE).contains(was);
         String text = Texts.minimal().replace("    #manifest", ROLE.replace(was, is));
         return ApplicationReader.read(Texts.bytes(text));

@@ -10,7 +10,7 @@ import com.networknt.schema.SpecificationVersion;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.fixture.Seeds;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.StrictReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -44,7 +44,7 @@ class SchemaTest {
     @ValueSource(strings = {"", "-cost", "-performance"})
     void describesTheExamplesAsTheyArePublished(String variant) {
         Path folder = Path.of("..", "examples", "bookinfo");
-        Located published = ManifestFiles.inline(
+        LocatedValue published = ManifestFiles.inline(
                         StrictReader.inspect(bytes(folder.resolve("application" + variant + ".yaml"))),
                         name -> Optional.of(bytes(folder.resolve(name))))
                 .document()

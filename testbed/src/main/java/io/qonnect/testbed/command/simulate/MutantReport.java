@@ -2,8 +2,8 @@ package io.qonnect.testbed.command.simulate;
 
 import io.qonnect.cli.Console;
 import io.qonnect.cli.ExitCode;
-import io.qonnect.testbed.mutant.Hunt;
 import io.qonnect.testbed.mutant.Mutant;
+import io.qonnect.testbed.mutant.MutantSearch;
 import io.qonnect.testbed.mutant.MutantTable;
 import java.util.List;
 import java.util.Locale;
@@ -33,12 +33,12 @@ final class MutantReport {
         List<Mutant> wanted = all.stream()
                 .filter(m -> names.isEmpty() || names.contains(m.name()))
                 .toList();
-        Hunt hunt = new Hunt();
+        MutantSearch hunt = new MutantSearch();
         int survivors = 0;
         console.data(row("MUTANT", "FOUND BY", "SEED", "TRIED", "BREAKS"));
         for (Mutant mutant : wanted) {
             console.say((wanted.indexOf(mutant) + 1) + "/" + wanted.size() + " " + mutant.name());
-            Optional<Hunt.Caught> caught = hunt.hunt(mutant, LongStream.rangeClosed(seeds.from(), seeds.to()));
+            Optional<MutantSearch.Caught> caught = hunt.hunt(mutant, LongStream.rangeClosed(seeds.from(), seeds.to()));
             survivors += caught.isEmpty() ? 1 : 0;
             caught.ifPresent(
                     c -> console.say("    seed " + c.seed() + ": " + c.finding().text()));

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
  * An unquoted word in a manifest that kubectl (YAML 1.1) and YAML 1.2 read differently: {@code yes}, {@code 1_000},
  * {@code 0400}. It is kept as text until the type of its field is known.
  */
-public final class Unquoted extends TextNode {
+public final class UnquotedWord extends TextNode {
     private static final long serialVersionUID = 1L;
 
     private final JsonNode older;
@@ -17,7 +17,7 @@ public final class Unquoted extends TextNode {
      * @param older its value for kubectl, which is no text
      * @param text whether it is text for YAML 1.2
      */
-    Unquoted(String word, JsonNode older, boolean text) {
+    UnquotedWord(String word, JsonNode older, boolean text) {
         super(word);
         this.older = older;
         this.text = text;

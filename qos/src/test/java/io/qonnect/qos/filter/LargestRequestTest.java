@@ -19,7 +19,7 @@ import io.qonnect.qos.ProfileEdit;
 import java.util.List;
 import java.util.Random;
 
-class MostNeededTest {
+class LargestRequestTest {
     private static final ClusterProfile FOG = PaperTestbed.profile(Tier.fog, Kind.energy);
 
     /** Small numbers, so that equal, zero and overcommitted amounts are frequent. */
@@ -43,9 +43,9 @@ class MostNeededTest {
         ApplicationSpec spec = builder.build();
         Capacity capacity = new Capacity(1, amounts(random, 2), amounts(random, 0), amounts(random, -1));
         ClusterProfile cluster = ProfileEdit.capacity(FOG, capacity);
-        assertThat(MostNeeded.of(spec).fitsIn(capacity))
+        assertThat(LargestRequest.of(spec).fitsIn(capacity))
                 .isEqualTo(spec.components().stream()
-                        .allMatch(c -> Filters.check(new Candidacy(c, spec.qos(), cluster, false))
+                        .allMatch(c -> Filters.check(new FilterInput(c, spec.qos(), cluster, false))
                                 .feasibility()
                                 .equals(Feasibility.FEASIBLE)));
     }
@@ -64,10 +64,10 @@ class MostNeededTest {
         Capacity capacity = new Capacity(1, amounts(random, 2), amounts(random, 0), amounts(random, -1), growth);
         ClusterProfile cluster = ProfileEdit.capacity(FOG, capacity);
         boolean each = spec.components().stream()
-                .allMatch(c -> Filters.check(new Candidacy(c, spec.qos(), cluster, false))
+                .allMatch(c -> Filters.check(new FilterInput(c, spec.qos(), cluster, false))
                         .feasibility()
                         .equals(Feasibility.FEASIBLE));
-        assertThat(each || !MostNeeded.of(spec).fitsIn(capacity)).isTrue();
+        assertThat(each || !LargestRequest.of(spec).fitsIn(capacity)).isTrue();
     }
 
     private static Resources amounts(Random random, int least) {

@@ -1,7 +1,7 @@
 package io.qonnect.kb.application.reading;
 
 import io.qonnect.kb.cluster.Resources;
-import io.qonnect.kb.reader.Located;
+import io.qonnect.kb.reader.LocatedValue;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param largestPod of each resource the most that one pod requests; null = the same
  * @param once what of it does not grow with the replicas of the component; null = nothing
  */
-record Requested(
+record ComponentRequest(
         Resources replica,
         @Nullable Resources largestPod,
         @Nullable Resources once) {
@@ -22,7 +22,7 @@ record Requested(
     private static final int MOST_PODS = 1000;
 
     /** The sum over these objects, whose replicas are known; pod says what one pod of an object requests. */
-    static Requested of(List<Manifest> objects, Function<Manifest, Resources> pod) {
+    static ComponentRequest of(List<Manifest> objects, Function<Manifest, Resources> pod) {
         Resources all = Resources.ZERO;
         Resources largest = Resources.ZERO;
         Resources once = Resources.ZERO;
@@ -39,7 +39,7 @@ record Requested(
             }
         }
         boolean replicated = objects.stream().anyMatch(o -> o.kind().hasReplicas());
-        return new Requested(
+        return new ComponentRequest(
                 all, largest.equals(all) ? null : largest, replicated && !once.equals(Resources.ZERO) ? once : null);
     }
 
@@ -58,11 +58,11 @@ record Requested(
         if (object.kind().hasReplicas()) {
             return object.replicas();
         }
-        Optional<Located> spec = object.at().field("spec");
+        Optional<LocatedValue> spec = object.at().field("spec");
         if (object.kind().isIntegration()) {
             return Math.min(Math.max(number(spec, "replicas", 1), 0), MOST_PODS);
         }
-        Optional<Located> job = object.kind() == Kind.Job
+        Optional<LocatedValue> job = object.kind() == Kind.Job
                 ? spec
                 : spec.flatMap(s -> s.field("jobTemplate")).flatMap(t -> t.field("spec"));
         int parallel = number(job, "parallelism", 1);
@@ -70,7 +70,7 @@ record Requested(
         return Math.min(Math.max(pods, 0), MOST_PODS);
     }
 
-    private static int number(Optional<Located> spec, String field, int otherwise) {
+    private static int number(Optional<LocatedValue> spec, String field, int otherwise) {
         return spec.flatMap(s -> s.field(field))
                 .map(n -> n.value().asInt(otherwise))
                 .orElse(otherwise);

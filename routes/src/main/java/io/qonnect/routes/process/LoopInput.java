@@ -9,27 +9,27 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** An item that an adapter delivers to the loop. */
-public sealed interface Item {
+public sealed interface LoopInput {
     /** An input for the core. */
-    record Given(Arrival arrival, Input input) implements Item {}
+    record Given(Arrival arrival, Input input) implements LoopInput {}
 
     /** An input for the core that is dropped unless the term of that epoch is still running. */
-    record CaughtUp(long epoch, Input input) implements Item {}
+    record CaughtUp(long epoch, Input input) implements LoopInput {}
 
     /** The newest record of a key of {@code commands.<cluster>}; null = tombstone. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record CommandTail(String cluster, ComponentKey key, byte @Nullable [] value) implements Item {}
+    record CommandTail(String cluster, ComponentKey key, byte @Nullable [] value) implements LoopInput {}
 
     /** The newest links of an application, or the newest peers, in {@code commands.<cluster>}; null = tombstone. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record LinkTail(String cluster, String key, byte @Nullable [] value) implements Item {}
+    record LinkTail(String cluster, String key, byte @Nullable [] value) implements LoopInput {}
 
     /** The newest record of a key of {@code placements}; null = tombstone. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record PlacementTail(ComponentKey key, byte @Nullable [] value) implements Item {}
+    record PlacementTail(ComponentKey key, byte @Nullable [] value) implements LoopInput {}
 
     /** The result of sending a list of records; failure null = all were acknowledged. */
-    record Carried(List<OutputRecord> list, @Nullable String failure) implements Item {}
+    record Carried(List<OutputRecord> list, @Nullable String failure) implements LoopInput {}
 
     /**
      * The existing command topics. Delivered before any record of a new topic.
@@ -37,5 +37,5 @@ public sealed interface Item {
      * @param clusters clusters that have a command topic
      * @param anew the clusters among them whose topic is new, or was deleted and created again
      */
-    record CommandTopics(Set<String> clusters, Set<String> anew) implements Item {}
+    record CommandTopics(Set<String> clusters, Set<String> anew) implements LoopInput {}
 }

@@ -13,13 +13,14 @@ import org.jspecify.annotations.Nullable;
  * @param found what was found, such as {@code is "3", a number without a unit}; empty when there is a value
  * @param allowed what is allowed, as a clause; empty when there is a value
  */
-public record Parsed<T>(@Nullable T orNull, String found, String allowed) {
-    public static <T> Parsed<T> ok(T value) {
-        return new Parsed<>(value, "", "");
+public record ParsedQuantity<T>(@Nullable T orNull, String found, String allowed) {
+    public static <T> ParsedQuantity<T> ok(T value) {
+        return new ParsedQuantity<>(value, "", "");
     }
 
-    static <T> Parsed<T> wrong(String text, String remark, String allowed) {
-        return new Parsed<>(null, "is " + SafeText.quoted(text) + (remark.isEmpty() ? "" : ", " + remark), allowed);
+    static <T> ParsedQuantity<T> wrong(String text, String remark, String allowed) {
+        return new ParsedQuantity<>(
+                null, "is " + SafeText.quoted(text) + (remark.isEmpty() ? "" : ", " + remark), allowed);
     }
 
     public boolean isOk() {
@@ -35,8 +36,8 @@ public record Parsed<T>(@Nullable T orNull, String found, String allowed) {
         return isOk() ? "" : found + "; " + allowed;
     }
 
-    <R> Parsed<R> map(Function<T, R> change) {
+    <R> ParsedQuantity<R> map(Function<T, R> change) {
         T value = orNull;
-        return value == null ? new Parsed<>(null, found, allowed) : ok(change.apply(value));
+        return value == null ? new ParsedQuantity<>(null, found, allowed) : ok(change.apply(value));
     }
 }

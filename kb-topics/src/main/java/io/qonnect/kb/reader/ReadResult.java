@@ -10,25 +10,25 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> type of the value
  */
-public final class Read<T> {
+public final class ReadResult<T> {
     private final @Nullable T value;
     private final List<Problem> problems;
 
-    private Read(@Nullable T value, List<Problem> problems) {
+    private ReadResult(@Nullable T value, List<Problem> problems) {
         this.value = value;
         this.problems = List.copyOf(problems);
     }
 
-    public static <T> Read<T> ok(T value) {
-        return new Read<>(value, List.of());
+    public static <T> ReadResult<T> ok(T value) {
+        return new ReadResult<>(value, List.of());
     }
 
     /** A refusal; at least one problem. */
-    public static <T> Read<T> refused(List<Problem> problems) {
+    public static <T> ReadResult<T> refused(List<Problem> problems) {
         if (problems.isEmpty()) {
             throw new IllegalArgumentException("a refusal names at least one problem");
         }
-        return new Read<>(null, problems);
+        return new ReadResult<>(null, problems);
     }
 
     public boolean isOk() {
@@ -59,7 +59,7 @@ public final class Read<T> {
     }
 
     /** Reads on from the value; a refusal stays one. */
-    public <R> Read<R> then(Function<T, Read<R>> next) {
+    public <R> ReadResult<R> then(Function<T, ReadResult<R>> next) {
         return value == null ? refused(problems) : next.apply(value);
     }
 }

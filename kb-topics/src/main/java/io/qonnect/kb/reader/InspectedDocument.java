@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
  * @param orNull the document; a value that was refused is null in it; null = nothing could be read
  * @param problems what is wrong with the writing; when there is none, the document is complete
  */
-public record Inspected(@Nullable Located orNull, List<Problem> problems) {
-    public Inspected {
+public record InspectedDocument(@Nullable LocatedValue orNull, List<Problem> problems) {
+    public InspectedDocument {
         problems = List.copyOf(problems);
     }
 
-    public Optional<Located> document() {
+    public Optional<LocatedValue> document() {
         return Optional.ofNullable(orNull);
     }
 }

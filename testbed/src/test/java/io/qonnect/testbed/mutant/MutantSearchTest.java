@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-class HuntTest {
+class MutantSearchTest {
     private static final Mutant MUTANT = new Mutant(
             "any",
             "anything",
@@ -23,14 +23,15 @@ class HuntTest {
 
     @Test
     void skipsSeedsThatFailWithoutMutant() {
-        Optional<Hunt.Caught> caught = new Hunt(HuntTest::simulation).hunt(MUTANT, LongStream.rangeClosed(1, 9));
+        Optional<MutantSearch.Caught> caught =
+                new MutantSearch(MutantSearchTest::simulation).hunt(MUTANT, LongStream.rangeClosed(1, 9));
 
-        assertThat(caught).contains(new Hunt.Caught(4, 4, new Finding("S1", "seed 4")));
+        assertThat(caught).contains(new MutantSearch.Caught(4, 4, new Finding("S1", "seed 4")));
     }
 
     @Test
     void survivesWhenOnlyBrokenSeedsFail() {
-        assertThat(new Hunt(HuntTest::simulation).hunt(MUTANT, LongStream.rangeClosed(1, 3)))
+        assertThat(new MutantSearch(MutantSearchTest::simulation).hunt(MUTANT, LongStream.rangeClosed(1, 3)))
                 .isEmpty();
     }
 }

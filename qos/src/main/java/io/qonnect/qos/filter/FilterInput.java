@@ -13,7 +13,7 @@ import io.qonnect.kb.cluster.ClusterProfile;
  * @param present whether the cluster has a copy of the component. Capacity is not checked then, because the copy's own
  *     pods are part of the requested amount, and neither is cordon, which applies to new copies only
  */
-public record Candidacy(ComponentSpec component, QosSpec qos, ClusterProfile cluster, boolean present) {
+public record FilterInput(ComponentSpec component, QosSpec qos, ClusterProfile cluster, boolean present) {
     String name() {
         return cluster.cluster();
     }

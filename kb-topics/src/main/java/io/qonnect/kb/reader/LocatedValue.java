@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A parsed value with its path, line and column. */
-public final class Located {
+public final class LocatedValue {
     /** Codes of problems that a value may have because of one character. */
     private static final Set<String> OF_VALUES = Set.of(Checks.TYPE, Checks.VALUE, Checks.NAME, "UNIT", "QUANTITY");
 
@@ -21,11 +21,11 @@ public final class Located {
 
     private final JsonNode value;
     private final Place place;
-    private final @Nullable Located parent;
+    private final @Nullable LocatedValue parent;
     private final String key;
     private final int index;
 
-    private Located(JsonNode value, Place place, @Nullable Located parent, String key, int index) {
+    private LocatedValue(JsonNode value, Place place, @Nullable LocatedValue parent, String key, int index) {
         this.value = value;
         this.place = place;
         this.parent = parent;
@@ -33,8 +33,8 @@ public final class Located {
         this.index = index;
     }
 
-    static Located root(JsonNode value, Place place) {
-        return new Located(value, place, null, "", -1);
+    static LocatedValue root(JsonNode value, Place place) {
+        return new LocatedValue(value, place, null, "", -1);
     }
 
     public JsonNode value() {
@@ -67,66 +67,66 @@ public final class Located {
     }
 
     /** A field of an object; empty when absent or null, or when this is not an object. */
-    public Optional<Located> field(String name) {
+    public Optional<LocatedValue> field(String name) {
         JsonNode child = value.get(name);
         return child == null || child.isNull() ? Optional.empty() : Optional.of(child(name, child));
     }
 
     /** The fields of an object in order, null ones too; none when this is not an object. */
-    public List<Located> fields() {
-        List<Located> all = new ArrayList<>();
+    public List<LocatedValue> fields() {
+        List<LocatedValue> all = new ArrayList<>();
         value.properties().forEach(e -> all.add(child(e.getKey(), e.getValue())));
         return all;
     }
 
     /** Returns this object without one of its fields. */
-    public Located without(String name) {
+    public LocatedValue without(String name) {
         if (!value.has(name)) {
             return this;
         }
         ObjectNode rest = fieldsBut(name);
-        return new Located(rest, place, parent, key, index);
+        return new LocatedValue(rest, place, parent, key, index);
     }
 
     /** Returns this object with one of its fields set; the value keeps its place. */
-    public Located with(String name, Located child) {
+    public LocatedValue with(String name, LocatedValue child) {
         ObjectNode all = fieldsBut(name);
         all.set(name, child.value);
         Place wider = place.in(place.file());
         wider.fields().put(name, child.place);
-        return new Located(all, wider, parent, key, index);
+        return new LocatedValue(all, wider, parent, key, index);
     }
 
     /** A list at the place of this value, of values that keep their places. */
-    public Located list(List<Located> items) {
+    public LocatedValue list(List<LocatedValue> items) {
         ArrayNode list = JsonNodeFactory.instance.arrayNode();
         Place at = new Place(place.line(), place.column());
         items.forEach(item -> {
             list.add(item.value);
             at.items().add(item.place);
         });
-        return new Located(list, at, parent, key, index);
+        return new LocatedValue(list, at, parent, key, index);
     }
 
     /** Returns this value with the name of a file. */
-    public Located in(String file) {
-        return new Located(value, place.in(file), parent, key, index);
+    public LocatedValue in(String file) {
+        return new LocatedValue(value, place.in(file), parent, key, index);
     }
 
     /** Another value at the place of this one; lists in it need places of their own: see {@link #list}. */
-    public Located another(JsonNode other) {
+    public LocatedValue another(JsonNode other) {
         Place at = new Place(place.line(), place.column());
-        return new Located(other, at.in(place.file()), parent, key, index);
+        return new LocatedValue(other, at.in(place.file()), parent, key, index);
     }
 
     /** A value of the same fields and items as this one, each at its place here. */
-    public Located alike(JsonNode other) {
-        return new Located(other, place, parent, key, index);
+    public LocatedValue alike(JsonNode other) {
+        return new LocatedValue(other, place, parent, key, index);
     }
 
     /** Returns this value with every text replaced, except for the names of fields. */
-    public Located mapTexts(UnaryOperator<String> replacement) {
-        return new Located(map(value, replacement), place, parent, key, index);
+    public LocatedValue mapTexts(UnaryOperator<String> replacement) {
+        return new LocatedValue(map(value, replacement), place, parent, key, index);
     }
 
     private static JsonNode map(JsonNode node, UnaryOperator<String> replacement) {
@@ -156,11 +156,11 @@ public final class Located {
     }
 
     /** The items of a list in order; none when this is not a list. */
-    public List<Located> items() {
-        List<Located> all = new ArrayList<>();
+    public List<LocatedValue> items() {
+        List<LocatedValue> all = new ArrayList<>();
         if (value.isArray()) {
             for (int i = 0; i < value.size(); i++) {
-                all.add(new Located(value.get(i), place.items().get(i), this, "", i));
+                all.add(new LocatedValue(value.get(i), place.items().get(i), this, "", i));
             }
         }
         return all;
@@ -187,7 +187,7 @@ public final class Located {
 
     /** The value as messages show it. */
     public String shown() {
-        if (value instanceof Unquoted word && !word.isText()) {
+        if (value instanceof UnquotedWord word && !word.isText()) {
             return SafeText.plain(word.textValue());
         }
         if (value.isTextual()) {
@@ -199,9 +199,9 @@ public final class Located {
         return value.isArray() ? "a list" : SafeText.plain(value.asText());
     }
 
-    private Located child(String name, JsonNode child) {
+    private LocatedValue child(String name, JsonNode child) {
         Place at = place.fields().get(name);
-        return new Located(child, at == null ? place : at, this, name, -1);
+        return new LocatedValue(child, at == null ? place : at, this, name, -1);
     }
 
     static String child(String path, String key) {

@@ -10,7 +10,7 @@ import java.util.stream.LongStream;
  * Searches for a seed in which the simulation finds a mutant. Seeds that also fail without the mutant are skipped,
  * because they prove nothing.
  */
-public final class Hunt {
+public final class MutantSearch {
     /** The seed that found the mutant, the number of seeds tried, and the finding. */
     public record Caught(long seed, int tried, Finding finding) {}
 
@@ -22,12 +22,12 @@ public final class Hunt {
     /** Whether the unchanged code passes a seed. Only seeds with a finding are tested. */
     private final Map<Long, Boolean> sound = new HashMap<>();
 
-    public Hunt() {
+    public MutantSearch() {
         this(changed -> new MutantLoader(changed).simulation());
     }
 
     /** @param simulations creates the simulation for changed classes; an empty map gives that of the unchanged code */
-    Hunt(Function<Map<String, byte[]>, SeedRun> simulations) {
+    MutantSearch(Function<Map<String, byte[]>, SeedRun> simulations) {
         this.simulations = simulations;
         this.unchanged = simulations.apply(Map.of());
     }

@@ -12,16 +12,16 @@ import io.qonnect.kb.cluster.Resources;
  * @param inSum maximum over the sums of a component's replicas
  * @param onOneNode maximum over single pods
  */
-public record MostNeeded(Resources inSum, Resources onOneNode) {
+public record LargestRequest(Resources inSum, Resources onOneNode) {
     /** Computes the maximum over the components of an application. */
-    public static MostNeeded of(ApplicationSpec spec) {
+    public static LargestRequest of(ApplicationSpec spec) {
         Resources inSum = Resources.ZERO;
         Resources onOneNode = Resources.ZERO;
         for (ComponentSpec component : spec.components()) {
             inSum = inSum.most(component.totalRequest());
             onOneNode = onOneNode.most(component.onOneNode());
         }
-        return new MostNeeded(inSum, onOneNode);
+        return new LargestRequest(inSum, onOneNode);
     }
 
     /**
