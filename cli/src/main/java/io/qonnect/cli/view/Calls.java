@@ -2,6 +2,7 @@ package io.qonnect.cli.view;
 
 import io.qonnect.cli.render.Table;
 import io.qonnect.cli.render.Texts;
+import io.qonnect.cli.view.NetworkPolicies.Direction;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Edge;
@@ -168,7 +169,7 @@ public final class Calls {
                 .filter(one -> one.service().equals(service.name()))
                 .findFirst()
                 .orElse(null);
-        String obstacle = chosen == null || chosen.equals(from) ? null : obstacle(from, chosen, service, report);
+        String obstacle = chosen == null || chosen.equals(from) ? null : obstacle(caller, chosen, service, report);
         if (route != null) {
             return new Call(caller.component(), from, service.name(), route.cluster(), route.way(), obstacle);
         }
@@ -176,10 +177,17 @@ public final class Calls {
                 caller.component(), from, service.name(), chosen, from.equals(chosen) ? Route.LOCAL : null, obstacle);
     }
 
-    private @Nullable String obstacle(String from, String to, ProvidedService service, @Nullable LinkReport report) {
+    private @Nullable String obstacle(Copy caller, String to, ProvidedService service, @Nullable LinkReport report) {
+        String from = caller.cluster();
         Optional<Way> way = ConnectivityDrivers.way(network(from), network(to), service);
         if (way.isEmpty()) {
             return "have no way to " + to + ": " + ConnectivityDrivers.whyNoWay(network(from), network(to));
+        }
+        Optional<String> policy = isolating(service.component(), to, Direction.Ingress)
+                .or(() -> spec.component(caller.component()).flatMap(own -> isolating(own, from, Direction.Egress)));
+        // implementations of cluster sets may apply the selectors of a policy across clusters
+        if (policy.isPresent() && way.get() != Way.CLUSTER_SET) {
+            return "are dropped by " + policy.get() + ", which admits only pods of that cluster: add an ipBlock to it";
         }
         LinkReport offered = view.network().links(to).get(key);
         for (LinkReport one : Arrays.asList(report, offered)) {
@@ -194,6 +202,14 @@ public final class Calls {
         return unexposed && way.get() == Way.LOAD_BALANCER
                 ? "wait for the load balancer of Service " + service.linkName() + " in " + to + " to get an address"
                 : null;
+    }
+
+    private Optional<String> isolating(ComponentSpec component, String cluster, Direction direction) {
+        List<ComponentSpec> neighbours = spec.components().stream()
+                .filter(one -> one.name().equals(component.name()) || decision.copy(one.name(), cluster) != null)
+                .toList();
+        return NetworkPolicies.isolating(component, neighbours, direction)
+                .map(name -> "NetworkPolicy " + Texts.plain(name) + " in " + cluster);
     }
 
     private ClusterNetwork network(String cluster) {

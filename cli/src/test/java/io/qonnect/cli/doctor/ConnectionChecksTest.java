@@ -2,7 +2,10 @@ package io.qonnect.cli.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.application.ClusterAffinity;
+import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.decision.CopyState;
@@ -16,11 +19,16 @@ import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.NetworkReport;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.topic.Topics;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ConnectionChecksTest {
     private static final String FOG = "fog-cost";
@@ -106,10 +114,55 @@ class ConnectionChecksTest {
     @Test
     void namesCallsWithoutWay() {
         declare(EDGE, "island");
+        placeDetailsInFogAndRatingsInEdge(Bookinfo.unconnected());
+
+        assertThat(fixture.complaints())
+                .contains(
+                        "warning connections: bookinfo: Calls from fog-cost to ratings have no way to edge-cost: the two are not in one network, and edge-cost declares no expose."
+                                + ENTRY);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    ratings | {"podSelector": {}}                                                      | edge-cost
+                    ratings | {"podSelector": {}, "ingress": [{"from": [{"podSelector": {}}]}]}        | edge-cost
+                    ratings | {"podSelector": {"matchLabels": {"app": "ratings"}}}                     | edge-cost
+                    details | {"podSelector": {}, "policyTypes": ["Egress"]}                           | fog-cost
+                    ratings | {"podSelector": {"matchLabels": {"app": "other"}}}                       |
+                    ratings | {"podSelector": {}, "ingress": [{}]}                                     |
+                    ratings | {"podSelector": {}, "ingress": [{"from": [{"ipBlock": {"cidr": "x"}}]}]} |
+                    ratings | {"podSelector": {}, "policyTypes": ["Egress"]}                           |
+                    details | {"podSelector": {}}                                                      |
+                    """)
+    void namesNetworkPolicyThatDropsCalls(String owner, String spec, @Nullable String dropsIn) throws IOException {
+        ObjectNode policy = Json.mapper().createObjectNode().put("kind", "NetworkPolicy");
+        policy.putObject("metadata").put("name", "closed");
+        policy.set("spec", Json.mapper().readTree(spec));
+        placeDetailsInFogAndRatingsInEdge(Bookinfo.unconnected().stream()
+                .map(one -> one.name().equals(owner) ? with(one, policy) : one)
+                .toList());
+
+        assertThat(fixture.complaints().stream().filter(line -> line.contains("connections")))
+                .containsExactlyElementsOf(Stream.ofNullable(dropsIn)
+                        .map(cluster ->
+                                "warning connections: bookinfo: Calls from fog-cost to ratings are dropped by NetworkPolicy closed in "
+                                        + cluster + ", which admits only pods of that cluster: add an ipBlock to it."
+                                        + ENTRY)
+                        .toList());
+    }
+
+    private static ComponentSpec with(ComponentSpec component, JsonNode object) {
+        List<JsonNode> manifests = new ArrayList<>(component.manifests());
+        manifests.add(object);
+        return new ComponentSpec(
+                component.name(), component.tiers(), 1, Bookinfo.REQUEST, ClusterAffinity.ANY, List.of(), manifests);
+    }
+
+    private void placeDetailsInFogAndRatingsInEdge(List<ComponentSpec> components) {
         fixture.put(
                 Topics.APPLICATIONS,
                 Bookinfo.KEY.toString(),
-                new SpecBuilder().components(Bookinfo.unconnected()).wish(Bookinfo.KEY, 3));
+                new SpecBuilder().components(components).wish(Bookinfo.KEY, 3));
         ObjectNode decision = Json.mapper().valueToTree(Bookinfo.decision(Fixture.copy("details", CopyState.Serving)));
         decision.put("seq", 2).put("generation", 3).put("term", "t5");
         decision.withArray("choices")
@@ -118,10 +171,5 @@ class ConnectionChecksTest {
                 .put("cluster", EDGE)
                 .putArray("why");
         fixture.put(Topics.DECISIONS, Bookinfo.KEY.toString(), decision);
-
-        assertThat(fixture.complaints())
-                .contains(
-                        "warning connections: bookinfo: Calls from fog-cost to ratings have no way to edge-cost: the two are not in one network, and edge-cost declares no expose."
-                                + ENTRY);
     }
 }
