@@ -17,6 +17,9 @@ public interface ClusterFacts {
     /** Stands among the clusters that a plan waits for when it depends on distances. No cluster has this name. */
     String DISTANCES = "*distances";
 
+    /** Stands among those clusters when a plan depends on the ways between clusters. */
+    String WAYS = "*ways";
+
     /** Returns the monotonic time of the planning step. */
     long nanos();
 

@@ -7,6 +7,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Pending;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.routes.connectivity.MissingWays;
 import io.qonnect.routes.copies.PlaceRule.Open;
 import io.qonnect.routes.joint.DistanceTable;
 import io.qonnect.routes.joint.JointSelector;
@@ -27,40 +28,52 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the clusters of all components at once, for applications in which the distances between components count.
+ * Chooses the clusters of all components at once, for applications in which the distances between components count,
+ * or whose calls would not arrive between some of their clusters.
  * Components that get no place this way go through {@link PlaceRule} afterwards, which records why.
  */
 final class JointRule {
     private final DecisionDraft draft;
     private final PlanningInput input;
     private final PlaceRule rule;
+    private final PickRecorder recorder;
     private final DistanceTable table;
+    private final MissingWays ways;
 
-    private JointRule(DecisionDraft draft, PlaceRule rule, DistanceTable table) {
+    private JointRule(DecisionDraft draft, PlaceRule rule, DistanceTable table, MissingWays ways) {
         this.draft = draft;
         this.input = draft.input;
         this.rule = rule;
+        this.recorder = new PickRecorder(draft);
         this.table = table;
+        this.ways = ways;
     }
 
-    /** Chooses if distances count. Returns whether they do. */
+    /** Chooses if distances or ways count. Returns whether they do. */
     static boolean apply(DecisionDraft draft, ScoreSheet sheet, PlaceRule rule) {
         ApplicationSpec spec = draft.input.spec();
-        if (!DistanceTable.concerns(spec)) {
+        if (spec.components().stream().allMatch(c -> c.connectivity().isEmpty())) {
             return false;
         }
-        draft.waitFor(Set.of(ClusterFacts.DISTANCES));
         Set<String> clusters = new HashSet<>();
         sheet.components().forEach(scores -> scores.candidates().forEach(c -> clusters.add(c.cluster())));
         draft.all().forEach(copy -> clusters.add(copy.cluster));
         draft.choices.values().forEach(choice -> clusters.add(choice.cluster()));
         draft.input.full().values().forEach(clusters::addAll);
-        boolean weighedBefore = draft.choices.values().stream().anyMatch(Choice::byDistance);
-        DistanceTable table = new DistanceTable(spec, clusters, draft.input.facts()::distance, weighedBefore);
-        if (!table.isWeighed() && !DistanceTable.hasLimits(spec)) {
+        draft.waitFor(Set.of(ClusterFacts.WAYS));
+        MissingWays ways = MissingWays.of(
+                spec, clusters.stream().map(draft.input.facts()::network).toList());
+        if (DistanceTable.concerns(spec)) {
+            draft.waitFor(Set.of(ClusterFacts.DISTANCES));
+        } else if (ways.isEmpty()) {
             return false;
         }
-        new JointRule(draft, rule, table).choose();
+        boolean weighedBefore = draft.choices.values().stream().anyMatch(Choice::byDistance);
+        DistanceTable table = new DistanceTable(spec, clusters, draft.input.facts()::distance, weighedBefore);
+        if (!table.isWeighed() && !DistanceTable.hasLimits(spec) && ways.isEmpty()) {
+            return false;
+        }
+        new JointRule(draft, rule, table, ways).choose();
         return true;
     }
 
@@ -83,7 +96,7 @@ final class JointRule {
             }
         }
         ApplicationClusters clusters = new ApplicationClusters(input.application(), spec.isExclusive(), input.facts());
-        JointSelector.Result result = new JointSelector(members, table, clusters, spec.minImprovementPercent())
+        JointSelector.Result result = new JointSelector(members, table, ways, clusters, spec.minImprovementPercent())
                 .choose(() -> draft.hasTurn(MoveReason.Offer));
         draft.waitFor(result.waitsFor());
         Layout layout = result.layout();
@@ -184,7 +197,7 @@ final class JointRule {
         }
         boolean fallsBack = present != null && pick.kind() == Pick.Kind.Stay && !draft.isTarget(present);
         boolean chosen = pick.kind() != Pick.Kind.Stay || input.newGeneration() || fallsBack;
-        rule.take(open, pick);
+        recorder.record(open, pick);
         Choice choice = draft.choices.get(name);
         if (choice == null || !chosen) {
             return;
@@ -218,7 +231,7 @@ final class JointRule {
             refused.putIfAbsent(cluster, broken);
             pick = new Pick(pick.kind(), cluster, pick.total(), pick.text(), pick.reasons(), refused, pick.full());
         }
-        rule.take(open, pick);
+        recorder.record(open, pick);
         Pending pending = draft.pending.get(name);
         if (pending != null && pending.has(Pending.TOO_FAR) && broken == null) {
             open.scores().candidates().stream()

@@ -4,11 +4,9 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.Choice;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Extent;
-import io.qonnect.kb.decision.Pending;
 import io.qonnect.kb.score.Candidate;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
-import io.qonnect.qos.explain.Explanation;
 import io.qonnect.routes.selection.CurrentPlace;
 import io.qonnect.routes.selection.EarlierAttempts;
 import io.qonnect.routes.selection.Pick;
@@ -18,7 +16,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -52,10 +49,11 @@ final class PlaceRule {
         if (JointRule.apply(draft, sheet, rule)) {
             return;
         }
+        PickRecorder recorder = new PickRecorder(draft);
         for (ComponentSpec component : draft.input.spec().components()) {
             Open open = rule.open(component);
             if (open != null) {
-                rule.take(open, rule.pick(open, true, null));
+                recorder.record(open, rule.pick(open, true, null));
             }
         }
     }
@@ -80,9 +78,9 @@ final class PlaceRule {
             CopyDraft target = draft.targetCopy(component.name());
             boolean serves = target != null && target.state.runs() && !target.is(CopyState.Stranded);
             if (!serves && !draft.isDone(component.name())) {
-                CopyDraft fallback = running(draft, component.name(), target);
+                CopyDraft fallback = PresentCopy.fallback(draft, component.name(), target);
                 if (fallback != null) {
-                    draft.choosePlace(component.name(), fallback.cluster, 0, List.of(stillRuns(fallback)));
+                    draft.choosePlace(component.name(), fallback.cluster, 0, List.of(PresentCopy.stillRuns(fallback)));
                 }
             }
         }
@@ -103,7 +101,7 @@ final class PlaceRule {
             draft.choosePlace(component.name(), home, 0, ClaimRule.why(component.name(), home));
         }
         ComponentScores scores = ClaimRule.scores(home, all);
-        CopyDraft present = present(component.name());
+        CopyDraft present = PresentCopy.of(draft, component.name());
         if (present == null && ExclusiveRule.isOnItsWay(draft, component, scores)) {
             draft.pending.remove(component.name());
             return null;
@@ -126,7 +124,7 @@ final class PlaceRule {
         ComponentSpec component = open.component();
         CopyDraft present = open.present();
         if (present == null) {
-            return selector(component, open.scores()).place(!keepsLastResort(component.name()));
+            return selector(component, open.scores()).place(!PresentCopy.isLastResort(draft, component.name()));
         }
         CurrentPlace place = place(component, present, offers, tooFar);
         return cooled(component, present, keep(component, open.scores(), present, place));
@@ -208,38 +206,6 @@ final class PlaceRule {
                 input.spec().minImprovementPercent());
     }
 
-    /** Returns the copy that represents the present place of the component; null = none. */
-    private @Nullable CopyDraft present(String component) {
-        CopyDraft target = draft.targetCopy(component);
-        boolean runs = target != null && (target.is(CopyState.Serving) || target.is(CopyState.Preparing));
-        boolean failed = target != null
-                && target.is(CopyState.Preparing)
-                && draft.failuresOf(component).containsKey(target.cluster);
-        if (runs && !failed) {
-            return target;
-        }
-        CopyDraft fallback = running(draft, component, target);
-        if (fallback != null) {
-            return fallback;
-        }
-        return runs && draft.exhausted(component) ? target : null;
-    }
-
-    /**
-     * Returns the best other copy on a reachable cluster: preferably one that does not fail, then a Serving one, then
-     * the newest generation.
-     */
-    private static @Nullable CopyDraft running(DecisionDraft draft, String component, @Nullable CopyDraft not) {
-        Optional<CopyDraft> best = draft.copiesOf(component).stream()
-                .filter(c -> c != not && draft.reachable(c) && ClaimRule.hasData(draft, c))
-                .filter(c -> c.is(CopyState.Serving) || c.is(CopyState.Draining))
-                .max(Comparator.comparing((CopyDraft c) -> !draft.failing(c))
-                        .thenComparing(c -> c.is(CopyState.Serving))
-                        .thenComparing(c -> c.generation)
-                        .thenComparing(c -> c.cluster, Comparator.reverseOrder()));
-        return best.orElse(null);
-    }
-
     /**
      * Whether the component may move. A new wish may move any component, and a failed move is retried on a few other
      * clusters. Otherwise only a serving component without unfinished moves may move.
@@ -297,130 +263,5 @@ final class PlaceRule {
     /** Returns a pick for a component that should leave but is tried nowhere else. */
     private static Pick stuck(CopyDraft present, Pick pick) {
         return new Pick(Pick.Kind.Stuck, present.cluster, 0, pick.text(), Map.of(), pick.refused(), null);
-    }
-
-    /** Enters a pick into the decision. */
-    void take(Open open, Pick pick) {
-        ComponentSpec component = open.component();
-        ComponentScores scores = open.scores();
-        CopyDraft present = open.present();
-        String name = component.name();
-        String cluster = pick.cluster();
-        draft.waitFor(pick.refused().keySet());
-        switch (pick.kind()) {
-            case Nowhere, Stuck -> stuck(scores, pick, present);
-            case Place, Offer, Leave -> {
-                draft.pending.remove(name);
-                if (cluster != null) {
-                    draft.choosePlace(name, cluster, pick.total(), why(component, scores, pick));
-                    draft.addCause(cause(pick, name, present), pick.text());
-                    room.take(cluster, component.totalRequest());
-                }
-            }
-            case Stay -> {
-                draft.pending.remove(name);
-                if (present != null && (!draft.isTarget(present) || input.newGeneration())) {
-                    List<String> why =
-                            draft.isTarget(present) ? why(component, scores, pick) : List.of(stillRuns(present));
-                    draft.choosePlace(name, present.cluster, pick.total(), why);
-                }
-            }
-        }
-        boolean follows = pick.kind() == Pick.Kind.Stay ? !draft.exhausted(name) : draft.staysForNow(name);
-        if (present != null && follows) {
-            room.grow(present.cluster, draft.holds(present).request(), component);
-        }
-        RetryExhaustedRule.explain(draft, name, pick);
-        ClaimRule.explain(draft, scores, pick);
-    }
-
-    private void stuck(ComponentScores scores, Pick pick, @Nullable CopyDraft present) {
-        String name = scores.component();
-        boolean tied = ClaimRule.isTied(draft, name);
-        boolean rejected = pick.kind() == Pick.Kind.Stuck
-                && present != null
-                && present.is(CopyState.Preparing)
-                && !draft.staysForNow(name);
-        if (rejected && present != null && !tied && TakeoverRule.mustGoOn(draft, present)) {
-            TakeoverRule.goOn(draft, present);
-            rejected = false;
-        }
-        boolean lastResort = present == null && keepsLastResort(name);
-        if (!tied && (rejected || (present == null && !lastResort && !strandedThere(name)))) {
-            draft.choices.remove(name);
-        } else if (present != null && !draft.isTarget(present)) {
-            draft.choosePlace(name, present.cluster, pick.total(), List.of(stillRuns(present)));
-        }
-        if (!lastResort) {
-            String message = pick.kind() == Pick.Kind.Stuck
-                    ? pick.text()
-                    : Explanation.pending(refused(scores, pick)).get(0);
-            draft.pending.put(name, new Pending(name, pick.reasons(), message));
-        }
-        Set<String> full = pick.full();
-        if (full != null && !tied) {
-            draft.full.put(name, full);
-        }
-    }
-
-    /** Returns the scores with each listed candidate counted by its present reason for rejection. */
-    private static ComponentScores refused(ComponentScores scores, Pick pick) {
-        int unlisted = scores.feasible() - scores.candidates().size();
-        return new ComponentScores(scores.component(), List.of(), unlisted, pick.reasons(), scores.rejections());
-    }
-
-    /**
-     * Whether a failed first placement without alternative keeps running: it may recover, and operators can inspect it.
-     */
-    private boolean keepsLastResort(String component) {
-        CopyDraft target = draft.targetCopy(component);
-        return target != null && target.is(CopyState.Preparing) && draft.reachable(target);
-    }
-
-    /** Whether the chosen cluster holds a stranded copy, which may return. Any other choice must be made again. */
-    private boolean strandedThere(String component) {
-        CopyDraft target = draft.targetCopy(component);
-        return target != null && target.is(CopyState.Stranded);
-    }
-
-    private Cause cause(Pick pick, String component, @Nullable CopyDraft present) {
-        if (input.newGeneration()) {
-            return Cause.WishChanged;
-        }
-        return switch (pick.kind()) {
-            case Offer -> Cause.BetterOffer;
-            case Leave ->
-                draft.relapses.containsKey(component)
-                        ? Cause.Deadline
-                        : present != null && input.facts().leaving(present.cluster) != null
-                                ? Cause.ClusterDrained
-                                : Cause.ConstraintBroken;
-            default -> draft.failuresOf(component).isEmpty() ? Cause.CapacityFreed : Cause.Deadline;
-        };
-    }
-
-    private List<String> why(ComponentSpec component, ComponentScores scores, Pick pick) {
-        String cluster = pick.cluster();
-        if (cluster != null && ClaimRule.isTied(draft, component.name())) {
-            return ClaimRule.why(component.name(), cluster);
-        }
-        return ChoiceReasons.of(
-                scores, pick, draft.failuresOf(scores.component()), other -> isRival(other, component, pick));
-    }
-
-    /**
-     * Whether another cluster could have been chosen. For a better offer, this includes the present cluster, even if it
-     * is full.
-     */
-    private boolean isRival(String other, ComponentSpec component, Pick pick) {
-        CopyDraft target = draft.targetCopy(component.name());
-        boolean left = pick.kind() == Pick.Kind.Offer && target != null && target.cluster.equals(other);
-        return left
-                || (!draft.failuresOf(component.name()).containsKey(other) && room.refuses(other, component) == null);
-    }
-
-    private static String stillRuns(CopyDraft copy) {
-        return copy.component + " -> " + copy.cluster
-                + ": it still runs there, and its other place failed or was lost.";
     }
 }

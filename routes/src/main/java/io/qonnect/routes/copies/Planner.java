@@ -47,6 +47,7 @@ public final class Planner {
             RetirementRule.components(draft);
         }
         ObservationRule.apply(draft);
+        AdoptionRule.apply(draft);
         StrayCopyRule.apply(draft);
         CompletedJobRule.apply(draft);
         ClaimRule.apply(draft);

@@ -2,6 +2,7 @@ package io.qonnect.routes.joint;
 
 import io.qonnect.kb.score.Candidate;
 import io.qonnect.qos.explain.Gain;
+import io.qonnect.routes.connectivity.MissingWays;
 import io.qonnect.routes.joint.Member.Freedom;
 import io.qonnect.routes.selection.ClusterAvailability;
 import io.qonnect.routes.selection.CurrentPlace;
@@ -42,10 +43,14 @@ public final class JointSelector {
 
     /** @param members in the order of the wish */
     public JointSelector(
-            List<Member> members, DistanceTable table, ClusterAvailability availability, double minImprovementPercent) {
+            List<Member> members,
+            DistanceTable table,
+            MissingWays ways,
+            ClusterAvailability availability,
+            double minImprovementPercent) {
         this.members = members;
         this.table = table;
-        connections = Connection.all(members, table);
+        connections = Connection.all(members, table, ways);
         room = new SharedRoom(members, table.clusters(), availability);
         untouched = new RemainingCapacity(room);
         minImprovement = minImprovementPercent / 100;

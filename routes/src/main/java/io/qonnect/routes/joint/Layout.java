@@ -29,13 +29,18 @@ public final class Layout {
     }
 
     /** A connection of a component, if the component is in that cluster. */
-    private record Reach(Connection connection, int member, String cluster, double millis) {
+    private record Reach(
+            Connection connection,
+            int member,
+            String cluster,
+            double millis,
+            @Nullable String whyNoWay) {
         int other() {
             return connection.other(member);
         }
 
         boolean isForbidden() {
-            return connection.forbids(millis);
+            return connection.forbids(millis) || whyNoWay != null;
         }
     }
 
@@ -53,7 +58,7 @@ public final class Layout {
                 .orElse(null);
     }
 
-    /** Returns a required limit that is broken between a component and one that it consumes; null = none. */
+    /** Returns a required limit that is broken, or a way that is missing, between a component and one that it consumes; null = none. */
     public @Nullable String broken(String component, String cluster) {
         return reaches(component, cluster).stream()
                 .filter(r ->
@@ -107,7 +112,8 @@ public final class Layout {
     /** Returns the worst connection that would be longer from another cluster than from the chosen one. */
     private String against(Member member, String other, String chosen) {
         return reaches(member.name(), other).stream()
-                .filter(r -> Double.isNaN(r.millis())
+                .filter(r -> r.isForbidden()
+                        || Double.isNaN(r.millis())
                         || r.millis() > table.millis(table.index(chosen), places[r.other()], false))
                 .findFirst()
                 .map(this::text)
@@ -119,12 +125,19 @@ public final class Layout {
         int member = index(component);
         return connections.stream()
                 .filter(c -> c.touches(member) && places[c.other(member)] != Option.NOWHERE)
-                .map(c -> new Reach(
-                        c, member, cluster, table.millis(table.index(cluster), places[c.other(member)], false)))
+                .map(c -> reach(c, member, cluster))
                 .sorted(Comparator.comparing(Reach::isForbidden)
                         .thenComparingDouble(Reach::millis)
                         .reversed())
                 .toList();
+    }
+
+    private Reach reach(Connection connection, int member, String cluster) {
+        int here = table.index(cluster);
+        int there = places[connection.other(member)];
+        String whyNoWay =
+                connection.from() == member ? connection.whyNoWay(here, there) : connection.whyNoWay(there, here);
+        return new Reach(connection, member, cluster, table.millis(here, there, false), whyNoWay);
     }
 
     private String text(Reach reach) {
@@ -133,11 +146,15 @@ public final class Layout {
         boolean consumes = connection.from() == reach.member();
         String from = members.get(connection.from()).name();
         String to = members.get(connection.to()).name();
-        String way = there.equals(reach.cluster())
-                ? from + " calls " + to + " within " + there
-                : from + " in " + (consumes ? reach.cluster() : there) + " calls " + to + " in "
-                        + (consumes ? there : reach.cluster()) + " over " + connection.text(reach.millis());
-        return way + connection.verdict(reach.millis());
+        if (there.equals(reach.cluster())) {
+            return from + " calls " + to + " within " + there + connection.verdict(reach.millis());
+        }
+        String caller = from + " in " + (consumes ? reach.cluster() : there);
+        String called = to + " in " + (consumes ? there : reach.cluster());
+        return reach.whyNoWay() == null
+                ? caller + " calls " + called + " over " + connection.text(reach.millis())
+                        + connection.verdict(reach.millis())
+                : caller + " has no way to " + called + ": " + reach.whyNoWay();
     }
 
     private int index(String component) {

@@ -19,6 +19,8 @@ import io.qonnect.kb.decision.Pending;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.link.Connectivity;
+import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.Exposure;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.score.Candidate;
 import io.qonnect.kb.score.ComponentScores;
@@ -63,6 +65,60 @@ class JointChoiceTest {
                         "front calls back within c, which keeps maxLatency 20 ms (Required).",
                         "Not a, which is better for front alone: front in a calls back in c over 30.00 ms, which"
                                 + " breaks maxLatency 20 ms (Required).");
+    }
+
+    @Test
+    void avoidsClusterThatCallersCannotReach() {
+        expose("a", Exposure.NODES);
+        expose("b", null);
+        expose("c", Exposure.NODES);
+        start(limited(null), "front a=1", "back b=1 c=0.5");
+
+        assertThat(places()).containsExactly("back@c", "front@a");
+        assertThat(stage.decision().choices().get(0).why())
+                .contains(
+                        "Not b, which is better for back alone: front in a has no way to back in b: the two are not in"
+                                + " one network, and b declares no expose.");
+    }
+
+    @Test
+    void placesCallerInClusterThatNobodyReaches() {
+        expose("a", null);
+        expose("b", Exposure.NODES);
+        start(limited(null), APART);
+        assertThat(places()).containsExactly("back@b", "front@a");
+    }
+
+    @Test
+    void leavesTheWayToClustersWithoutDriverToTheirOperator() {
+        expose("a", Exposure.NODES);
+        start(limited(null), APART);
+        assertThat(places()).containsExactly("back@b", "front@a");
+    }
+
+    @Test
+    void waitsForAWay() {
+        expose("a", null);
+        expose("b", null);
+        start(limited(null), ONLY_APART);
+        assertThat(stage.decision().pending())
+                .singleElement()
+                .extracting(Pending::message)
+                .asString()
+                .contains("front in a has no way to back in b");
+
+        expose("b", Exposure.NODES);
+        assertThat(places()).containsExactly("back@b", "front@a");
+        assertThat(stage.decision().pending()).isEmpty();
+    }
+
+    @Test
+    void movesProviderWhoseClusterIsNoLongerReached() {
+        List.of("a", "b", "c").forEach(cluster -> expose(cluster, Exposure.NODES));
+        start(limited(null), "front a=1", "back b=1 c=0.5");
+
+        expose("b", null);
+        assertThat(places()).containsExactly("back@c", "front@a");
     }
 
     @Test
@@ -392,6 +448,12 @@ class JointChoiceTest {
 
     private void declare(String cluster, Map<String, String> distances) {
         stage.declare(cluster, open -> open.withConnectivity(new Connectivity(null, null, null, distances)));
+    }
+
+    /** Gives a cluster the driver {@code service}; null = no other cluster reaches it. */
+    private void expose(String cluster, @Nullable Exposure exposure) {
+        stage.declare(
+                cluster, open -> open.withConnectivity(new Connectivity(Driver.SERVICE, null, exposure, Map.of())));
     }
 
     /** Reports the distance from a to b. */
