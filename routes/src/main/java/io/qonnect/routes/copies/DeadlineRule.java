@@ -4,6 +4,7 @@ import io.qonnect.kb.decision.Binding;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.report.CopyCondition;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +41,7 @@ final class DeadlineRule {
         for (CopyDraft copy : draft.all()) {
             Copy before = copy.before;
             // a copy whose provider was just given up gets a new binding, which may repair it
-            if (before != null && !copy.changed() && isReplacement(draft, copy) && !losesProvider(draft, copy)) {
+            if (before != null && !copy.changed() && mayFallBack(draft, copy) && !losesProvider(draft, copy)) {
                 String why = fails(draft, before);
                 if (why != null) {
                     giveUp(draft, copy, why);
@@ -64,7 +65,7 @@ final class DeadlineRule {
         }
         draft.copiesOf(copy.component).stream()
                 .filter(c -> c != copy && (c.is(CopyState.Serving) || c.is(CopyState.Draining)))
-                .filter(c -> draft.confirmed(c) && ClaimRule.hasData(draft, c))
+                .filter(c -> draft.hasReadyPods(c) && ClaimRule.hasData(draft, c))
                 .findFirst()
                 .ifPresent(other -> {
                     if (other.is(CopyState.Draining)) {
@@ -115,12 +116,21 @@ final class DeadlineRule {
      * data.
      */
     private static boolean isReplacement(DecisionDraft draft, CopyDraft copy) {
+        return replaces(draft, copy, draft::confirmed);
+    }
+
+    /** Whether the previous copy may take over again. One that rolls out does so only from a copy without ready pods. */
+    private static boolean mayFallBack(DecisionDraft draft, CopyDraft copy) {
+        return isReplacement(draft, copy) || (!draft.hasReadyPods(copy) && replaces(draft, copy, draft::hasReadyPods));
+    }
+
+    private static boolean replaces(DecisionDraft draft, CopyDraft copy, Predicate<CopyDraft> works) {
         return copy.is(CopyState.Serving)
                 && draft.isTarget(copy)
                 && draft.copiesOf(copy.component).stream()
                         .filter(c -> c != copy && (c.is(CopyState.Serving) || c.is(CopyState.Draining)))
                         .filter(c -> ClaimRule.hasData(draft, c))
-                        .anyMatch(draft::confirmed);
+                        .anyMatch(works);
     }
 
     private static boolean losesProvider(DecisionDraft draft, CopyDraft consumer) {

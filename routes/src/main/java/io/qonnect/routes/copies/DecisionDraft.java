@@ -207,6 +207,12 @@ final class DecisionDraft {
         return copiesOf(component).stream().anyMatch(c -> c.is(CopyState.Serving) && confirmed(c));
     }
 
+    /** Whether the copy is confirmed, or has ready pods at its stamp, as during a roll-out. */
+    boolean hasReadyPods(CopyDraft copy) {
+        ObservedCopy seen = copy.before == null || copy.changed() || !heard(copy) ? null : input.seen(copy.before);
+        return confirmed(copy) || (seen != null && seen.present() && seen.ready() > 0);
+    }
+
     /** Whether the copy is not expected to become Available. */
     boolean failing(CopyDraft copy) {
         return copy.before != null && input.failing(copy.before) != null;

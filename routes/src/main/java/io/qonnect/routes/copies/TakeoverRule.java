@@ -57,7 +57,7 @@ final class TakeoverRule {
     }
 
     /**
-     * Whether a copy answers requests: its last report at its stamp says Available, or it was Available before it got a
+     * Whether a copy answers requests: its last report at its stamp has ready pods, or it was Available before it got a
      * stamp that is not reported yet. A new leader trusts an old report until a newer one arrives.
      */
     private static boolean works(DecisionDraft draft, CopyDraft copy) {
@@ -67,6 +67,6 @@ final class TakeoverRule {
             return false;
         }
         ObservedCopy seen = draft.input.seen(before);
-        return seen == null ? before.wasAvailable() : seen.condition() == CopyCondition.Available;
+        return seen == null ? before.wasAvailable() : seen.condition() == CopyCondition.Available || seen.ready() > 0;
     }
 }
