@@ -62,7 +62,10 @@ public final class Replica implements AutoCloseable {
     public Replica(Config config, Consumer<Throwable> fatal) {
         this.config = config;
         KafkaSettings kafka = new KafkaSettings(
-                config.kafka(), config.settings().name(), config.settings().logSilence(), config.topicsEvery());
+                config.kafka(),
+                config.settings().name(),
+                Duration.ofNanos(config.settings().term().logSilence()),
+                config.topicsEvery());
         Mailbox mailbox = new Mailbox();
         admin = Admin.create(kafka.admin());
         camel = new CamelRuntime(kafka, mailbox, config.routesFolder(), fatal);

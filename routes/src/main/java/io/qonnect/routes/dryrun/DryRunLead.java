@@ -111,7 +111,7 @@ public final class DryRunLead {
      * @return the immediate decisions for the application, which may only start a move; empty = no decision is possible
      */
     public Optional<Decision> decide(Wish wish, Function<Map<String, List<String>>, ScoreSheet> scores) {
-        nanos += settings.suspectedAfter().toNanos();
+        nanos += settings.liveness().suspectedAfter();
         heartbeats.forEach((cluster, beat) -> {
             if (ready.contains(cluster)) {
                 give(new Input.ReportRead(cluster, beat));

@@ -62,7 +62,7 @@ final class ClusterInputHandler {
         this.decider = decider;
         this.decisionEvents = decisionEvents;
         this.unavailableCopies =
-                new UnavailableCopyEvents(settings.progressDeadline().toNanos(), applications, decisionEvents);
+                new UnavailableCopyEvents(settings.copies().progressDeadline(), applications, decisionEvents);
         this.copyEvents = new CopyEvents(decisionEvents);
     }
 

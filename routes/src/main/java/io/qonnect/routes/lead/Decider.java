@@ -6,6 +6,7 @@ import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.score.Rescore;
+import io.qonnect.routes.copies.ClusterFacts;
 import io.qonnect.routes.copies.CopyLimits;
 import io.qonnect.routes.copies.Plan;
 import io.qonnect.routes.copies.Planner;
@@ -51,12 +52,7 @@ final class Decider {
         this.applications = applications;
         this.decisionEvents = decisionEvents;
         this.moveLimiter = moveLimiter;
-        limits = new CopyLimits(
-                settings.startDeadline().toNanos(),
-                settings.progressDeadline().toNanos(),
-                settings.steadyFor().toNanos(),
-                settings.drainGrace().toNanos(),
-                settings.attempts());
+        limits = settings.copies();
     }
 
     void termStarts(long nanos) {
@@ -142,6 +138,7 @@ final class Decider {
         }
         applications.touchOn(cluster);
         applications.touchWaiting(cluster);
+        applications.touchWaiting(ClusterFacts.WAYS);
     }
 
     private void steps(

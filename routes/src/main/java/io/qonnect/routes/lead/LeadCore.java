@@ -10,10 +10,8 @@ import io.qonnect.kb.name.Stamp;
 import io.qonnect.routes.leadership.Leadership;
 import io.qonnect.routes.leadership.Leadership.Phase;
 import io.qonnect.routes.leadership.TermEnd;
-import io.qonnect.routes.leadership.TermTimes;
 import io.qonnect.routes.liveness.ClusterState;
 import io.qonnect.routes.liveness.Liveness;
-import io.qonnect.routes.liveness.LivenessTimes;
 import io.qonnect.routes.trimming.TrimPlanner;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,10 +44,9 @@ public final class LeadCore {
 
     public LeadCore(Settings settings) {
         this.settings = settings;
-        leadership = new Leadership(TermTimes.of(settings.logSilence(), settings.barrierEvery()), settings.systemId());
+        leadership = new Leadership(settings.term(), settings.systemId());
         MoveLimiter moveLimiter = new MoveLimiter(settings.movesAtOnce());
-        Liveness liveness = new Liveness(LivenessTimes.of(
-                settings.suspectedAfter(), settings.lostAfter(), settings.returningFor(), settings.massFailureShare()));
+        Liveness liveness = new Liveness(settings.liveness());
         clusters = new ClusterStore(liveness, moveLimiter);
         decisionEvents = new DecisionEvents(settings.name());
         decider = new Decider(settings, clusters, applications, decisionEvents, moveLimiter);
@@ -286,7 +283,7 @@ public final class LeadCore {
     private void drained(Arrival arrival) {
         long now = arrival.nanos();
         if (lastDrained != Long.MIN_VALUE
-                && now - lastDrained > settings.lostAfter().toNanos() / 2) {
+                && now - lastDrained > settings.liveness().lostAfter() / 2) {
             clusters.liveness().restart(now);
             decider.restart(now);
         }
@@ -314,7 +311,7 @@ public final class LeadCore {
      * paused.
      */
     private long wake(long now) {
-        long next = now + settings.suspectedAfter().toNanos() / 2;
+        long next = now + settings.liveness().suspectedAfter() / 2;
         next = Math.min(next, clusters.liveness().next().orElse(Long.MAX_VALUE));
         next = Math.min(next, leadership.wakeAt());
         return Math.max(now + 1, Math.min(next, applications.nextDeadline()));

@@ -32,9 +32,9 @@ class BrokenCopyTest {
     @Test
     void returnsToPreviousCluster() {
         movedFromAToB();
-        stage.pass(stage.settings.startDeadline());
+        stage.pass(stage.startDeadline());
         stage.says("front", "b", CopyCondition.Failed);
-        stage.pass(stage.settings.progressDeadline().minusMillis(200));
+        stage.pass(stage.progressDeadline().minusMillis(200));
         assertThat(stage.states()).as("its cluster may mend it").containsExactly("front@b:Serving");
 
         stage.pass(Duration.ofMillis(400));
@@ -55,7 +55,7 @@ class BrokenCopyTest {
     void returnsSoonWhenCrashingAfterMove() {
         movedFromAToB();
         stage.says("front", "b", CopyCondition.Progressing, "CrashLoopBackOff", "container main ended with 1");
-        stage.pass(stage.settings.progressDeadline().dividedBy(4).minusMillis(200));
+        stage.pass(stage.progressDeadline().dividedBy(4).minusMillis(200));
         assertThat(stage.states()).containsExactly("front@b:Serving");
 
         stage.pass(Duration.ofMillis(400));
@@ -68,7 +68,7 @@ class BrokenCopyTest {
     void triesNextBestWhenPreviousClusterFails() {
         movedFromAToB();
         stage.says("front", "b", CopyCondition.Failed);
-        stage.pass(stage.settings.progressDeadline());
+        stage.pass(stage.progressDeadline());
         stage.says("front", "a", CopyCondition.Failed);
 
         assertThat(stage.states()).containsExactly("front@a:Retired", "front@b:Serving", "front@c:Preparing");
@@ -83,11 +83,11 @@ class BrokenCopyTest {
     @Test
     void staysDuringShortFailure() {
         movedFromAToB();
-        stage.pass(stage.settings.startDeadline());
+        stage.pass(stage.startDeadline());
         int decisions = stage.log.size();
         for (int i = 0; i < 5; i++) {
             stage.says("front", "b", CopyCondition.Failed);
-            stage.pass(stage.settings.progressDeadline().dividedBy(2));
+            stage.pass(stage.progressDeadline().dividedBy(2));
             stage.says("front", "b", CopyCondition.Available);
             stage.pass(Duration.ofSeconds(1));
         }
@@ -138,7 +138,7 @@ class BrokenCopyTest {
         stage.settle();
         stage.says("front", "a", CopyCondition.Failed);
         stage.says("back", "a", CopyCondition.Failed);
-        stage.pass(stage.settings.progressDeadline().plusSeconds(1));
+        stage.pass(stage.progressDeadline().plusSeconds(1));
 
         assertThat(stage.states()).containsExactly("back@a:Serving", "back@b:Preparing", "front@a:Serving");
         stage.settle();
@@ -152,7 +152,7 @@ class BrokenCopyTest {
         stage.sheet("front a=0.9 b=0.5");
         stage.settle();
         stage.says("front", "a", CopyCondition.Failed);
-        stage.pass(stage.settings.progressDeadline().plusSeconds(1));
+        stage.pass(stage.progressDeadline().plusSeconds(1));
         assertThat(stage.states()).containsExactly("front@a:Retired");
 
         stage.says("front", "a", CopyCondition.Gone);

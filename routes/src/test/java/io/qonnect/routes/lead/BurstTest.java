@@ -74,8 +74,8 @@ class BurstTest {
         assertThat(moving).hasSize(5);
         moving.forEach(this::available);
         stage.node("b", small, Bookinfo.REQUEST.times(moving.size()));
-        stage.pass(stage.settings.steadyFor());
-        stage.pass(stage.settings.drainGrace().minusMillis(200));
+        stage.pass(stage.steadyFor());
+        stage.pass(stage.drainGrace().minusMillis(200));
 
         Arrival later = new Arrival(stage.nanos() + 200_000_000L, Instant.EPOCH);
         List<Decision> appended = new ArrayList<>(drain(later));

@@ -133,7 +133,7 @@ class ClaimTest {
         stage.give(new Input.SheetRead(RescoreTest.sheet(stage, "a", 1, Map.of())));
         stage.says("front", "b", CopyCondition.Available);
         stage.settle();
-        stage.pass(stage.settings.drainGrace().multipliedBy(2));
+        stage.pass(stage.drainGrace().multipliedBy(2));
         stage.settle();
 
         assertThat(stage.states()).containsExactly("front@a:Serving");
@@ -461,7 +461,7 @@ class ClaimTest {
         wishWithout(2, "a");
         stage.sheet("front b=0.5 a=NotInAffinity");
         stage.says("front", "b", CopyCondition.Available);
-        stage.pass(stage.settings.drainGrace().multipliedBy(2));
+        stage.pass(stage.drainGrace().multipliedBy(2));
     }
 
     /** Returns the wish with excluded clusters. */

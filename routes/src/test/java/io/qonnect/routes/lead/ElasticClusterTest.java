@@ -37,11 +37,11 @@ class ElasticClusterTest {
                 .contains("No node of a has room for it now: a node has to be added there.");
 
         stage.failNode("a"); // the new node joins, but is not ready yet
-        stage.pass(stage.settings.lostAfter().multipliedBy(2));
+        stage.pass(stage.lostAfter().multipliedBy(2));
         assertThat(stage.states()).as("while the node joins").containsExactly("front@a:Preparing");
         stage.node("a", LeadFixture.NODE, Resources.ZERO);
         stage.says("front", "a", CopyCondition.Available);
-        stage.pass(stage.settings.drainGrace());
+        stage.pass(stage.drainGrace());
         assertThat(stage.states()).containsExactly("front@a:Serving");
     }
 
@@ -85,7 +85,7 @@ class ElasticClusterTest {
         stage.wish(ShopWishes.wish(ShopWishes.one(), 1));
         stage.sheet("front a=0.9 b=0.5");
         stage.says("front", "a", CopyCondition.Progressing);
-        stage.pass(stage.settings.progressDeadline().multipliedBy(3));
+        stage.pass(stage.progressDeadline().multipliedBy(3));
         assertThat(stage.states()).anyMatch(s -> s.startsWith("front@b"));
         assertThat(stage.decision().failures().get("front")).containsOnlyKeys("a");
     }

@@ -55,11 +55,11 @@ class FailedReplacementTest {
         stage.drain();
         stage.says("front", "b", CopyCondition.Progressing);
 
-        stage.pass(stage.settings.progressDeadline().minusSeconds(1));
+        stage.pass(stage.progressDeadline().minusSeconds(1));
         assertThat(stage.state("front", "a")).isEqualTo(CopyState.Draining);
 
         stage.says("front", "b", CopyCondition.Available);
-        stage.pass(stage.settings.drainGrace().minusMillis(200));
+        stage.pass(stage.drainGrace().minusMillis(200));
         assertThat(stage.state("front", "a")).isEqualTo(CopyState.Draining);
         stage.pass(Duration.ofMillis(200));
         assertThat(stage.state("front", "a")).isEqualTo(CopyState.Retired);
@@ -112,7 +112,7 @@ class FailedReplacementTest {
         stage.says("back", "b", CopyCondition.Available);
         stage.says("front", "a", CopyCondition.Progressing);
 
-        stage.pass(stage.settings.progressDeadline().plusSeconds(2));
+        stage.pass(stage.progressDeadline().plusSeconds(2));
 
         assertThat(stage.state("back", "b")).isEqualTo(CopyState.Serving);
         assertThat(stage.the("front", "a").bindings().get(0).cluster()).isEqualTo("b");

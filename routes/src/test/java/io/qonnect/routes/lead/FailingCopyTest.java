@@ -36,7 +36,7 @@ class FailingCopyTest {
         stage.wish(ShopWishes.wish(ShopWishes.one(), 1));
         stage.sheet("front a=0.9 b=0.5");
         stage.says("front", "a", CopyCondition.Progressing);
-        stage.pass(stage.settings.progressDeadline().plusMillis(100));
+        stage.pass(stage.progressDeadline().plusMillis(100));
 
         assertThat(stage.states()).containsExactly("front@a:Retired", "front@b:Preparing");
         assertThat(stage.the("front", "a").reason()).isEqualTo("not Available in a after 15 s");
@@ -46,9 +46,9 @@ class FailingCopyTest {
     void allowsMoreTimeForUnreportedCopy() {
         stage.wish(ShopWishes.wish(ShopWishes.one(), 1));
         stage.sheet("front a=0.9 b=0.5");
-        stage.pass(stage.settings.progressDeadline().multipliedBy(2));
+        stage.pass(stage.progressDeadline().multipliedBy(2));
         stage.says("front", "a", CopyCondition.Progressing);
-        stage.pass(stage.settings.progressDeadline().minusMillis(200));
+        stage.pass(stage.progressDeadline().minusMillis(200));
         assertThat(stage.states()).containsExactly("front@a:Preparing");
 
         stage.pass(Duration.ofMillis(300));
@@ -61,11 +61,11 @@ class FailingCopyTest {
         stage.sheet("front a=0.9 b=0.5");
         stage.says("front", "a", CopyCondition.Progressing);
         stage.saysOfOthers("a", 25, CopyCondition.Progressing);
-        stage.pass(stage.settings.progressDeadline().multipliedBy(2));
+        stage.pass(stage.progressDeadline().multipliedBy(2));
         assertThat(stage.states()).containsExactly("front@a:Preparing");
 
         stage.saysOfOthers("a", 25, CopyCondition.Available);
-        stage.pass(stage.settings.progressDeadline());
+        stage.pass(stage.progressDeadline());
         assertThat(stage.states()).containsExactly("front@a:Retired", "front@b:Preparing");
     }
 
@@ -77,9 +77,9 @@ class FailingCopyTest {
         stage.says("front", "a", CopyCondition.Progressing);
         stage.saysOfOthers("a", 25, CopyCondition.Available);
 
-        stage.pass(stage.settings.progressDeadline().multipliedBy(2));
+        stage.pass(stage.progressDeadline().multipliedBy(2));
         assertThat(stage.states()).containsExactly("front@a:Preparing");
-        stage.pass(stage.settings.progressDeadline().plusMillis(100));
+        stage.pass(stage.progressDeadline().plusMillis(100));
         assertThat(stage.states()).containsExactly("front@a:Retired", "front@b:Preparing");
     }
 
@@ -87,7 +87,7 @@ class FailingCopyTest {
     void givesUpCopyThatIsNeverReported() {
         stage.wish(ShopWishes.wish(ShopWishes.one(), 1));
         stage.sheet("front a=0.9 b=0.5");
-        stage.pass(stage.settings.progressDeadline().multipliedBy(8).plusMillis(100));
+        stage.pass(stage.progressDeadline().multipliedBy(8).plusMillis(100));
 
         assertThat(stage.states()).containsExactly("front@a:Retired", "front@b:Preparing");
         assertThat(stage.the("front", "a").reason()).isEqualTo("a has said nothing of it for 120 s");

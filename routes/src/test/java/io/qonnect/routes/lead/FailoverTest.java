@@ -479,7 +479,7 @@ class FailoverTest {
     void reportsUnavailableServingCopyOnce() {
         placedOnA();
         stage.says("front", "a", CopyCondition.Progressing);
-        stage.pass(stage.settings.progressDeadline().minusSeconds(1));
+        stage.pass(stage.progressDeadline().minusSeconds(1));
         assertThat(stage.eventCodes()).doesNotContain("CopyNotAvailable");
 
         stage.pass(Duration.ofMinutes(1));

@@ -39,7 +39,7 @@ class FrequentWishesTest {
         assertThat(stage.the("front", "a").reason())
                 .isEqualTo("its pods answer, and no other copy does until its successor is Available");
 
-        stage.says("front", "b", CopyCondition.Available);
+        stage.lasts("front", "b");
         assertThat(stage.states()).containsExactly("front@a:Draining", "front@b:Serving");
         stage.settle();
         assertThat(stage.states()).containsExactly("front@b:Serving");
@@ -105,7 +105,7 @@ class FrequentWishesTest {
 
         wish(ShopWishes.one(), "front c=0.9");
 
-        assertThat(stage.states()).containsExactly("front@a:Serving", "front@b:Serving", "front@c:Preparing");
+        assertThat(stage.states()).containsExactly("front@a:Retired", "front@b:Serving", "front@c:Preparing");
         stage.settle();
         assertThat(stage.states()).containsExactly("front@c:Serving");
     }
@@ -121,7 +121,7 @@ class FrequentWishesTest {
         wish(ShopWishes.one(), "front c=0.9 b=0.5");
 
         assertThat(stage.states()).containsExactly("front@a:Stranded", "front@b:Serving", "front@c:Preparing");
-        stage.says("front", "c", CopyCondition.Available);
+        stage.lasts("front", "c");
         assertThat(stage.state("front", "b")).isEqualTo(CopyState.Draining);
     }
 
@@ -178,7 +178,7 @@ class FrequentWishesTest {
 
         wish(ShopWishes.one(), "front c=0.9");
         assertThat(stage.states()).containsExactly("front@a:Draining", "front@b:Serving", "front@c:Preparing");
-        stage.pass(stage.settings.drainGrace());
+        stage.pass(stage.drainGrace());
         assertThat(stage.states()).containsExactly("front@a:Retired", "front@b:Serving", "front@c:Preparing");
     }
 
@@ -234,7 +234,7 @@ class FrequentWishesTest {
     void keepsPartlyReadyCopyPastDeadline() {
         wish(ShopWishes.one(), "front a=0.9 b=0.5");
         stage.hasReady("front", "a", 1);
-        stage.pass(stage.settings.startDeadline().plusSeconds(1));
+        stage.pass(stage.startDeadline().plusSeconds(1));
 
         assertThat(stage.states()).containsExactly("front@a:Serving", "front@b:Preparing");
     }

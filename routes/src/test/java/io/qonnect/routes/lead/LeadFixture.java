@@ -443,7 +443,7 @@ public final class LeadFixture {
     /** Reports the copy as Available until it is steady enough to replace a working one. */
     void lasts(String component, String cluster) {
         says(component, cluster, CopyCondition.Available);
-        pass(settings.steadyFor());
+        pass(steadyFor());
     }
 
     /** Reports the copy at its present stamp, with a reason code and a message. */
@@ -562,7 +562,7 @@ public final class LeadFixture {
                     says(copy.component(), copy.cluster(), runs ? CopyCondition.Available : CopyCondition.Gone);
                 }
             }
-            pass(settings.drainGrace().multipliedBy(2));
+            pass(drainGrace().multipliedBy(2));
             if (log.size() == before) {
                 return;
             }
@@ -608,5 +608,29 @@ public final class LeadFixture {
 
     List<String> eventCodes() {
         return events.stream().map(Event::reason).toList();
+    }
+
+    Duration startDeadline() {
+        return Duration.ofNanos(settings.copies().startDeadline());
+    }
+
+    Duration progressDeadline() {
+        return Duration.ofNanos(settings.copies().progressDeadline());
+    }
+
+    Duration steadyFor() {
+        return Duration.ofNanos(settings.copies().steadyFor());
+    }
+
+    Duration drainGrace() {
+        return Duration.ofNanos(settings.copies().drainGrace());
+    }
+
+    Duration lostAfter() {
+        return Duration.ofNanos(settings.liveness().lostAfter());
+    }
+
+    Duration suspectedAfter() {
+        return Duration.ofNanos(settings.liveness().suspectedAfter());
     }
 }

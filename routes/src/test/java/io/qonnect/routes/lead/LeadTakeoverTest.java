@@ -342,7 +342,7 @@ class LeadTakeoverTest {
         stage.hush("a");
 
         LeadFixture next = new LeadFixture(stage);
-        next.pass(stage.settings.suspectedAfter().plusMillis(100));
+        next.pass(stage.suspectedAfter().plusMillis(100));
 
         assertThat(next.states()).containsExactly("front@b:Preparing");
     }

@@ -98,7 +98,7 @@ class ManyApplicationsTest {
     /** Every copy follows its command, and a grace period passes. */
     private void settle() {
         report(keys, CopyCondition.Available);
-        stage.pass(stage.settings.drainGrace().plusMillis(100));
+        stage.pass(stage.drainGrace().plusMillis(100));
     }
 
     private void report(List<AppKey> applications, CopyCondition ofThoseThatRun) {

@@ -103,7 +103,7 @@ class MoveTest {
         assertThat(stage.states())
                 .containsExactly("back@a:Draining", "back@b:Serving", "front@a:Draining", "front@b:Serving");
 
-        stage.pass(stage.settings.drainGrace().multipliedBy(2));
+        stage.pass(stage.drainGrace().multipliedBy(2));
         assertThat(stage.states())
                 .containsExactly("back@a:Retired", "back@b:Serving", "front@a:Retired", "front@b:Serving");
 
@@ -158,7 +158,7 @@ class MoveTest {
         stage.lasts("back", "b");
         stage.says("front", "a", CopyCondition.Progressing);
 
-        stage.pass(stage.settings.progressDeadline().plusMillis(200));
+        stage.pass(stage.progressDeadline().plusMillis(200));
 
         assertThat(stage.state("back", "b")).isEqualTo(CopyState.Retired);
         assertThat(stage.the("back", "b").reason())
@@ -253,7 +253,7 @@ class MoveTest {
         moveToB();
         stage.lasts("back", "b");
         stage.lasts("front", "b");
-        stage.pass(stage.settings.drainGrace().multipliedBy(2));
+        stage.pass(stage.drainGrace().multipliedBy(2));
         Copy retired = stage.the("back", "a");
         assertThat(retired.state()).isEqualTo(CopyState.Retired);
         assertThat(retired.forGood()).as("it may come back").isFalse();
@@ -321,7 +321,7 @@ class MoveTest {
                 .as("nobody knows how the successor was meanwhile")
                 .isEqualTo(CopyState.Draining);
 
-        stage.pass(stage.settings.drainGrace());
+        stage.pass(stage.drainGrace());
         assertThat(stage.state("back", "a")).isEqualTo(CopyState.Retired);
     }
 
@@ -332,13 +332,13 @@ class MoveTest {
         stage.lasts("back", "b");
         stage.lasts("front", "b");
 
-        stage.pass(stage.settings.drainGrace());
+        stage.pass(stage.drainGrace());
         assertThat(stage.state("front", "a")).isEqualTo(CopyState.Retired);
         assertThat(stage.state("back", "a"))
                 .as("the old front may still answer a request")
                 .isEqualTo(CopyState.Draining);
 
-        stage.pass(stage.settings.drainGrace().dividedBy(2));
+        stage.pass(stage.drainGrace().dividedBy(2));
         assertThat(stage.state("back", "a")).isEqualTo(CopyState.Retired);
     }
 
@@ -365,7 +365,7 @@ class MoveTest {
         stage.hush("c");
         stage.pass(Duration.ofMillis(500));
         stage.lasts("back", "b");
-        stage.pass(stage.settings.progressDeadline().plusSeconds(1));
+        stage.pass(stage.progressDeadline().plusSeconds(1));
         assertThat(stage.eventCodes()).contains("MassFailure");
         assertThat(stage.state("back", "b")).isEqualTo(CopyState.Preparing);
 

@@ -52,7 +52,7 @@ class RunningCopyTest {
         stage.wish(ShopWishes.wish(ShopWishes.one(), 1));
         stage.saysAt("front", "b", EARLIER, CopyCondition.Available);
         stage.beating.remove("b");
-        stage.pass(stage.settings.suspectedAfter().plusMillis(50));
+        stage.pass(stage.suspectedAfter().plusMillis(50));
         assertThat(stage.core.state("b")).isEqualTo(ClusterState.Suspected);
 
         score();

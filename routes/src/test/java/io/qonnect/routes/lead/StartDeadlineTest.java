@@ -73,7 +73,7 @@ class StartDeadlineTest {
     @Test
     void usesDefaultDeadline() {
         starts(front("{}"));
-        waitsFor(stage.settings.startDeadline());
+        waitsFor(stage.startDeadline());
     }
 
     /** The Deployment has a deadline of its own: ten minutes if the manifest does not set one. */
@@ -91,14 +91,14 @@ class StartDeadlineTest {
         stage.pauses("front", "a", "Pulling");
         stage.pass(Duration.ofMinutes(20));
         stage.says("front", "a", CopyCondition.Progressing);
-        waitsFor(stage.settings.startDeadline().minusSeconds(5));
+        waitsFor(stage.startDeadline().minusSeconds(5));
     }
 
     @Test
     void resumesAfterPauseOfOneHour() {
         starts(front("{}"));
         stage.pauses("front", "a", "Pulling");
-        waitsFor(Duration.ofHours(1).plus(stage.settings.startDeadline()));
+        waitsFor(Duration.ofHours(1).plus(stage.startDeadline()));
     }
 
     @Test
@@ -109,7 +109,7 @@ class StartDeadlineTest {
         assertThat(stage.states()).containsExactly("front@a:Preparing");
 
         stage.says("front", "a", CopyCondition.Progressing);
-        waitsFor(stage.settings.startDeadline());
+        waitsFor(stage.startDeadline());
     }
 
     @Test

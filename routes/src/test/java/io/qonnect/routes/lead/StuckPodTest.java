@@ -46,16 +46,16 @@ class StuckPodTest {
     void releasesCapacityAfterDeadline() {
         another();
         assertThat(isOtherPlaced()).as("while the first may still start").isFalse();
-        stage.pass(stage.settings.progressDeadline().multipliedBy(2));
+        stage.pass(stage.progressDeadline().multipliedBy(2));
         assertThat(stage.log.stream().anyMatch(d -> !d.failures().isEmpty())).isTrue();
         assertThat(isOtherPlaced()).as("once it failed to start").isTrue();
     }
 
     @Test
     void reservesNothingForStuckPodAfterStart() {
-        stage.pass(stage.settings.progressDeadline().multipliedBy(2));
+        stage.pass(stage.progressDeadline().multipliedBy(2));
         LeadFixture next = new LeadFixture(stage);
-        next.pass(stage.settings.suspectedAfter());
+        next.pass(stage.suspectedAfter());
         next.give(new Input.WishRead(0, ShopWishes.one(500).wish(OTHER, 1)));
         ComponentScores scores =
                 new ComponentScores("front", List.of(new Candidate("a", 0.9, 0, List.of())), 1, Map.of(), List.of());

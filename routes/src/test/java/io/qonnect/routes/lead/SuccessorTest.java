@@ -31,7 +31,7 @@ class SuccessorTest {
     @Test
     void servesOnlyAfterSteadyPeriod() {
         stage.says("front", "b", CopyCondition.Available);
-        stage.pass(stage.settings.steadyFor().minus(MOMENT));
+        stage.pass(stage.steadyFor().minus(MOMENT));
         assertThat(stage.state("front", "b")).isEqualTo(CopyState.Preparing);
 
         stage.pass(MOMENT);
@@ -41,10 +41,10 @@ class SuccessorTest {
     @Test
     void restartsSteadyPeriodAfterFailure() {
         stage.says("front", "b", CopyCondition.Available);
-        stage.pass(stage.settings.steadyFor().minus(MOMENT));
+        stage.pass(stage.steadyFor().minus(MOMENT));
         stage.says("front", "b", CopyCondition.Progressing);
         stage.says("front", "b", CopyCondition.Available);
-        stage.pass(stage.settings.steadyFor().minus(MOMENT));
+        stage.pass(stage.steadyFor().minus(MOMENT));
         assertThat(stage.state("front", "b")).isEqualTo(CopyState.Preparing);
 
         stage.pass(MOMENT);
@@ -57,7 +57,7 @@ class SuccessorTest {
         stage.hush("b");
         stage.pass(Duration.ofMillis(600));
         stage.unhush("b");
-        stage.pass(stage.settings.steadyFor().minus(MOMENT));
+        stage.pass(stage.steadyFor().minus(MOMENT));
         assertThat(stage.state("front", "b")).isEqualTo(CopyState.Preparing);
 
         stage.pass(MOMENT.multipliedBy(2));
@@ -67,12 +67,12 @@ class SuccessorTest {
     @Test
     void restartsSteadyPeriodUnderNextLeader() {
         stage.says("front", "b", CopyCondition.Available);
-        stage.pass(stage.settings.steadyFor().minus(MOMENT));
+        stage.pass(stage.steadyFor().minus(MOMENT));
 
         LeadFixture next = new LeadFixture(stage);
         next.pass(MOMENT.multipliedBy(2));
         assertThat(next.state("front", "b")).isEqualTo(CopyState.Preparing);
-        next.pass(next.settings.steadyFor());
+        next.pass(next.steadyFor());
         assertThat(next.state("front", "b")).isEqualTo(CopyState.Serving);
     }
 
@@ -85,7 +85,7 @@ class SuccessorTest {
         next.says("front", "b", CopyCondition.Available);
         assertThat(next.states()).containsExactly("front@a:Serving", "front@b:Preparing");
 
-        next.pass(next.settings.steadyFor().plus(MOMENT));
+        next.pass(next.steadyFor().plus(MOMENT));
         assertThat(next.state("front", "b")).isEqualTo(CopyState.Serving);
     }
 
@@ -94,6 +94,28 @@ class SuccessorTest {
         stage.says("front", "a", CopyCondition.Progressing);
         stage.says("front", "b", CopyCondition.Available);
         assertThat(stage.state("front", "b")).isEqualTo(CopyState.Serving);
+    }
+
+    /** During a roll-out, also one that is stuck, a copy is not Available although its pods answer. */
+    @Test
+    void requiresSteadyPeriodWhileOldCopyRollsOut() {
+        stage.hasReady("front", "a", 2);
+        stage.says("front", "b", CopyCondition.Available);
+        stage.pass(stage.steadyFor().minus(MOMENT));
+        assertThat(stage.state("front", "b")).isEqualTo(CopyState.Preparing);
+
+        stage.pass(MOMENT);
+        assertThat(stage.state("front", "b")).isEqualTo(CopyState.Serving);
+    }
+
+    @Test
+    void restoresOldCopyThatRollsOutWhenSuccessorFailsInGrace() {
+        stage.hasReady("front", "a", 2);
+        stage.lasts("front", "b");
+
+        stage.says("front", "b", CopyCondition.Progressing, "CrashLoopBackOff", "container main ended with 1");
+
+        assertThat(stage.states()).containsExactly("front@a:Serving", "front@b:Retired");
     }
 
     /** The successor crashes shortly after every start. The old copy must serve all the time. */
@@ -135,7 +157,7 @@ class SuccessorTest {
         stage.says("front", "a", CopyCondition.Available);
         LeadFixture next = new LeadFixture(stage);
         next.says("front", "b", CopyCondition.Progressing);
-        next.pass(next.settings.drainGrace().multipliedBy(3));
+        next.pass(next.drainGrace().multipliedBy(3));
         assertThat(next.states()).contains("front@a:Serving");
     }
 

@@ -80,10 +80,10 @@ final class SilenceRules {
 
     SilenceRules(String lead, Settings times, Collection<String> clusters) {
         this.lead = lead;
-        suspectedAfter = times.suspectedAfter().toNanos();
-        lostAfter = times.lostAfter().toNanos();
-        returningFor = times.returningFor().toNanos();
-        massShare = times.massFailureShare();
+        suspectedAfter = times.liveness().suspectedAfter();
+        lostAfter = times.liveness().lostAfter();
+        returningFor = times.liveness().returningFor();
+        massShare = times.liveness().massShare();
         clusters.forEach(c -> views.put(c, new ClusterView()));
     }
 

@@ -4,6 +4,7 @@ import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.routes.copies.CopyLimits;
 import io.qonnect.routes.lead.Settings;
 import io.qonnect.routes.trimming.TrimLimits;
 import java.time.Duration;
@@ -102,23 +103,13 @@ final class World {
 
     private static Settings settings(String name) {
         Settings fast = Settings.fast("qonnect", name);
-        return new Settings(
-                fast.systemId(),
-                name,
-                fast.leaseTtl(),
-                fast.suspectedAfter(),
-                fast.lostAfter(),
-                fast.returningFor(),
-                fast.massFailureShare(),
-                START_DEADLINE,
-                START_DEADLINE,
-                STEADY_FOR,
-                DRAIN_GRACE,
-                fast.attempts(),
-                fast.movesAtOnce(),
-                fast.logSilence(),
-                fast.barrierEvery(),
-                new TrimLimits(60, 8));
+        return fast.withCopies(CopyLimits.of(
+                        START_DEADLINE,
+                        START_DEADLINE,
+                        STEADY_FOR,
+                        DRAIN_GRACE,
+                        fast.copies().attempts()))
+                .withTrim(new TrimLimits(60, 8));
     }
 
     List<String> inputs() {
