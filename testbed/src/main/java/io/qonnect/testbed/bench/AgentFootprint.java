@@ -4,14 +4,17 @@ import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.testbed.bench.load.SmallApps;
 import io.qonnect.testbed.bench.proc.CpuUse;
 import io.qonnect.testbed.bench.proc.MemoryUse;
+import io.qonnect.testbed.bench.proc.Owner;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Measures memory and idle CPU time of one agent, at several numbers of applications on its cluster. */
+/** Measures memory and idle CPU time of one agent and of the central processes, at several numbers of applications. */
 public final class AgentFootprint {
     private static final double RATE = 20;
     private static final double MIB = 1024.0 * 1024;
@@ -77,21 +80,32 @@ public final class AgentFootprint {
 
     private Map<String, Object> measure(String cluster, int applications) throws InterruptedException {
         String part = "agent-" + cluster;
-        Long pid = target.pids().get(part);
-        if (pid == null) {
+        if (!target.pids().containsKey(part)) {
             throw new IllegalStateException("the federation has no " + part);
         }
         TimeUnit.SECONDS.sleep(settings.settleSeconds());
-        CpuUse before = CpuUse.now(Map.of(part, pid));
+        CpuUse before = CpuUse.now(target.pids());
         TimeUnit.SECONDS.sleep(settings.windowSeconds());
-        double share = CpuUse.now(Map.of(part, pid)).share(part, before);
-        MemoryUse memory = MemoryUse.of(pid);
+        CpuUse after = CpuUse.now(target.pids());
         Map<String, Object> look = new LinkedHashMap<>();
         look.put("applications", applications);
-        look.put("rssMiB", Reports.rounded(memory.rssBytes() / MIB));
-        look.put("pssMiB", Reports.rounded(memory.pssBytes() / MIB));
-        look.put("cpuPercentOfOneCore", Reports.rounded(share * 100));
-        say.accept(look.get("rssMiB") + " MiB RSS, " + look.get("cpuPercentOfOneCore") + " % of a core");
+        look.putAll(use(part, before, after));
+        Map<String, Object> others = new TreeMap<>();
+        target.pids().keySet().stream()
+                .filter(other -> Owner.of(other) != Owner.members && !other.startsWith("agent-"))
+                .filter(other -> Double.isFinite(after.share(other, before)))
+                .forEach(other -> others.put(other, use(other, before, after)));
+        look.put("others", others);
         return look;
+    }
+
+    private Map<String, Object> use(String part, CpuUse before, CpuUse after) {
+        MemoryUse memory = MemoryUse.of(Objects.requireNonNull(target.pids().get(part)));
+        Map<String, Object> use = new LinkedHashMap<>();
+        use.put("rssMiB", Reports.rounded(memory.rssBytes() / MIB));
+        use.put("pssMiB", Reports.rounded(memory.pssBytes() / MIB));
+        use.put("cpuPercentOfOneCore", Reports.rounded(after.share(part, before) * 100));
+        say.accept(part + ": " + use.get("rssMiB") + " MiB RSS, " + use.get("cpuPercentOfOneCore") + " % of a core");
+        return use;
     }
 }

@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "agent",
         description = {
-            "Memory (RSS, PSS) and idle CPU time of one agent, at several numbers of applications on its cluster. Uses the"
+            "Memory (RSS, PSS) and idle CPU time of one agent and the central processes, by the number of applications. Uses the"
                     + " federation that `up` left running, else starts one."
         },
         footer = {"", "Example:", "  qonnect bench agent --clusters sim --members 1 --applications 0,100,1000"})
