@@ -27,18 +27,22 @@ final class ConnectedBookinfo implements AutoCloseable {
 
     /** Writes the application with reviews and ratings in these tiers, and returns the file. */
     String file(String reviews, String ratings) {
+        return file(
+                folder, NAME, Map.of("productpage", "edge", "details", "edge", "reviews", reviews, "ratings", ratings));
+    }
+
+    /** Writes an application with the tiers of each component, and returns the file. */
+    static String file(Path folder, String name, Map<String, String> tiers) {
         StringBuilder text = new StringBuilder("{apiVersion: qonnect.io/v1alpha1, kind: Application, metadata: {name: "
-                + NAME + "}, spec: {components: [");
+                + name + "}, spec: {components: [");
         try {
-            for (var tier : new TreeMap<>(
-                            Map.of("productpage", "edge", "details", "edge", "reviews", reviews, "ratings", ratings))
-                    .entrySet()) {
+            for (var tier : new TreeMap<>(tiers).entrySet()) {
                 String manifests = tier.getKey() + ".yaml";
                 Files.write(folder.resolve(manifests), Files.readAllBytes(EXAMPLE.resolve(manifests)));
                 text.append("{name: %s, tier: [%s], manifestFiles: [%s]},"
                         .formatted(tier.getKey(), tier.getValue(), manifests));
             }
-            return Files.writeString(folder.resolve("connected.yaml"), text + "]}}")
+            return Files.writeString(folder.resolve(name + ".yaml"), text + "]}}")
                     .toString();
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);

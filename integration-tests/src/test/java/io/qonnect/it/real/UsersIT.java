@@ -25,26 +25,31 @@ class UsersIT {
     private static final String ENERGY = "fog-energy";
     private static final String PERFORMANCE = "cloud-performance";
 
-    private static RealFleet fleet;
+    private static RealFederation real;
+    private static BookinfoTraffic bookinfo;
 
     @BeforeAll
     static void start() throws IOException {
-        fleet = RealFleet.start();
+        real = RealFederation.start(2);
+        bookinfo = new BookinfoTraffic(real);
     }
 
     @AfterAll
     static void end() {
-        if (fleet != null) {
-            fleet.close();
+        if (bookinfo != null) {
+            bookinfo.close();
+        }
+        if (real != null) {
+            real.close();
         }
     }
 
     @Test
     @Order(1)
     void areServedFromBestCluster() {
-        assertThat(fleet.clustersOf("productpage-v1")).containsExactly(ENERGY);
-        assertThat(fleet.clustersOf("ratings-v1")).containsExactly("edge-cost");
-        assertThat(fleet.users().failed()).isEmpty();
+        assertThat(bookinfo.clustersOf("productpage-v1")).containsExactly(ENERGY);
+        assertThat(bookinfo.clustersOf("ratings-v1")).containsExactly("edge-cost");
+        assertThat(bookinfo.users().failed()).isEmpty();
     }
 
     /**
@@ -54,8 +59,8 @@ class UsersIT {
     @Order(2)
     void noticeNothingWhenAgentNodeIsDrained() {
         long lost = lostClusters();
-        RealCluster cluster = fleet.federation().real().cluster(PERFORMANCE);
-        String node = fleet.federation()
+        RealCluster cluster = real.federation().real().cluster(PERFORMANCE);
+        String node = real.federation()
                 .real()
                 .pod("agent-" + PERFORMANCE)
                 .pod()
@@ -63,14 +68,14 @@ class UsersIT {
                 .at("/spec/nodeName")
                 .asText();
         cluster.drain(node);
-        fleet.federation().real().pod("agent-" + PERFORMANCE).awaitReady();
+        real.federation().real().pod("agent-" + PERFORMANCE).awaitReady();
         assertThat(lostClusters()).isEqualTo(lost);
-        assertThat(fleet.users().failed()).isEmpty();
+        assertThat(bookinfo.users().failed()).isEmpty();
         cluster.uncordon(node);
     }
 
     private static long lostClusters() {
-        return fleet.run("events")
+        return real.run("events")
                 .lines()
                 .filter(line -> line.contains("ClusterLost"))
                 .count();
@@ -80,31 +85,31 @@ class UsersIT {
     @Order(3)
     void noticeNothingOfAMove() {
         List<String> caller = callerAtEdge();
-        fleet.run("publish", "-f", fleet.connected().file("edge", "cloud, fog"));
-        fleet.wish("performance");
-        fleet.await(
+        real.run("publish", "-f", bookinfo.connected().file("edge", "cloud, fog"));
+        bookinfo.wish("performance");
+        real.await(
                 "the old copies are gone",
-                () -> fleet.clustersOf("productpage-v1").equals(List.of(PERFORMANCE)));
-        assertThat(fleet.users().failed()).isEmpty();
+                () -> bookinfo.clustersOf("productpage-v1").equals(List.of(PERFORMANCE)));
+        assertThat(bookinfo.users().failed()).isEmpty();
 
         // reviews has moved to its caller, and ratings away from its own
-        fleet.await(
+        real.await(
                 "the providers have left the fog",
-                () -> fleet.federation()
+                () -> real.federation()
                         .member(ENERGY)
                         .view()
                         .list(Resource.SERVICES, ConnectedBookinfo.NAME, null)
                         .isEmpty());
-        assertThat(fleet.connected().users().seen().failed()).isEmpty();
+        assertThat(bookinfo.connected().users().seen().failed()).isEmpty();
         assertThat(callerAtEdge()).isEqualTo(caller);
-        assertThat(fleet.run("describe", "app", ConnectedBookinfo.NAME))
+        assertThat(real.run("describe", "app", ConnectedBookinfo.NAME))
                 .containsPattern("productpage\\S* +edge-cost +reviews +edge-cost +same cluster")
                 .containsPattern("reviews\\S* +edge-cost +ratings +cloud-performance +pod addresses +[0-9.]+ ms");
     }
 
     /** Returns the uid of productpage's pod, and the address by which it calls reviews. */
     private static List<String> callerAtEdge() {
-        ClusterView edge = fleet.federation().member("edge-cost").view();
+        ClusterView edge = real.federation().member("edge-cost").view();
         return List.of(
                 edge.list(Resource.PODS, ConnectedBookinfo.NAME, "app=productpage")
                         .get(0)
@@ -119,14 +124,14 @@ class UsersIT {
     @Test
     @Order(4)
     void areServedAgainWhenTheirClusterIsLost() {
-        fleet.federation().killCluster(PERFORMANCE);
-        fleet.await(
+        real.federation().killCluster(PERFORMANCE);
+        real.await(
                 "another cluster serves",
-                () -> fleet.clustersOf("productpage-v1").size() == 1);
-        fleet.awaitCalm();
-        fleet.users(); // says for how long they were without an answer
-        fleet.awaitCalm();
-        assertThat(fleet.users().failed()).isEmpty();
-        fleet.connected().users().awaitAnswer(Duration.ofMinutes(2));
+                () -> bookinfo.clustersOf("productpage-v1").size() == 1);
+        bookinfo.awaitCalm();
+        bookinfo.users(); // says for how long they were without an answer
+        bookinfo.awaitCalm();
+        assertThat(bookinfo.users().failed()).isEmpty();
+        bookinfo.connected().users().awaitAnswer(Duration.ofMinutes(2));
     }
 }

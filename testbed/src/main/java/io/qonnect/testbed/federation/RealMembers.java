@@ -196,6 +196,15 @@ public final class RealMembers implements AutoCloseable {
         clusters.keySet().forEach(cluster -> pod("watchdog-" + cluster).awaitReady());
     }
 
+    /** Gives every agent the rights of another connectivity driver. */
+    public void useDriver(Driver driver, String bootstrapServers) {
+        for (String cluster : clusters.keySet()) {
+            Map<String, Object> values = agentValues(cluster, bootstrapServers);
+            values.put("connectivity.driver", driver.id());
+            install("qonnect-agent", "qonnect-agent", AGENTS, cluster, values);
+        }
+    }
+
     private Map<String, Object> agentValues(String cluster, String bootstrapServers) {
         Map<String, Object> values = values(bootstrapServers, Images.AGENT, images.agent());
         values.put("cluster", cluster);

@@ -1,3 +1,3 @@
 module book
 
-go 1.22
+go 1.24

@@ -1,5 +1,6 @@
 // Book answers HTTP in place of each component of Bookinfo, and of the pause container. It asks the components that the
-// real one asks, by their own names or at *_HOSTNAME and *_SERVICE_PORT, and answers 502 when one of them fails.
+// real one asks, by their own names or at *_HOSTNAME and *_SERVICE_PORT, and answers 502 when one of them fails. It
+// also answers the gRPC method book.Book/Ask, with an empty message.
 //
 // For tests it can misbehave, by the environment:
 //
@@ -131,6 +132,7 @@ func serve(name string, unready bool) error {
 		}
 		fmt.Fprintln(w, name, "is healthy")
 	})
+	mux.HandleFunc("/book.Book/Ask", answerGRPC)
 	mux.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) {
 		answer, status := name+"@"+pod, http.StatusOK
 		for _, url := range asked {
@@ -148,7 +150,9 @@ func serve(name string, unready bool) error {
 	if port == "" {
 		port = "9080"
 	}
-	server := &http.Server{Addr: ":" + port, Handler: mux, ReadHeaderTimeout: askTimeout}
+	server := &http.Server{Addr: ":" + port, Handler: mux, ReadHeaderTimeout: askTimeout, Protocols: new(http.Protocols)}
+	server.Protocols.SetHTTP1(true)
+	server.Protocols.SetUnencryptedHTTP2(true)
 	linger := duration(os.Getenv("LINGER"), usualLinger)
 	ended := make(chan error, 1)
 	signals := make(chan os.Signal, 1)
@@ -164,6 +168,15 @@ func serve(name string, unready bool) error {
 		return err
 	}
 	return <-ended
+}
+
+func answerGRPC(w http.ResponseWriter, r *http.Request) {
+	if _, err := io.Copy(io.Discard, r.Body); err != nil {
+		return // the caller has gone
+	}
+	w.Header().Set("Content-Type", "application/grpc")
+	w.Header().Set(http.TrailerPrefix+"Grpc-Status", "0")
+	w.Write(make([]byte, 5)) // the header of a message: not compressed, length 0
 }
 
 // components are the addresses of those that this one asks.

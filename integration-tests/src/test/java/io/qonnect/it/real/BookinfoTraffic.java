@@ -1,0 +1,77 @@
+package io.qonnect.it.real;
+
+import io.qonnect.testbed.federation.Federation;
+import io.qonnect.testbed.federation.PaperCluster;
+import io.qonnect.testbed.kubernetes.Availability;
+import io.qonnect.testbed.kubernetes.Resource;
+import io.qonnect.testbed.traffic.Traffic;
+import io.qonnect.testbed.traffic.TrafficSummary;
+import java.time.Duration;
+import java.util.List;
+
+/** Two Bookinfos on clusters with real nodes, and simulated users who constantly request their pages. */
+final class BookinfoTraffic implements AutoCloseable {
+    private static final String APPLICATION = "../examples/bookinfo/application-anywhere.yaml";
+    private static final Duration PATIENCE = RealFederation.PATIENCE;
+    private static final int PER_SECOND = 20;
+
+    private final RealFederation real;
+    private final Federation federation;
+    private final Traffic users;
+    private final ConnectedBookinfo connected;
+
+    BookinfoTraffic(RealFederation real) {
+        this.real = real;
+        this.federation = real.federation();
+        real.awaitClusters();
+        this.connected = new ConnectedBookinfo(real.folder());
+        real.run("publish", "-f", connected.file("fog", "fog"));
+        real.run("publish", "-f", APPLICATION, "--wait", "--timeout", PATIENCE.toSeconds() + "s");
+        connected.startUsers(federation, PATIENCE);
+        this.users = Traffic.start(
+                federation.real().dns(), "productpage.bookinfo.svc.clusterset.local", 9080, "/productpage", PER_SECOND);
+        users.awaitAnswer(PATIENCE);
+    }
+
+    /** Returns the second Bookinfo, whose components call each other by name. */
+    ConnectedBookinfo connected() {
+        return connected;
+    }
+
+    /** Sets a single objective and waits until all moves are finished. */
+    void wish(String objective) {
+        real.run("set", "qos", "bookinfo", objective + "=1", "--wait", "--timeout", PATIENCE.toSeconds() + "s");
+    }
+
+    /** Returns the clusters with an available Deployment of that name. */
+    List<String> clustersOf(String deployment) {
+        return federation.clusters().stream()
+                .map(PaperCluster::name)
+                .filter(cluster -> federation.member(cluster).alive())
+                .filter(cluster -> federation
+                        .member(cluster)
+                        .view()
+                        .get(Resource.DEPLOYMENTS, "bookinfo", deployment)
+                        .filter(Availability::isAvailable)
+                        .isPresent())
+                .toList();
+    }
+
+    /** Returns what users saw since the last call. */
+    TrafficSummary users() {
+        TrafficSummary seen = users.seen();
+        System.out.println("[users] " + seen.text());
+        return seen;
+    }
+
+    /** Waits until requests succeed again. */
+    void awaitCalm() {
+        users.awaitCalm(PATIENCE);
+    }
+
+    @Override
+    public void close() {
+        users.close();
+        connected.close();
+    }
+}

@@ -1,0 +1,107 @@
+package io.qonnect.it.real;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.qonnect.kb.link.Connectivity;
+import io.qonnect.kb.link.Driver;
+import io.qonnect.testbed.federation.Federation;
+import io.qonnect.testbed.federation.PaperCluster;
+import io.qonnect.testbed.kafka.KnowledgeBase;
+import io.qonnect.testbed.kubernetes.Resource;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Moves providers while a real istiod tells a caller at the edge where they are. {@code -Dqonnect.moves} sets how often. */
+@Tag("slow")
+@NeedsRealNodes
+class IstioIT {
+    private static final String CALLER = "edge-cost";
+    private static final List<String> APPLICATIONS = List.of("mesh-1", "mesh-2", "mesh-3");
+    private static final List<String> PROVIDERS = List.of("details", "ratings", "reviews");
+    private static final List<String> TIERS = List.of("cloud", "fog", "edge");
+    private static final int MOVES_PER_ROUND = APPLICATIONS.size() * PROVIDERS.size();
+    private static final int CALLS_PER_SECOND = 100;
+
+    @Test
+    void callsFollowTheirProviders() throws IOException, InterruptedException {
+        assumeTrue(Istiod.isBuilt() || System.getenv("CI") != null, "istiod is missing; .ci/istiod builds it");
+        int moves = Integer.getInteger("qonnect.moves", TIERS.size() * MOVES_PER_ROUND);
+        int rounds = (moves + MOVES_PER_ROUND - 1) / MOVES_PER_ROUND;
+        try (RealFederation real = RealFederation.start(1)) {
+            useIstio(real.federation());
+            real.awaitClusters();
+            place(real, 0);
+            List<String> consumers = consumers(real);
+            try (Istiod istiod = new Istiod(
+                            real.federation().member(CALLER).kubeconfig(),
+                            real.folder().resolve("istiod.log"));
+                    MeshCaller caller = new MeshCaller(istiod, services())) {
+                caller.start(CALLS_PER_SECOND);
+                IntStream.rangeClosed(1, rounds).forEach(round -> place(real, round));
+
+                List<String> failed = caller.finish();
+                System.out.println("[istio] " + failed.size() + " of " + caller.calls() + " calls failed in "
+                        + rounds * MOVES_PER_ROUND + " moves");
+                assertThat(failed).isEmpty();
+            }
+            assertThat(consumers(real)).hasSameSizeAs(APPLICATIONS).isEqualTo(consumers);
+        }
+    }
+
+    private static void useIstio(Federation federation) throws IOException {
+        for (PaperCluster cluster : federation.clusters()) {
+            Istiod.define(federation.member(cluster.name()).view());
+        }
+        federation.real().useDriver(Driver.ISTIO, federation.bootstrapServers());
+        Connectivity mesh = new Connectivity(Driver.ISTIO, "testbed", null, Map.of());
+        KnowledgeBase.prepare(
+                federation.bootstrapServers(),
+                federation.clusters().stream()
+                        .map(cluster -> cluster.realRegistration(true).withConnectivity(mesh))
+                        .toList());
+    }
+
+    /** Gives each provider the next tier, and waits until its pods are gone from all other clusters. */
+    private static void place(RealFederation real, int round) {
+        Map<String, String> tiers = new TreeMap<>(Map.of("productpage", "edge"));
+        PROVIDERS.forEach(name -> tiers.put(name, TIERS.get((PROVIDERS.indexOf(name) + round) % TIERS.size())));
+        APPLICATIONS.forEach(name -> real.run("publish", "-f", ConnectedBookinfo.file(real.folder(), name, tiers)));
+        for (String application : APPLICATIONS) {
+            real.await(
+                    "round " + round + " of " + application,
+                    () -> runningTiers(real.federation(), application).equals(Set.copyOf(tiers.entrySet())));
+        }
+    }
+
+    private static Set<Map.Entry<String, String>> runningTiers(Federation federation, String application) {
+        return federation.clusters().stream()
+                .flatMap(cluster ->
+                        federation.member(cluster.name()).view().list(Resource.PODS, application, null).stream()
+                                .map(pod -> Map.entry(
+                                        pod.at("/metadata/labels/app").asText(),
+                                        cluster.tier().name())))
+                .collect(Collectors.toSet());
+    }
+
+    private static List<String> services() {
+        return APPLICATIONS.stream()
+                .flatMap(application ->
+                        PROVIDERS.stream().map(name -> name + "." + application + ".svc.cluster.local:9080"))
+                .toList();
+    }
+
+    /** Returns the uids of the pods that call. */
+    private static List<String> consumers(RealFederation real) {
+        return real.federation().member(CALLER).view().list(Resource.PODS, null, "app=productpage").stream()
+                .map(pod -> pod.at("/metadata/uid").asText())
+                .toList();
+    }
+}
