@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.qonnect.cli.Main;
-import io.qonnect.kb.topic.Topics;
 import io.qonnect.testbed.process.Proc;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -44,13 +43,6 @@ class DoctorIT {
                             .contains("No instance of Streams follows the reports of clusters")
                             .doesNotContain("each scored at its newest wish"));
         }
-    }
-
-    /** The command line has its own copies of the group names. */
-    @Test
-    void usesConsumerGroupsOfStreams() {
-        assertThat(Topics.SCORE_GROUP).isEqualTo(Topics.SCORE_GROUP);
-        assertThat(Topics.ASSESS_GROUP).isEqualTo(Topics.ASSESS_GROUP);
     }
 
     private static String doctor(Streams streams) {
