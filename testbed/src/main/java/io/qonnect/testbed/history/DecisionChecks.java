@@ -1,40 +1,18 @@
 package io.qonnect.testbed.history;
 
-import static io.qonnect.kb.decision.CopyState.Draining;
-import static io.qonnect.kb.decision.CopyState.Preparing;
-import static io.qonnect.kb.decision.CopyState.Retired;
-import static io.qonnect.kb.decision.CopyState.Serving;
-import static io.qonnect.kb.decision.CopyState.Stranded;
 
-import io.qonnect.kb.decision.Copy;
-import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.name.Stamp;
 import io.qonnect.testbed.history.EffectiveLog.Entry;
 import io.qonnect.testbed.history.ReferenceFold.Standing;
 import io.qonnect.testbed.history.Violation.Harm;
-import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
-/** Checks clause C4: the terms in the decision log, and that each decision follows from the one before it. */
+/** Checks clause C4: the terms in the decision log. */
 final class DecisionChecks {
-    /**
-     * Allowed state transitions of a copy. One decision may take two steps at once: a Preparing copy that is confirmed
-     * and succeeded becomes Draining.
-     */
-    private static final Map<CopyState, Set<CopyState>> NEXT = new EnumMap<>(Map.of(
-            Preparing, EnumSet.of(Preparing, Serving, Draining, Stranded, Retired),
-            Serving, EnumSet.of(Serving, Draining, Stranded, Retired),
-            Stranded, EnumSet.of(Stranded, Serving, Preparing, Retired),
-            Draining, EnumSet.of(Draining, Serving, Retired),
-            Retired, EnumSet.of(Retired, Preparing)));
-
     private final Facts facts;
     private final Findings findings;
 
@@ -47,7 +25,6 @@ final class DecisionChecks {
         DecisionChecks checks = new DecisionChecks(facts, findings);
         checks.count();
         checks.terms();
-        checks.steps();
     }
 
     private void count() {
@@ -108,101 +85,6 @@ final class DecisionChecks {
                 entry.decision().stamp().text() + " of term " + entry.decision().term(),
                 sentence,
                 entry.record().place(),
-                java.util.List.of(what));
-    }
-
-    private void steps() {
-        Map<AppKey, Decision> last = new HashMap<>();
-        for (Entry entry : facts.log().effective()) {
-            AppKey application = entry.decision().application();
-            if (application != null) {
-                step(application, last.put(application, entry.decision()), entry);
-            }
-        }
-    }
-
-    private void step(AppKey application, @Nullable Decision before, Entry entry) {
-        Decision after = entry.decision();
-        Set<String> places = new HashSet<>();
-        for (Copy copy : after.copies()) {
-            if (!places.add(copy.component() + "@" + copy.cluster())) {
-                wrong(application, copy, entry, "a component has two copies in one cluster");
-            }
-            Copy old = EffectiveLog.copy(before, copy.component(), copy.cluster());
-            if (before == null && after.kind() == Decision.Kind.Refresh) {
-                continue; // the log was trimmed: what came before is not there
-            }
-            transition(application, old, copy, entry, before != null && left(before, copy));
-            stamp(application, old, copy, entry);
-        }
-        if (before != null) {
-            for (Copy old : before.copies()) {
-                if (old.state() != Retired && EffectiveLog.copy(after, old.component(), old.cluster()) == null) {
-                    wrong(application, old, entry, "a copy was forgotten that was " + old.state());
-                }
-            }
-        }
-    }
-
-    /** Whether the copy only stands for claims left by an earlier copy, which are to be deleted. */
-    private static boolean left(Decision before, Copy copy) {
-        return copy.forGood()
-                && before.kept().stream()
-                        .anyMatch(k -> k.component().equals(copy.component())
-                                && k.cluster().equals(copy.cluster()));
-    }
-
-    private void transition(AppKey application, @Nullable Copy old, Copy copy, Entry entry, boolean left) {
-        boolean legal = old == null
-                ? copy.state() == Preparing || (copy.state() == Retired && (left || copy.replicas() == 0))
-                : NEXT.getOrDefault(old.state(), Set.of()).contains(copy.state())
-                        || (facts.isExclusive(entry.decision()) && startsAgain(old, copy));
-        if (!legal) {
-            String from = old == null ? "nothing" : old.state().name();
-            wrong(application, copy, entry, "a copy went from " + from + " to " + copy.state());
-        }
-        if (old != null && old.state() != copy.state()) {
-            findings.count("copies " + old.state() + " to " + copy.state(), 1);
-        }
-    }
-
-    /** Checks that the stamp of a copy changes exactly when its cluster gets a new command. */
-    private void stamp(AppKey application, @Nullable Copy old, Copy copy, Entry entry) {
-        boolean again = old != null && facts.isExclusive(entry.decision()) && startsAgain(old, copy);
-        Stamp right = old == null || again || needsCommand(old, copy)
-                ? entry.decision().stamp()
-                : old.stamp();
-        if (!copy.stamp().equals(right)) {
-            wrong(
-                    application,
-                    copy,
-                    entry,
-                    "a copy has stamp " + copy.stamp().text() + ", which must be " + right.text());
-        }
-    }
-
-    private static boolean needsCommand(Copy old, Copy copy) {
-        return old.generation() != copy.generation()
-                || old.replicas() != copy.replicas()
-                || !old.bindings().equals(copy.bindings())
-                || old.state().runs() != copy.state().runs();
-    }
-
-    /**
-     * Whether the copy starts again at a new stamp without any other change. This happens to exclusive copies that
-     * their watchdog had stopped.
-     */
-    static boolean startsAgain(Copy old, Copy copy) {
-        return copy.state() == Preparing && !copy.stamp().equals(old.stamp()) && !needsCommand(old, copy);
-    }
-
-    private void wrong(AppKey application, Copy copy, Entry entry, String sentence) {
-        findings.add(
-                Clause.C4,
-                Harm.Other,
-                application.component(copy.component()) + " in " + copy.cluster(),
-                sentence,
-                entry.record().place(),
-                entry.decision().stamp().text());
+                List.of(what));
     }
 }

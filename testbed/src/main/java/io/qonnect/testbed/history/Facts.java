@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A history, parsed and indexed once for all checks. */
-final class Facts {
+final class Facts implements CopyProtocol.Wishes {
     /** The place of a copy: a component in a cluster. */
     record Place(String cluster, ComponentKey component) {
         @Override
@@ -103,15 +103,16 @@ final class Facts {
     }
 
     /** Whether the wish of a decision names a component. An unknown wish counts as naming all. */
-    boolean wants(Decision decision, String component) {
+    @Override
+    public boolean wants(Decision decision, String component) {
         Wish wish = wishes(decision.application()).get(decision.generation());
         boolean named = wish == null
                 || wish.wanted().map(s -> s.component(component).isPresent()).orElse(false);
         return !decision.deleted() && named;
     }
 
-    /** Whether the application of a decision must never run twice, by its wish. */
-    boolean isExclusive(Decision decision) {
+    @Override
+    public boolean isExclusive(Decision decision) {
         Wish wish = wishes(decision.application()).get(decision.generation());
         return wish != null && wish.wanted().map(ApplicationSpec::isExclusive).orElse(false);
     }

@@ -12,7 +12,7 @@ public final class HistoryChecker {
         DecisionChecks.check(facts, findings);
         OutputChecks.check(facts, findings);
         AgentChecks.check(facts, findings);
-        SuccessionChecks.check(facts, findings);
+        CopyChecks.check(facts, findings);
         ExclusiveChecks.check(facts, findings);
         EndChecks.check(facts, findings);
         history.faults().forEach(f -> findings.count("faults: " + f.what() + " " + kind(f.part()), 1));

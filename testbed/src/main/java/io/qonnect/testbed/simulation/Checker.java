@@ -165,17 +165,7 @@ final class Checker {
         copies.effective(before.orElse(null), decision);
         sheets.effective(before.orElse(null), decision);
         BindingRules.effective(decision);
-        before.ifPresentOrElse(
-                b -> transitions(b, decision),
-                () -> decision.copies()
-                        .forEach(c -> Violation.unless(
-                                c.state() == CopyState.Preparing,
-                                Invariant.S6,
-                                "the first decision %s has %s in %s as %s",
-                                decision.stamp(),
-                                c.component(),
-                                c.cluster(),
-                                c.state())));
+        before.ifPresent(b -> noteRetirements(b, decision));
     }
 
     private static String text(Decision decision) {
@@ -190,22 +180,13 @@ final class Checker {
                 + (decision.pending().isEmpty() ? "" : " pending " + decision.pending());
     }
 
-    private void transitions(Decision before, Decision after) {
+    private void noteRetirements(Decision before, Decision after) {
         for (Copy old : before.copies()) {
             Optional<Copy> now = after.copies().stream()
                     .filter(c ->
                             c.component().equals(old.component()) && c.cluster().equals(old.cluster()))
                     .findFirst();
-            if (now.isEmpty()) {
-                Violation.unless(
-                        old.state() == CopyState.Retired,
-                        Invariant.S5,
-                        "%s forgets %s in %s, which was %s",
-                        after.stamp(),
-                        key(after, old),
-                        old.cluster(),
-                        old.state());
-            } else if (old.state().runs() && now.get().state() == CopyState.Retired) {
+            if (now.isPresent() && old.state().runs() && now.get().state() == CopyState.Retired) {
                 retired.put(
                         place(old.cluster(), key(after, old)) + "/" + now.get().stamp(),
                         new Retirement(old.state(), wanted(old, after)));

@@ -8,7 +8,7 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.ComponentReport;
-import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.testbed.history.CopyProtocol;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -21,14 +21,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Checks an effective decision against the previous one of the same application. */
-final class CopyRules {
+/**
+ * Checks an effective decision against the previous one of the same application: by the {@link CopyProtocol}, and by
+ * the rules that need the simulated pods or the settings of a run.
+ */
+final class CopyRules implements CopyProtocol.Wishes {
     private static final Pattern OFFER = Pattern.compile("scores [0-9.]+ against [0-9.]+ of");
 
     private final World world;
 
-    /** Key: cluster/component/condition. The highest stamp of such a report in the log. */
-    private final Map<String, Stamp> reported = new HashMap<>();
+    private final CopyProtocol protocol;
 
     /** Key: cluster/component/stamp. Bindings of the copy. */
     private final Map<String, List<Binding>> bindings = new HashMap<>();
@@ -41,19 +43,37 @@ final class CopyRules {
 
     CopyRules(World world) {
         this.world = world;
+        this.protocol = new CopyProtocol(this, cluster -> true, CopyRules::fail);
+    }
+
+    private static void fail(CopyProtocol.Breach breach) {
+        Invariant invariant = switch (breach.rule()) {
+            case Transition -> Invariant.S5;
+            case Stamping -> Invariant.S4;
+            case Succession -> Invariant.S6;
+        };
+        throw new Violation(
+                invariant, breach.place() + " at " + breach.decision().stamp() + ": " + breach.sentence());
+    }
+
+    @Override
+    public boolean isExclusive(Decision decision) {
+        return world.users.isExclusive(Objects.requireNonNull(decision.application()));
+    }
+
+    @Override
+    public boolean wants(Decision decision, String component) {
+        AppKey app = Objects.requireNonNull(decision.application());
+        return !decision.deleted() && world.users.names(app.component(component), decision.generation());
     }
 
     void reported(String cluster, ComponentReport report) {
-        String key = cluster + "/" + report.component() + "/" + report.condition();
-        reported.merge(key, report.stamp(), (a, b) -> a.isBelow(b) ? b : a);
-    }
-
-    private Stamp reported(String place, CopyCondition condition) {
-        return reported.getOrDefault(place + "/" + condition, Stamp.NONE);
+        protocol.reported(cluster, report);
     }
 
     void effective(@Nullable Decision before, Decision after) {
         AppKey app = Objects.requireNonNull(after.application());
+        protocol.check(before, after);
         after.copies().forEach(c -> bindings.put(place(app, c) + "/" + c.stamp(), c.bindings()));
         if (before == null) {
             since.keySet().removeIf(k -> k.startsWith(app + "/"));
@@ -88,37 +108,8 @@ final class CopyRules {
     private void follows(AppKey app, Copy old, @Nullable Copy now, Decision after) {
         String place = place(app, old);
         if (now == null) {
-            Violation.unless(
-                    !reported(place, CopyCondition.Gone).isBelow(old.stamp()),
-                    Invariant.S5,
-                    "%s is forgotten at %s before it was reported gone",
-                    place,
-                    old.stamp());
             return;
         }
-        boolean changed = old.generation() != now.generation()
-                || old.replicas() != now.replicas()
-                || old.state().runs() != now.state().runs()
-                || !old.bindings().equals(now.bindings())
-                || startsAgain(app, old, now);
-        Violation.unless(
-                now.stamp().equals(changed ? after.stamp() : old.stamp()),
-                Invariant.S4,
-                "%s has stamp %s in %s; it had %s, and %s",
-                place,
-                now.stamp(),
-                after.stamp(),
-                old.stamp(),
-                changed ? "was changed" : "nothing of it was changed");
-        Violation.unless(
-                old.state() != CopyState.Preparing
-                        || now.state() != CopyState.Serving
-                        || !reported(place, CopyCondition.Available).isBelow(old.stamp())
-                        || goesOn(place, old, after),
-                Invariant.S6,
-                "%s serves before it was reported Available at %s",
-                place,
-                old.stamp());
         boolean wanted = after.choices().stream().anyMatch(c -> c.component().equals(old.component()));
         if (old.state() == CopyState.Draining && now.state() == CopyState.Retired && wanted) {
             Instant began = since.getOrDefault(app + "/drains/" + old.component() + "/" + old.cluster(), after.at());
@@ -129,46 +120,9 @@ final class CopyRules {
                     place);
         }
         if (old.state() == CopyState.Serving && now.state() == CopyState.Draining) {
-            after.copies().stream().filter(c -> isPlace(after, c)).forEach(c -> unused(app, old, c));
-            Violation.unless(
-                    after.copies().stream()
-                            .anyMatch(c -> c.component().equals(old.component())
-                                    && c.state() == CopyState.Serving
-                                    && !reported(place(app, c), CopyCondition.Available)
-                                            .isBelow(c.stamp())),
-                    Invariant.S6,
-                    "%s drains before its replacement is reported Available at its newest stamp",
-                    place);
+            // a consumer outside its chosen cluster may drain together with its providers
+            after.copies().stream().filter(c -> CopyProtocol.isChosen(after, c)).forEach(c -> unused(app, old, c));
         }
-    }
-
-    /**
-     * Whether a copy that was Available at an earlier stamp may go on serving: the newest wish or its cluster leads
-     * away from it, and users may have no other copy.
-     */
-    private boolean goesOn(String place, Copy old, Decision after) {
-        boolean leaves = old.generation() < after.generation()
-                || !isPlace(after, old)
-                || after.pending().stream().anyMatch(p -> p.component().equals(old.component()));
-        return leaves && !reported(place, CopyCondition.Available).equals(Stamp.NONE);
-    }
-
-    /** Whether an exclusive copy starts again after its watchdog had stopped it. */
-    private boolean startsAgain(AppKey app, Copy old, Copy now) {
-        return now.state() == CopyState.Preparing
-                && world.users.isExclusive(app)
-                && !now.stamp().equals(old.stamp())
-                && !reported(place(app, old), CopyCondition.Fenced).isBelow(old.stamp());
-    }
-
-    /**
-     * Whether the copy is in the cluster chosen for its component. A copy elsewhere may drain together with its
-     * providers.
-     */
-    private static boolean isPlace(Decision decision, Copy copy) {
-        return decision.choices().stream()
-                .anyMatch(c ->
-                        c.component().equals(copy.component()) && c.cluster().equals(copy.cluster()));
     }
 
     /** Checks that no healthy consumer still uses a copy that begins to drain. */

@@ -1,0 +1,88 @@
+package io.qonnect.testbed.history;
+
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.Report;
+import io.qonnect.kb.topic.Topics;
+import io.qonnect.testbed.history.EffectiveLog.Entry;
+import io.qonnect.testbed.history.Violation.Harm;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Replays the reports and effective decisions of a history into the {@link CopyProtocol}, for clauses C4 and C7. */
+final class CopyChecks {
+    private CopyChecks() {}
+
+    /** A report with its broker timestamp in ms. */
+    private record TimedReport(long at, String cluster, ComponentReport report) {}
+
+    static void check(Facts facts, Findings findings) {
+        CopyProtocol protocol = new CopyProtocol(
+                facts, cluster -> facts.has(Topics.reports(cluster)), breach -> add(breach, facts, findings));
+        Deque<TimedReport> reports = reports(facts, findings);
+        Map<AppKey, Decision> last = new HashMap<>();
+        for (Entry entry : facts.log().effective()) {
+            while (!reports.isEmpty()
+                    && reports.getFirst().at() <= entry.record().at()) {
+                TimedReport next = reports.removeFirst();
+                protocol.reported(next.cluster(), next.report());
+            }
+            AppKey application = entry.decision().application();
+            if (application != null) {
+                Decision before = last.put(application, entry.decision());
+                protocol.check(before, entry.decision());
+                countTransitions(before, entry.decision(), findings);
+            }
+        }
+    }
+
+    /** Returns the component reports of all clusters, the oldest first. */
+    private static Deque<TimedReport> reports(Facts facts, Findings findings) {
+        List<TimedReport> all = new ArrayList<>();
+        for (String topic : facts.topics()) {
+            Topics.clusterOfReports(topic)
+                    .ifPresent(cluster -> facts.records(topic)
+                            .forEach(record -> Facts.read(record, Report.class)
+                                    .map(Report::component)
+                                    .ifPresent(report -> all.add(new TimedReport(record.at(), cluster, report)))));
+        }
+        for (TimedReport one : all) {
+            findings.count("component reports", 1);
+            if ("StaleCommand".equals(one.report().reason())) {
+                findings.count("stale commands dropped by agents", 1);
+            }
+        }
+        all.sort(Comparator.comparingLong(TimedReport::at));
+        return new ArrayDeque<>(all);
+    }
+
+    private static void countTransitions(@Nullable Decision before, Decision after, Findings findings) {
+        for (Copy copy : after.copies()) {
+            Copy old = EffectiveLog.copy(before, copy.component(), copy.cluster());
+            if (old != null && old.state() != copy.state()) {
+                findings.count("copies " + old.state() + " to " + copy.state(), 1);
+            }
+        }
+    }
+
+    private static void add(CopyProtocol.Breach breach, Facts facts, Findings findings) {
+        Stamp stamp = breach.decision().stamp();
+        findings.add(
+                breach.rule() == CopyProtocol.Rule.Succession ? Clause.C7 : Clause.C4,
+                Harm.Other,
+                breach.place(),
+                breach.sentence(),
+                Objects.requireNonNull(facts.log().effective(stamp)).record().place(),
+                stamp.text());
+    }
+}

@@ -1,0 +1,246 @@
+package io.qonnect.testbed.history;
+
+import static io.qonnect.kb.decision.CopyState.Draining;
+import static io.qonnect.kb.decision.CopyState.Preparing;
+import static io.qonnect.kb.decision.CopyState.Retired;
+import static io.qonnect.kb.decision.CopyState.Serving;
+import static io.qonnect.kb.decision.CopyState.Stranded;
+
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyCondition;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks each step of a copy from one effective decision to the next, against the reports that were in the log by
+ * then. The simulation calls this class during a run, and {@link HistoryChecker} replays recorded topics into it.
+ */
+public final class CopyProtocol {
+    /**
+     * Allowed state transitions of a copy. One decision may take two steps at once: a Preparing copy that is confirmed
+     * and succeeded becomes Draining.
+     */
+    private static final Map<CopyState, Set<CopyState>> NEXT = Map.of(
+            Preparing, Set.of(Preparing, Serving, Draining, Stranded, Retired),
+            Serving, Set.of(Serving, Draining, Stranded, Retired),
+            Stranded, Set.of(Stranded, Serving, Preparing, Retired),
+            Draining, Set.of(Draining, Serving, Retired),
+            Retired, Set.of(Retired, Preparing));
+
+    private final Wishes wishes;
+    private final Predicate<String> hasReports;
+    private final Consumer<Breach> breaches;
+    private final Map<ReportKey, Stamp> highestReported = new HashMap<>();
+
+    /** The rules of the protocol. */
+    public enum Rule {
+        /** A copy goes through its states in their order, and is forgotten only when it is Retired. */
+        Transition,
+        /** The stamp of a copy changes exactly when its cluster gets a new command. */
+        Stamping,
+        /** A step waits for the report that confirms it, and a wanted copy goes only while another one serves. */
+        Succession
+    }
+
+    /** A step of a copy that breaks a rule. */
+    public record Breach(Rule rule, Decision decision, Copy copy, String sentence) {
+        /** Returns the component and the cluster of the copy. */
+        public String place() {
+            return key(decision, copy) + " in " + copy.cluster();
+        }
+    }
+
+    /** What the protocol needs to know of the wish that a decision is about. */
+    public interface Wishes {
+        /** Whether the application must never run twice. */
+        boolean isExclusive(Decision decision);
+
+        /** Whether the wish names a component. */
+        boolean wants(Decision decision, String component);
+    }
+
+    private record ReportKey(String cluster, ComponentKey component, CopyCondition condition) {}
+
+    /**
+     * Creates a checker that has seen no report.
+     *
+     * @param hasReports whether the reports of a cluster are known; if not, its steps count as confirmed
+     */
+    public CopyProtocol(Wishes wishes, Predicate<String> hasReports, Consumer<Breach> breaches) {
+        this.wishes = wishes;
+        this.hasReports = hasReports;
+        this.breaches = breaches;
+    }
+
+    /** Notes a report that is in the log. */
+    public void reported(String cluster, ComponentReport report) {
+        highestReported.merge(
+                new ReportKey(cluster, report.component(), report.condition()),
+                report.stamp(),
+                (one, other) -> one.isBelow(other) ? other : one);
+    }
+
+    /**
+     * Checks an effective decision.
+     *
+     * @param before the previous effective decision of the application; null = there is none
+     */
+    public void check(@Nullable Decision before, Decision after) {
+        Set<String> places = new HashSet<>();
+        for (Copy copy : after.copies()) {
+            if (!places.add(copy.component() + "@" + copy.cluster())) {
+                breach(Rule.Transition, after, copy, "a component has two copies in one cluster");
+            }
+            Copy old = EffectiveLog.copy(before, copy.component(), copy.cluster());
+            if (old != null) {
+                checkStep(old, copy, after);
+            } else if (before != null || after.kind() != Decision.Kind.Refresh) { // a refresh begins a trimmed log
+                checkNew(before, copy, after);
+            }
+        }
+        for (Copy old : before == null ? List.<Copy>of() : before.copies()) {
+            if (EffectiveLog.copy(after, old.component(), old.cluster()) == null) {
+                checkForgotten(old, after);
+            }
+        }
+    }
+
+    private void checkNew(@Nullable Decision before, Copy copy, Decision after) {
+        boolean onlyRemoves = copy.replicas() == 0 || (before != null && removesClaims(before, copy));
+        if (copy.state() != Preparing && !(copy.state() == Retired && onlyRemoves)) {
+            breach(Rule.Transition, after, copy, "a copy went from nothing to " + copy.state());
+        }
+        checkStamp(copy, after.stamp(), after);
+    }
+
+    /** Whether the copy only stands for claims left by an earlier copy, which are to be deleted. */
+    private static boolean removesClaims(Decision before, Copy copy) {
+        return copy.forGood()
+                && before.kept().stream()
+                        .anyMatch(k -> k.component().equals(copy.component())
+                                && k.cluster().equals(copy.cluster()));
+    }
+
+    private void checkForgotten(Copy old, Decision after) {
+        if (old.state() != Retired) {
+            breach(Rule.Transition, after, old, "a copy was forgotten that was " + old.state());
+        }
+        checkReported(old, CopyCondition.Gone, after, "it was forgotten");
+    }
+
+    private void checkStep(Copy old, Copy now, Decision after) {
+        boolean exclusive = wishes.isExclusive(after);
+        boolean restarts = exclusive && restarts(old, now);
+        if (restarts) {
+            checkReported(old, CopyCondition.Fenced, after, "it was started again");
+        } else if (!NEXT.getOrDefault(old.state(), Set.of()).contains(now.state())) {
+            breach(Rule.Transition, after, now, "a copy went from " + old.state() + " to " + now.state());
+        }
+        checkStamp(now, restarts || needsCommand(old, now) ? after.stamp() : old.stamp(), after);
+        if (old.state() == Preparing && (now.state() == Serving || now.state() == Draining) && !goesOn(old, after)) {
+            checkReported(old, CopyCondition.Available, after, "it was to serve");
+        }
+        if (!exclusive && losesItsCallers(old, now) && wishes.wants(after, old.component())) {
+            checkSuccessor(old, now, after);
+        }
+    }
+
+    private static boolean needsCommand(Copy old, Copy now) {
+        return old.generation() != now.generation()
+                || old.replicas() != now.replicas()
+                || !old.bindings().equals(now.bindings())
+                || old.state().runs() != now.state().runs();
+    }
+
+    /** Whether a copy starts again without any other change, as an exclusive one does that its watchdog stopped. */
+    private static boolean restarts(Copy old, Copy now) {
+        return now.state() == Preparing && !now.stamp().equals(old.stamp()) && !needsCommand(old, now);
+    }
+
+    /**
+     * Whether a copy that was Available at an earlier stamp may go on serving: the newest wish or its cluster leads
+     * away from it, and users may have no other copy.
+     */
+    private boolean goesOn(Copy old, Decision after) {
+        boolean leaves = old.generation() < after.generation()
+                || !isChosen(after, old)
+                || after.pending().stream().anyMatch(p -> p.component().equals(old.component()));
+        return leaves && !highest(after, old, CopyCondition.Available).equals(Stamp.NONE);
+    }
+
+    /** Whether a copy is in the cluster that is chosen for its component. */
+    public static boolean isChosen(Decision decision, Copy copy) {
+        return decision.choices().stream()
+                .anyMatch(c ->
+                        c.component().equals(copy.component()) && c.cluster().equals(copy.cluster()));
+    }
+
+    private static boolean losesItsCallers(Copy old, Copy now) {
+        boolean goes = now.state() != old.state() && (now.state() == Draining || now.state() == Retired);
+        boolean neverServed = old.state() == Preparing && now.state() == Retired;
+        return goes && !neverServed;
+    }
+
+    /** A copy that is retired without draining has failed, so any other serving copy will do. */
+    private void checkSuccessor(Copy old, Copy now, Decision after) {
+        List<Copy> serving = after.copies().stream()
+                .filter(c -> c.component().equals(old.component()) && c.state() == Serving)
+                .toList();
+        if (serving.isEmpty()) {
+            breach(Rule.Succession, after, old, "a copy goes that is wanted, and no other serves");
+        } else if (old.state() == Serving
+                && now.state() == Draining
+                && serving.stream().noneMatch(c -> isReported(c, CopyCondition.Available, after))) {
+            breach(Rule.Succession, after, old, "a copy drains before its successor is Available at its newest stamp");
+        }
+    }
+
+    private void checkStamp(Copy copy, Stamp right, Decision after) {
+        if (!copy.stamp().equals(right)) {
+            breach(
+                    Rule.Stamping,
+                    after,
+                    copy,
+                    "a copy has stamp " + copy.stamp().text() + ", which must be " + right.text());
+        }
+    }
+
+    private void checkReported(Copy copy, CopyCondition condition, Decision after, String step) {
+        if (!isReported(copy, condition, after)) {
+            breach(
+                    Rule.Succession,
+                    after,
+                    copy,
+                    step + " before a report at " + copy.stamp().text() + " said " + condition);
+        }
+    }
+
+    private boolean isReported(Copy copy, CopyCondition condition, Decision after) {
+        return !hasReports.test(copy.cluster())
+                || !highest(after, copy, condition).isBelow(copy.stamp());
+    }
+
+    private Stamp highest(Decision decision, Copy copy, CopyCondition condition) {
+        return highestReported.getOrDefault(new ReportKey(copy.cluster(), key(decision, copy), condition), Stamp.NONE);
+    }
+
+    private static ComponentKey key(Decision decision, Copy copy) {
+        return Objects.requireNonNull(decision.application()).component(copy.component());
+    }
+
+    private void breach(Rule rule, Decision decision, Copy copy, String sentence) {
+        breaches.accept(new Breach(rule, decision, copy, sentence));
+    }
+}
