@@ -175,6 +175,12 @@ public final class RealNode {
         startRuntime();
     }
 
+    /** Sends SIGKILL to the processes of a container, by the id that the status of its pod gives. */
+    public void killContainer(String id) {
+        runWithMounts(
+                "ctr", "--namespace=k8s.io", "tasks", "kill", "--all", "--signal=KILL", id.replaceFirst(".*://", ""));
+    }
+
     /** Drops all packets from and to this node. */
     public void cutOff() {
         link.cut();

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
         name = "calls",
         description = {
             "Asks for the pages of some Bookinfos without placeholders while details, reviews and ratings are moved between clusters with real nodes:"
-                    + " first in one pod network, then over node ports. At last a provider's pod is deleted, and its cluster is killed."
+                    + " first in one pod network, then over node ports. At last a provider's pod is deleted, one is killed, then its cluster."
         },
         footer = {"", "Example:", "  qonnect bench calls --moves 12"})
 final class CallsCommand implements Callable<Integer> {
@@ -31,15 +31,15 @@ final class CallsCommand implements Callable<Integer> {
     @Option(
             names = "--applications",
             paramLabel = "N",
-            defaultValue = "8",
-            description = "How many Bookinfos there are; default 8.")
+            defaultValue = "6",
+            description = "How many Bookinfos there are; default 6.")
     int applications;
 
     @Option(
             names = "--rate",
             paramLabel = "N",
-            defaultValue = "100",
-            description = "Pages per second of all together, three calls each; default 100.")
+            defaultValue = "36",
+            description = "Pages per second of all together, three calls each; default 36.")
     int rate;
 
     @Mixin
@@ -65,7 +65,8 @@ final class CallsCommand implements Callable<Integer> {
                                     .toList()));
             moveAll(trials, "moves over node ports");
             MoveTrial first = trials.first();
-            trials.fault("a provider's pod is deleted", () -> first.killPods("ratings"));
+            trials.fault("a provider's pod is deleted", () -> first.deletePods("ratings"));
+            trials.fault("a provider's pod is killed", () -> first.killPods("details"));
             trials.keepOnly(first);
             first.moveTo("details", Tier.fog);
             first.moveTo("reviews", Tier.fog);

@@ -162,8 +162,23 @@ final class MoveTrial implements AutoCloseable {
                 .list(Resource.PODS, application.key().namespace(), selector);
     }
 
-    /** Deletes the pods of a component. */
+    /** Kills the containers of a component without warning, and deletes their pods. */
     void killPods(String component) {
+        for (String cluster : clustersOf(component)) {
+            for (JsonNode pod : pods(cluster, ObjectLabels.COMPONENT + "=" + component)) {
+                federation.real().cluster(cluster).nodes().stream()
+                        .filter(node ->
+                                node.name().equals(pod.at("/spec/nodeName").asText()))
+                        .forEach(node -> pod.at("/status/containerStatuses")
+                                .forEach(container -> node.killContainer(
+                                        container.path("containerID").asText())));
+            }
+        }
+        deletePods(component);
+    }
+
+    /** Deletes the pods of a component, which end within their grace period. */
+    void deletePods(String component) {
         String selector = ObjectLabels.COMPONENT + "=" + component;
         for (String cluster : clustersOf(component)) {
             ClusterView view = federation.member(cluster).view();
