@@ -35,7 +35,7 @@ public final class DemoCommand extends LaboratoryCommand.Demo {
     @Nullable
     Path report;
 
-    @Option(names = "--keep", description = "Leave the federation running afterwards, until interrupted.")
+    @Option(names = "--keep", description = "Serve metrics, and leave the federation running until interrupted.")
     boolean keep;
 
     @Mixin
@@ -53,7 +53,8 @@ public final class DemoCommand extends LaboratoryCommand.Demo {
                 .application();
         long begun = System.nanoTime();
         console.say("Starting a federation ...");
-        try (TemporaryFederation own = TemporaryFederation.start("demo", flags, console);
+        try (TemporaryFederation own =
+                        TemporaryFederation.start("demo", flags, console, options -> options.withMetrics(keep));
                 DemoScenario scenario = new DemoScenario(
                         FederationFaults.target(own.federation()),
                         new FederationFaults(own.federation()),
@@ -63,6 +64,10 @@ public final class DemoCommand extends LaboratoryCommand.Demo {
                                 : Users.NONE,
                         result -> console.data(DemoOutput.step(result)),
                         line -> console.say("           " + line))) {
+            if (keep) {
+                console.say("Metrics for Prometheus: "
+                        + String.join(" ", own.federation().metricsAddresses().values()));
+            }
             List<StepResult> results = scenario.run();
             console.data("\n" + DemoOutput.table(results));
             Map<String, Object> conditions = conditions();

@@ -53,7 +53,8 @@ public final class TemporaryFederation implements AutoCloseable {
                 options -> options.withKube(options.kube().withAudit()));
     }
 
-    private static TemporaryFederation start(
+    /** Starts a federation whose options differ from those of the flags. */
+    public static TemporaryFederation start(
             String purpose, FederationFlags flags, Console console, UnaryOperator<FederationOptions> change) {
         Path folder = Context.home(System.getenv())
                 .resolve(purpose + "-" + ProcessHandle.current().pid());
