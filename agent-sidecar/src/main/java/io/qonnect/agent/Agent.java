@@ -175,7 +175,7 @@ final class Agent implements AutoCloseable {
         caughtUp.await();
         startHeartbeats();
         startLatencyProbe();
-        startKindSearch();
+        repeat("kinds", KIND_SEARCH_MILLIS, this::searchMissingKinds);
         firstAcknowledgement.await();
         if (closed.getCount() > 0) {
             LOG.info("agent is ready cluster={}", settings.cluster());
@@ -249,48 +249,40 @@ final class Agent implements AutoCloseable {
         }
     }
 
-    /** Starts the latency probe in its own thread, as a measurement may block for seconds. */
     private void startLatencyProbe() {
         InetSocketAddress to = settings.latencyTo();
         if (to != null) {
-            LatencyProbe probe = new LatencyProbe(to, millis -> threads.tell(() -> loop.latency(millis)));
-            Thread thread = new Thread(() -> measureLatency(probe), "latency");
-            thread.setDaemon(true);
-            thread.start();
+            LatencyProbe latency = new LatencyProbe(to, millis -> threads.tell(() -> loop.latency(millis)));
+            repeat("latency", LatencyProbe.INTERVAL_MILLIS, latency);
         }
     }
 
-    /** Starts a thread that checks regularly whether a missing kind has been installed. */
-    private void startKindSearch() {
-        Thread thread = new Thread(this::searchMissingKinds, "kinds");
-        thread.setDaemon(true);
-        thread.start();
-    }
-
+    /** Checks whether a missing kind has been installed. */
     private void searchMissingKinds() {
         try {
-            while (!closed.await(KIND_SEARCH_MILLIS, TimeUnit.MILLISECONDS) && isActive()) {
-                try {
-                    if (api.findMissingKinds()) {
-                        threads.tell(loop::kindFound);
-                    }
-                } catch (ApiFailure failure) {
-                    LOG.debug("the search for missing kinds failed why={}", failure.getMessage());
-                }
+            if (api.findMissingKinds()) {
+                threads.tell(loop::kindFound);
             }
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
+        } catch (ApiFailure failure) {
+            LOG.debug("the search for missing kinds failed why={}", failure.getMessage());
         }
     }
 
-    private void measureLatency(LatencyProbe probe) {
-        try {
-            do {
-                probe.run();
-            } while (isActive() && !closed.await(LatencyProbe.INTERVAL_MILLIS, TimeUnit.MILLISECONDS));
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-        }
+    /** Repeats a task while this agent is active. The task has a thread of its own, as it may block for seconds. */
+    private void repeat(String name, long pauseMillis, Runnable task) {
+        Thread thread = new Thread(
+                () -> {
+                    try {
+                        do {
+                            task.run();
+                        } while (!closed.await(pauseMillis, TimeUnit.MILLISECONDS) && isActive());
+                    } catch (InterruptedException interrupted) {
+                        Thread.currentThread().interrupt();
+                    }
+                },
+                name);
+        thread.setDaemon(true);
+        thread.start();
     }
 
     /**
@@ -327,22 +319,26 @@ final class Agent implements AutoCloseable {
      */
     private synchronized void standDown(String other) {
         if (active) {
-            active = false;
             LOG.error(
                     "SupersededAgent: another agent (incarnation {}) was started for cluster {} and acts for it now."
                             + " This one acts no more and stays idle until it is restarted. Stop one of the two.",
                     other,
                     settings.cluster());
-            commands.close();
-            watch.close();
-            links.close();
-            heartbeatTimer.stop();
-            probe.stop();
-            threads.close();
+            stopWork();
             reports.close();
             ready.remove();
-            metrics.acts(false);
         }
+    }
+
+    private void stopWork() {
+        active = false;
+        metrics.acts(false);
+        commands.close();
+        watch.close();
+        links.close();
+        heartbeatTimer.stop();
+        probe.stop();
+        threads.close();
     }
 
     private synchronized boolean isActive() {
@@ -379,14 +375,7 @@ final class Agent implements AutoCloseable {
     }
 
     private void shutDown() {
-        active = false;
-        metrics.acts(false);
-        commands.close();
-        watch.close();
-        links.close();
-        heartbeatTimer.stop();
-        probe.stop();
-        threads.close();
+        stopWork();
         if (tookOver) {
             sendLastHeartbeat();
         }

@@ -2,7 +2,6 @@ package io.qonnect.routes.lead;
 
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
-import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.link.Route;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
@@ -34,12 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /** State of all clusters: registrations, gateways, liveness, capacity, and the last report of every copy. */
 final class ClusterStore implements ClusterFacts {
-    private final Map<String, ClusterRegistration> registrations = new TreeMap<>();
-
-    /** Networks from the cluster profiles, without overrides from registrations. */
-    private final Map<String, ClusterNetwork> profiled = new TreeMap<>();
-
-    private final Map<String, ClusterNetwork> networks = new TreeMap<>();
+    private final ClusterDirectory directory = new ClusterDirectory();
     private final Map<String, ClusterReports> reports = new TreeMap<>();
     private final TreeSet<String> caughtUp = new TreeSet<>();
     private final TreeSet<String> unread = new TreeSet<>();
@@ -82,38 +76,14 @@ final class ClusterStore implements ClusterFacts {
 
     /** Applies a registration. Returns whether anything that placements depend on changed. */
     boolean register(String cluster, @Nullable ClusterRegistration registration) {
-        ClusterRegistration old = registrations.get(cluster);
-        if (registration == null) {
-            registrations.remove(cluster);
-        } else {
-            registrations.put(cluster, registration);
-        }
         distances.declare(cluster, registration);
-        boolean relinked = updateNetwork(cluster);
         boolean moreRoom = ledger.declared(cluster, registration);
-        return moreRoom
-                || old == null
-                || registration == null
-                || old.cordoned() != registration.cordoned()
-                || old.draining() != registration.draining()
-                || old.forgotten() != registration.forgotten()
-                || relinked;
+        return directory.register(cluster, registration) || moreRoom;
     }
 
     /** Applies a profile. Returns whether the way other clusters reach this one changed. */
     boolean profile(ClusterProfile profile) {
-        String cluster = profile.cluster();
-        profiled.put(cluster, new ClusterNetwork(cluster, profile.gatewayAddress(), Connectivity.NONE));
-        return updateNetwork(cluster);
-    }
-
-    /** Recomputes how other clusters reach this one. Returns whether that changed. */
-    private boolean updateNetwork(String cluster) {
-        ClusterNetwork before = network(cluster);
-        ClusterNetwork now =
-                profiled.getOrDefault(cluster, ClusterNetwork.unknown(cluster)).with(registrations.get(cluster));
-        networks.put(cluster, now);
-        return !now.equals(before);
+        return directory.profile(profile);
     }
 
     /** The change that a report made. */
@@ -307,15 +277,9 @@ final class ClusterStore implements ClusterFacts {
 
     @Override
     public ClusterAvailability.@Nullable Closed closed(String cluster) {
-        ClusterRegistration registration = registrations.get(cluster);
-        if (registration == null) {
-            return new ClusterAvailability.Closed(Codes.NOT_REGISTERED, cluster + " is not registered");
-        }
-        if (registration.draining()) {
-            return new ClusterAvailability.Closed(Codes.CORDONED, cluster + " is being drained");
-        }
-        if (registration.closed()) {
-            return new ClusterAvailability.Closed(Codes.CORDONED, cluster + " is cordoned");
+        ClusterAvailability.Closed declared = directory.closed(cluster);
+        if (declared != null) {
+            return declared;
         }
         if (!caughtUp.contains(cluster)) {
             return new ClusterAvailability.Closed(
@@ -333,20 +297,16 @@ final class ClusterStore implements ClusterFacts {
     }
 
     Set<String> registered() {
-        return Collections.unmodifiableSet(registrations.keySet());
+        return directory.registered();
     }
 
     boolean registered(String cluster) {
-        return registrations.containsKey(cluster);
+        return directory.registered().contains(cluster);
     }
 
     @Override
     public @Nullable String leaving(String cluster) {
-        ClusterRegistration registration = registrations.get(cluster);
-        if (registration == null) {
-            return cluster + " is not registered any more";
-        }
-        return registration.draining() ? cluster + " is being drained" : null;
+        return directory.leaving(cluster);
     }
 
     boolean isLeft(String cluster) {
@@ -360,14 +320,12 @@ final class ClusterStore implements ClusterFacts {
 
     @Override
     public boolean forgotten(String cluster) {
-        ClusterRegistration registration = registrations.get(cluster);
-        return registration != null && registration.forgotten();
+        return directory.forgotten(cluster);
     }
 
     @Override
     public ClusterNetwork network(String cluster) {
-        ClusterNetwork network = networks.get(cluster);
-        return network == null ? ClusterNetwork.unknown(cluster) : network;
+        return directory.network(cluster);
     }
 
     @Override

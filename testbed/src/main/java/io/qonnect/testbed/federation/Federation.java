@@ -24,11 +24,6 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,7 +105,7 @@ public final class Federation implements AutoCloseable {
         } else {
             servers.addAll(controlPlanes(tools, progress));
         }
-        inParallel(servers);
+        ParallelStart.run(servers);
         progress.step("creating topics and registering the clusters");
         KnowledgeBase.prepare(
                 kafkaAccess(),
@@ -202,37 +197,6 @@ public final class Federation implements AutoCloseable {
     private <T extends AutoCloseable> T closeAtEnd(T part) {
         started.push(part);
         return part;
-    }
-
-    static void inParallel(List<Runnable> tasks) {
-        ExecutorService pool = Executors.newFixedThreadPool(Math.min(4, tasks.size()));
-        try {
-            List<Future<?>> running = new ArrayList<>();
-            tasks.forEach(task -> running.add(pool.submit(task)));
-            for (Future<?> task : running) {
-                task.get();
-            }
-        } catch (ExecutionException failed) {
-            Throwable cause = failed.getCause();
-            throw cause instanceof TestbedException known ? known : new TestbedException("starting failed", failed);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new TestbedException("interrupted while starting", interrupted);
-        } finally {
-            awaitTermination(pool);
-        }
-    }
-
-    /** Waits for running starts to end, so that nothing is started after the rest was closed. */
-    private static void awaitTermination(ExecutorService pool) {
-        pool.shutdownNow();
-        try {
-            if (!pool.awaitTermination(1, TimeUnit.MINUTES)) {
-                throw new TestbedException("a start could not be stopped");
-            }
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     public String bootstrapServers() {

@@ -138,7 +138,7 @@ public final class RealMembers implements AutoCloseable {
             }
         }
         if (!installs.isEmpty()) {
-            Federation.inParallel(installs);
+            ParallelStart.run(installs);
         }
         pods().values().forEach(pod -> {
             pod.awaitReady();
