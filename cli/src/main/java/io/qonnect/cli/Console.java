@@ -15,7 +15,7 @@ import picocli.CommandLine.ParseResult;
  * @param err for progress, warnings and the next command
  * @param commands formats the commands that are suggested next
  */
-public record Console(PrintWriter out, PrintWriter err, Commands commands) {
+public record Console(PrintWriter out, PrintWriter err, SuggestedCommands commands) {
     /** The options that select a federation. */
     private static final List<String> CONNECTION = List.of("--context", "--bootstrap-servers", "--kafka-config");
 
@@ -27,9 +27,9 @@ public record Console(PrintWriter out, PrintWriter err, Commands commands) {
         ParseResult given = line.getParseResult();
         String connection = CONNECTION.stream()
                 .filter(given::hasMatchedOption)
-                .map(option -> " " + option + " " + Commands.word(given.matchedOptionValue(option, "")))
+                .map(option -> " " + option + " " + SuggestedCommands.word(given.matchedOptionValue(option, "")))
                 .collect(Collectors.joining());
-        return new Console(line.getOut(), line.getErr(), new Commands(PROGRAM, connection));
+        return new Console(line.getOut(), line.getErr(), new SuggestedCommands(PROGRAM, connection));
     }
 
     /** The program's name as the user typed it. */

@@ -14,6 +14,6 @@ public final class Example {
 
     static String bookinfo(Path home, Path here) {
         Path folder = home.resolve("examples").resolve("bookinfo");
-        return Commands.word((home.equals(here) ? here.relativize(folder) : folder).toString());
+        return SuggestedCommands.word((home.equals(here) ? here.relativize(folder) : folder).toString());
     }
 }

@@ -1,6 +1,6 @@
 package io.qonnect.routes;
 
-import io.qonnect.kb.access.kafka.Refusal;
+import io.qonnect.kb.access.kafka.AccessRefusal;
 import io.qonnect.kb.record.ProductVersion;
 import io.qonnect.routes.config.Config;
 import io.qonnect.routes.config.Environment;
@@ -69,7 +69,7 @@ public final class Main {
      */
     private static void fail(AtomicBoolean ending, Throwable failure) {
         if (ending.compareAndSet(false, true)) {
-            Refusal.of(failure)
+            AccessRefusal.of(failure)
                     .ifPresentOrElse(
                             why -> LOG.error(
                                     "The replica cannot continue and stops; its process must be restarted. why={}",

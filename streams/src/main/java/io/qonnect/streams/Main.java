@@ -1,6 +1,6 @@
 package io.qonnect.streams;
 
-import io.qonnect.kb.access.kafka.Refusal;
+import io.qonnect.kb.access.kafka.AccessRefusal;
 import io.qonnect.kb.record.ProductVersion;
 import io.qonnect.streams.kafka.StreamsProcess;
 import io.qonnect.streams.kafka.StreamsSettings;
@@ -37,7 +37,7 @@ public final class Main {
         }
         // without this handler one thread could die unnoticed while the others continue
         Thread.setDefaultUncaughtExceptionHandler((thread, bug) -> {
-            Refusal.of(bug)
+            AccessRefusal.of(bug)
                     .ifPresentOrElse(
                             why -> LOG.error("Streams failed and exits for a restart reason={}", why),
                             () -> LOG.error("Uncaught exception, exiting thread={}", thread.getName(), bug));

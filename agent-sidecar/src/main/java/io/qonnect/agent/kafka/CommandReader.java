@@ -3,8 +3,8 @@ package io.qonnect.agent.kafka;
 import io.qonnect.agent.link.LinkListener;
 import io.qonnect.agent.reconcile.PendingCommands;
 import io.qonnect.kb.access.LogThrottle;
+import io.qonnect.kb.access.kafka.AccessRefusal;
 import io.qonnect.kb.access.kafka.KafkaAccess;
-import io.qonnect.kb.access.kafka.Refusal;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.link.Peers;
@@ -175,7 +175,7 @@ public final class CommandReader implements Runnable, AutoCloseable {
     }
 
     private void logFailure(KafkaException unanswered) {
-        Optional<String> refusal = Refusal.of(unanswered);
+        Optional<String> refusal = AccessRefusal.of(unanswered);
         String why = refusal.orElse(String.valueOf(unanswered.getMessage()));
         if (throttle.isDue(why, System.nanoTime())) {
             LOG.warn(

@@ -2,8 +2,8 @@ package io.qonnect.agent.kafka;
 
 import io.qonnect.agent.loop.ReportSink;
 import io.qonnect.kb.access.LogThrottle;
+import io.qonnect.kb.access.kafka.AccessRefusal;
 import io.qonnect.kb.access.kafka.KafkaAccess;
-import io.qonnect.kb.access.kafka.Refusal;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.record.Json;
@@ -133,7 +133,7 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
         } catch (java.util.concurrent.TimeoutException silent) {
             logNotTaken("the broker that leads it does not answer within " + TEST_TIMEOUT_SECONDS + " s");
         } catch (ExecutionException | KafkaException failed) {
-            logNotTaken(Refusal.why(failed));
+            logNotTaken(AccessRefusal.why(failed));
         }
         return false;
     }
@@ -149,7 +149,7 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
         try {
             return !producer.partitionsFor(topic).isEmpty();
         } catch (TimeoutException asked) {
-            if (Refusal.of(asked).isPresent()) {
+            if (AccessRefusal.of(asked).isPresent()) {
                 throw asked;
             }
             LOG.debug("the partitions of the topic are not known yet topic={}", topic);
@@ -244,7 +244,7 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
             } catch (java.util.concurrent.TimeoutException silent) {
                 break;
             } catch (ExecutionException | KafkaException failed) {
-                why = Refusal.why(failed);
+                why = AccessRefusal.why(failed);
                 TimeUnit.MILLISECONDS.sleep(LAST_HEARTBEAT_RETRY_MILLIS);
             }
         } while (end - System.nanoTime() > 0);
@@ -337,7 +337,7 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
             sendWaiting(key);
             return;
         }
-        String why = Refusal.why(failure);
+        String why = AccessRefusal.why(failure);
         boolean first = unsent.isEmpty();
         if (throttle.isDue(why, System.nanoTime()) || first) {
             LOG.warn("reports cannot be sent and will be repeated key={} why={}", key, why);

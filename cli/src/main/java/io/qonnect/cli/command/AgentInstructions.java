@@ -1,7 +1,7 @@
 package io.qonnect.cli.command;
 
-import io.qonnect.cli.Commands;
 import io.qonnect.cli.Console;
+import io.qonnect.cli.SuggestedCommands;
 import io.qonnect.cli.rights.AgentRights;
 import io.qonnect.kb.access.kafka.KafkaAccess;
 import io.qonnect.kb.link.Driver;
@@ -22,7 +22,7 @@ final class AgentInstructions {
         String path = Path.of(System.getProperty("qonnect.home", ""), "bin", "qonnect-agent")
                 .toAbsolutePath()
                 .toString();
-        return Commands.word(path);
+        return SuggestedCommands.word(path);
     }
 
     /** @param kafkaConfig the client settings that the command line uses for Kafka; null = Kafka needs none */

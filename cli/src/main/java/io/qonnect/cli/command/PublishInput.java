@@ -1,13 +1,13 @@
 package io.qonnect.cli.command;
 
 import io.qonnect.cli.CommandFailed;
-import io.qonnect.cli.Commands;
 import io.qonnect.cli.Console;
+import io.qonnect.cli.SuggestedCommands;
 import io.qonnect.cli.publish.ApplicationMaker;
 import io.qonnect.cli.publish.HookRule;
 import io.qonnect.cli.publish.KindRule;
 import io.qonnect.cli.publish.ManifestBundle;
-import io.qonnect.cli.publish.Refusal;
+import io.qonnect.cli.publish.ProblemReport;
 import io.qonnect.cli.publish.Source;
 import io.qonnect.cli.publish.Source.Form;
 import io.qonnect.cli.publish.SpecFile;
@@ -92,22 +92,22 @@ final class PublishInput {
     /** Returns the arguments that publish the same input again, without the first {@code -f}. */
     String words() {
         List<String> words = new ArrayList<>();
-        files.forEach(file -> words.addAll(List.of("-f", Commands.word(file.toString()))));
+        files.forEach(file -> words.addAll(List.of("-f", SuggestedCommands.word(file.toString()))));
         if (name != null) {
-            words.addAll(List.of("--name", Commands.word(name)));
+            words.addAll(List.of("--name", SuggestedCommands.word(name)));
         }
         if (!tiers.isEmpty()) {
-            words.addAll(List.of("--tier", Commands.word(String.join(",", tiers))));
+            words.addAll(List.of("--tier", SuggestedCommands.word(String.join(",", tiers))));
         }
-        weights.forEach(
-                (objective, weight) -> words.addAll(List.of("--weight", Commands.word(objective + "=" + weight))));
-        values.forEach(file -> words.addAll(List.of("--values", Commands.word(file.toString()))));
-        settings.forEach(setting -> words.addAll(List.of("--set", Commands.word(setting))));
+        weights.forEach((objective, weight) ->
+                words.addAll(List.of("--weight", SuggestedCommands.word(objective + "=" + weight))));
+        values.forEach(file -> words.addAll(List.of("--values", SuggestedCommands.word(file.toString()))));
+        settings.forEach(setting -> words.addAll(List.of("--set", SuggestedCommands.word(setting))));
         if (hooks != null) {
             words.addAll(List.of("--hooks", hooks.name()));
         }
         if (!without.isEmpty()) {
-            words.addAll(List.of("--without", Commands.word(String.join(",", without))));
+            words.addAll(List.of("--without", SuggestedCommands.word(String.join(",", without))));
         }
         if (adopt) {
             words.add("--adopt");
@@ -125,8 +125,8 @@ final class PublishInput {
             return adopt ? read.orElseThrow().adopting() : read.orElseThrow();
         }
         console.say("Refused; nothing was published. " + read.problems().size() + " to correct:");
-        List<String> sentences = new ArrayList<>(Refusal.sentences(read.problems()));
-        if (Refusal.isOfManifests(read.problems())) {
+        List<String> sentences = new ArrayList<>(ProblemReport.sentences(read.problems()));
+        if (ProblemReport.isOfManifests(read.problems())) {
             sentences.add(makeOne(sources, console));
         }
         List<String> kinds = KindRule.refused(read.problems());
@@ -154,8 +154,8 @@ final class PublishInput {
             List<String> sentences =
                     new ArrayList<>(List.of(source.path() + " has several applications. Publish each:"));
             Source.applications(source.path())
-                    .forEach(file ->
-                            sentences.add(console.commands().of("publish -f " + Commands.word(file.toString()))));
+                    .forEach(file -> sentences.add(
+                            console.commands().of("publish -f " + SuggestedCommands.word(file.toString()))));
             throw CommandFailed.refused(sentences);
         }
         if (source.form() == Form.Folder && !source.hasManifests()) {

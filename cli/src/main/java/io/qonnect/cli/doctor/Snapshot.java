@@ -1,6 +1,6 @@
 package io.qonnect.cli.doctor;
 
-import io.qonnect.cli.Commands;
+import io.qonnect.cli.SuggestedCommands;
 import io.qonnect.cli.view.View;
 import io.qonnect.kb.topic.TopicFinding;
 import java.time.Instant;
@@ -20,7 +20,13 @@ import org.jspecify.annotations.Nullable;
  *     log must contain it
  */
 public record Snapshot(
-        Commands commands, boolean started, Instant at, Kafka kafka, List<Etcd> etcd, View view, View.Cited cited) {
+        SuggestedCommands commands,
+        boolean started,
+        Instant at,
+        Kafka kafka,
+        List<Etcd> etcd,
+        View view,
+        View.Cited cited) {
     public Snapshot {
         etcd = List.copyOf(etcd);
     }

@@ -1,7 +1,7 @@
 package io.qonnect.cli.kafka;
 
 import io.qonnect.cli.CommandFailed;
-import io.qonnect.kb.access.kafka.Refusal;
+import io.qonnect.kb.access.kafka.AccessRefusal;
 import org.apache.kafka.common.KafkaException;
 
 /** Errors about Kafka brokers that cannot be reached or refuse the client. */
@@ -19,6 +19,6 @@ final class ConnectionErrors {
     /** The brokers refused the client. Nothing was changed. */
     static CommandFailed refused(String bootstrap, Throwable failure) {
         return CommandFailed.notAccepted("A request to " + bootstrap + " failed: "
-                + Refusal.of(failure).orElse(String.valueOf(failure)) + ". Nothing was done.");
+                + AccessRefusal.of(failure).orElse(String.valueOf(failure)) + ". Nothing was done.");
     }
 }

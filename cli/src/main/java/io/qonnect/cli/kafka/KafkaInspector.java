@@ -1,8 +1,8 @@
 package io.qonnect.cli.kafka;
 
 import io.qonnect.cli.doctor.Snapshot;
+import io.qonnect.kb.access.kafka.AccessRefusal;
 import io.qonnect.kb.access.kafka.KafkaAccess;
-import io.qonnect.kb.access.kafka.Refusal;
 import io.qonnect.kb.topic.TopicFinding;
 import io.qonnect.kb.topic.TopicSpec;
 import io.qonnect.kb.topic.Topics;
@@ -51,7 +51,7 @@ public final class KafkaInspector {
         try (Admin admin = Admin.create(kafka.client(config))) {
             get(admin.listTopics().names());
         } catch (KafkaException | IllegalStateException e) {
-            Optional<String> refusal = Refusal.of(e);
+            Optional<String> refusal = AccessRefusal.of(e);
             if (refusal.isPresent()) {
                 return new Snapshot.Kafka(
                         kafka.bootstrapServers(), refusal.get(), true, 0, List.of(), -1, null, List.of());

@@ -1,8 +1,8 @@
 package io.qonnect.cli.kafka;
 
 import io.qonnect.cli.CommandFailed;
+import io.qonnect.kb.access.kafka.AccessRefusal;
 import io.qonnect.kb.access.kafka.KafkaAccess;
-import io.qonnect.kb.access.kafka.Refusal;
 import io.qonnect.kb.topic.TopicSpec;
 import io.qonnect.kb.topic.kafka.TopicAdmin;
 import java.time.Duration;
@@ -33,7 +33,7 @@ public final class TopicMaker {
         } catch (IllegalStateException e) {
             String why = "Topics could not be created at " + kafka.bootstrapServers() + ": " + e.getMessage()
                     + ". Running the same again is safe.";
-            throw Refusal.of(e).isPresent() ? CommandFailed.notAccepted(why) : CommandFailed.unknown(why);
+            throw AccessRefusal.of(e).isPresent() ? CommandFailed.notAccepted(why) : CommandFailed.unknown(why);
         }
     }
 

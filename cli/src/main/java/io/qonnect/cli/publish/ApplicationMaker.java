@@ -61,7 +61,7 @@ public record ApplicationMaker(
         problems.addAll(rule.problems);
         if (application.value().at("/spec/components/0/manifests").isEmpty()) {
             if (problems.isEmpty()) {
-                problems.add(Refusal.ofNothingLeft());
+                problems.add(ProblemReport.ofNothingLeft());
             }
             return SpecFile.refused(
                     problems, ApplicationMaker::shown, bundle.sizes); // a missing object is only a consequence of these

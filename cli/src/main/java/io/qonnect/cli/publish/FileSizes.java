@@ -1,8 +1,8 @@
 package io.qonnect.cli.publish;
 
-import io.qonnect.kb.reader.Codes;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.SyntaxCodes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.HashMap;
@@ -32,7 +32,7 @@ final class FileSizes {
     /** Adds the real size to a problem that says that a file is too large. */
     Problem corrected(Problem problem) {
         Long size = problem.file() == null ? null : tooLarge.get(problem.file());
-        if (size == null || !problem.code().equals(Codes.TOO_LARGE)) {
+        if (size == null || !problem.code().equals(SyntaxCodes.TOO_LARGE)) {
             return problem;
         }
         return new Problem(

@@ -70,9 +70,9 @@ public final class ManifestBundle {
 
     private void add(String name, byte[] text) {
         if (Source.isApplication(text)) {
-            problems.add(Refusal.ofApplication(name));
+            problems.add(ProblemReport.ofApplication(name));
         } else if (Source.isKustomization(text)) {
-            problems.add(Refusal.ofKustomization(name));
+            problems.add(ProblemReport.ofKustomization(name));
         } else {
             files.put(name, text);
             remarks.addAll(OlderYaml.remarks(text, name));

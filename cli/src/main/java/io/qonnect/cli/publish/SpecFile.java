@@ -101,7 +101,7 @@ public final class SpecFile {
         FileSizes sizes = new FileSizes();
         byte[] bytes = sizes.read(in, shown);
         if (Source.isKustomization(bytes)) {
-            return ReadResult.refused(List.of(Refusal.ofKustomization(shown)));
+            return ReadResult.refused(List.of(ProblemReport.ofKustomization(shown)));
         }
         Collection<String> remarks = new LinkedHashSet<>(OlderYaml.remarks(bytes, shown));
         Function<String, Optional<byte[]>> files = name -> {

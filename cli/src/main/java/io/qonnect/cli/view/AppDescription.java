@@ -1,6 +1,6 @@
 package io.qonnect.cli.view;
 
-import io.qonnect.cli.Commands;
+import io.qonnect.cli.SuggestedCommands;
 import io.qonnect.cli.render.Table;
 import io.qonnect.cli.render.Texts;
 import io.qonnect.cli.view.Moves.Move;
@@ -39,7 +39,7 @@ public final class AppDescription {
      *
      * @param commands formats the commands that would end a wait
      */
-    public static String text(View view, AppKey key, Commands commands) {
+    public static String text(View view, AppKey key, SuggestedCommands commands) {
         AppDescription description = new AppDescription(view, key);
         List<String> waits = WaitReasons.lines(view, key, commands);
         return new Page(description.head())

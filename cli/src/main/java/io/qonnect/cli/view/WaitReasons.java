@@ -1,6 +1,6 @@
 package io.qonnect.cli.view;
 
-import io.qonnect.cli.Commands;
+import io.qonnect.cli.SuggestedCommands;
 import io.qonnect.cli.render.Texts;
 import io.qonnect.cli.view.ComponentStatus.CopyStatus;
 import io.qonnect.kb.decision.Pending;
@@ -19,16 +19,16 @@ final class WaitReasons {
 
     private final View view;
     private final AppKey application;
-    private final Commands commands;
+    private final SuggestedCommands commands;
 
-    private WaitReasons(View view, AppKey application, Commands commands) {
+    private WaitReasons(View view, AppKey application, SuggestedCommands commands) {
         this.view = view;
         this.application = application;
         this.commands = commands;
     }
 
     /** Returns sentences; indented ones explain the one before. Empty = the application waits for nothing. */
-    static List<String> lines(View view, AppKey application, Commands commands) {
+    static List<String> lines(View view, AppKey application, SuggestedCommands commands) {
         WaitReasons waits = new WaitReasons(view, application, commands);
         List<String> lines = new ArrayList<>();
         List<ComponentStatus> components = ComponentStatus.of(view, application);

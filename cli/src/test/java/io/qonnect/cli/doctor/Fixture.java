@@ -1,6 +1,6 @@
 package io.qonnect.cli.doctor;
 
-import io.qonnect.cli.Commands;
+import io.qonnect.cli.SuggestedCommands;
 import io.qonnect.cli.view.TopicRecord;
 import io.qonnect.cli.view.View;
 import io.qonnect.kb.application.Objective;
@@ -211,7 +211,7 @@ final class Fixture {
 
     Diagnosis diagnosis() {
         return Diagnosis.of(new Snapshot(
-                new Commands("./qonnect", ""),
+                new SuggestedCommands("./qonnect", ""),
                 started,
                 now,
                 new Snapshot.Kafka(

@@ -3,7 +3,7 @@ package io.qonnect.cli.view;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.qonnect.cli.Commands;
+import io.qonnect.cli.SuggestedCommands;
 import io.qonnect.kb.application.Constraint;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.Wish;
@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 
 class AppDescriptionGoldenTest {
     private static final Instant AT = Instant.parse("2026-01-02T03:04:05Z");
-    private static final Commands COMMANDS = new Commands("./qonnect", "");
+    private static final SuggestedCommands COMMANDS = new SuggestedCommands("./qonnect", "");
 
     private final View view = new View();
     private long offset;

@@ -2,7 +2,7 @@ package io.qonnect.cli.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.cli.Commands;
+import io.qonnect.cli.SuggestedCommands;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.Conversion;
 import io.qonnect.kb.application.Objective;
@@ -133,7 +133,7 @@ class ViewGoldenTest {
                         APPLICATION   GENERATION   STATE    SERVING   WISH     REASON
                         bookinfo      1            Moving   1/1       cost 1   details in fog-cost: 1/3 ready
                         """);
-        assertThat(AppDescription.text(view, Bookinfo.KEY, new Commands("./qonnect", "")))
+        assertThat(AppDescription.text(view, Bookinfo.KEY, new SuggestedCommands("./qonnect", "")))
                 .startsWith("bookinfo: Moving, 1 of 1 components serve, 1 with fewer pods than wanted. Generation 1.");
         reports("fog-cost", CopyCondition.Available, 3, 3, null);
         assertThat(table(Listings.APPS, false)).doesNotContain("REASON");
@@ -167,7 +167,7 @@ class ViewGoldenTest {
 
         decide(1, List.of(copy("details", "fog-energy", CopyState.Retired, 0, 1)), List.of());
         assertThat(component("details").state()).isEqualTo(AppState.Moving);
-        assertThat(WaitReasons.lines(view, Bookinfo.KEY, new Commands("./qonnect", "")))
+        assertThat(WaitReasons.lines(view, Bookinfo.KEY, new SuggestedCommands("./qonnect", "")))
                 .containsExactly("details in fog-energy to be removed there, as soon as its agent can.");
     }
 
@@ -309,7 +309,7 @@ class ViewGoldenTest {
         Progress progress = Progress.ofDelete(view, Bookinfo.KEY, 9);
         assertThat(progress.sentences()).containsExactly("details Retired on fog-cost (0/0 ready; " + held + ")");
         assertThat(progress.help()).contains("start the controller that the finalizer belongs to");
-        assertThat(WaitReasons.lines(view, Bookinfo.KEY, new Commands("./qonnect", "")))
+        assertThat(WaitReasons.lines(view, Bookinfo.KEY, new SuggestedCommands("./qonnect", "")))
                 .containsExactly("details in fog-cost to be removed there: " + held + ".", "  " + progress.help());
         assertThat(ClusterCopies.of(view, "fog-cost").leaving().help()).isEqualTo(progress.help());
     }

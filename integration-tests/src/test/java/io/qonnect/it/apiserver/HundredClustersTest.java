@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.qonnect.testbed.NodeSpec;
-import io.qonnect.testbed.kubernetes.Availability;
 import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.DeploymentAvailability;
 import io.qonnect.testbed.kubernetes.NodeObject;
 import io.qonnect.testbed.kubernetes.PodBehaviour;
 import io.qonnect.testbed.kubernetes.Resource;
@@ -59,7 +59,7 @@ class HundredClustersTest {
 
     private static boolean available(ClusterView view) {
         return view.get(Resource.DEPLOYMENTS, "default", view.cluster())
-                .filter(Availability::isAvailable)
+                .filter(DeploymentAvailability::isAvailable)
                 .isPresent();
     }
 }

@@ -1,6 +1,6 @@
 package io.qonnect.it.federation;
 
-import io.qonnect.testbed.kubernetes.Availability;
+import io.qonnect.testbed.kubernetes.DeploymentAvailability;
 import io.qonnect.testbed.kubernetes.RecordedChange;
 import io.qonnect.testbed.kubernetes.WatchRecorder;
 import java.time.Duration;
@@ -10,10 +10,10 @@ import java.util.List;
 record AvailabilityWatch(List<WatchRecorder> recorders) implements AutoCloseable {
     /** Returns the longest time in which no copy of a Deployment was available. */
     Duration longestGap(String deployment) {
-        List<RecordedChange> history = Availability.merge(recorders).stream()
+        List<RecordedChange> history = DeploymentAvailability.merge(recorders).stream()
                 .filter(seen -> seen.key().endsWith("/" + deployment))
                 .toList();
-        return Availability.longestGap(history, System.nanoTime());
+        return DeploymentAvailability.longestGap(history, System.nanoTime());
     }
 
     @Override

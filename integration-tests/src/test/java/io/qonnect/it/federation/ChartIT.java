@@ -10,7 +10,7 @@ import io.qonnect.it.chart.Chart;
 import io.qonnect.it.chart.PodSpec;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.MemberCluster;
-import io.qonnect.testbed.kubernetes.Availability;
+import io.qonnect.testbed.kubernetes.DeploymentAvailability;
 import io.qonnect.testbed.kubernetes.Resource;
 import io.qonnect.testbed.process.Folders;
 import io.qonnect.testbed.process.Proc;
@@ -120,7 +120,7 @@ class ChartIT {
                 .atMost(Fleet.PATIENCE)
                 .until(() -> member.view()
                         .get(Resource.DEPLOYMENTS, namespace, deployment)
-                        .filter(Availability::isAvailable)
+                        .filter(DeploymentAvailability::isAvailable)
                         .isPresent());
     }
 

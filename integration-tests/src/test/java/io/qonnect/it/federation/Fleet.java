@@ -15,8 +15,8 @@ import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.federation.Federation;
 import io.qonnect.testbed.federation.FederationOptions;
 import io.qonnect.testbed.federation.PaperCluster;
-import io.qonnect.testbed.kubernetes.Availability;
 import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.DeploymentAvailability;
 import io.qonnect.testbed.kubernetes.Resource;
 import io.qonnect.testbed.process.Folders;
 import java.io.IOException;
@@ -175,7 +175,7 @@ final class Fleet {
 
     /** Returns the clusters of each available Deployment of a namespace. */
     Map<String, Set<String>> available(String namespace) {
-        return deployments(namespace, Availability::isAvailable);
+        return deployments(namespace, DeploymentAvailability::isAvailable);
     }
 
     /** Returns the clusters of each Deployment of a namespace. */

@@ -9,7 +9,7 @@ import io.qonnect.testbed.federation.ClusterKind;
 import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.federation.Federation;
 import io.qonnect.testbed.federation.FederationOptions;
-import io.qonnect.testbed.kubernetes.Availability;
+import io.qonnect.testbed.kubernetes.DeploymentAvailability;
 import io.qonnect.testbed.kubernetes.Resource;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -71,8 +71,8 @@ final class FirstApplication {
                 assertThat(code).as(said.toString()).isZero();
             });
             assertThat(federation.member(CLUSTER).view().get(Resource.DEPLOYMENTS, "hello", "web"))
-                    .hasValueSatisfying(
-                            web -> assertThat(Availability.isAvailable(web)).isTrue());
+                    .hasValueSatisfying(web ->
+                            assertThat(DeploymentAvailability.isAvailable(web)).isTrue());
         }
     }
 }

@@ -2,7 +2,7 @@ package io.qonnect.it.real;
 
 import io.qonnect.testbed.federation.Federation;
 import io.qonnect.testbed.federation.PaperCluster;
-import io.qonnect.testbed.kubernetes.Availability;
+import io.qonnect.testbed.kubernetes.DeploymentAvailability;
 import io.qonnect.testbed.kubernetes.Resource;
 import io.qonnect.testbed.traffic.Traffic;
 import io.qonnect.testbed.traffic.TrafficSummary;
@@ -52,7 +52,7 @@ final class BookinfoTraffic implements AutoCloseable {
                         .member(cluster)
                         .view()
                         .get(Resource.DEPLOYMENTS, "bookinfo", deployment)
-                        .filter(Availability::isAvailable)
+                        .filter(DeploymentAvailability::isAvailable)
                         .isPresent())
                 .toList();
     }

@@ -11,7 +11,7 @@ import io.qonnect.it.testbed.NeedsTools;
 import io.qonnect.kb.access.kafka.KafkaAccess;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.kb.topic.kafka.TopicAdmin;
-import io.qonnect.testbed.kubernetes.Availability;
+import io.qonnect.testbed.kubernetes.DeploymentAvailability;
 import io.qonnect.testbed.kubernetes.Resource;
 import io.qonnect.testbed.process.Proc;
 import java.io.PrintWriter;
@@ -112,8 +112,8 @@ class SecuredIT {
                 .isZero();
 
         assertThat(guarded.member().view().get(Resource.DEPLOYMENTS, "shop", "web"))
-                .hasValueSatisfying(
-                        web -> assertThat(Availability.isAvailable(web)).isTrue());
+                .hasValueSatisfying(web ->
+                        assertThat(DeploymentAvailability.isAvailable(web)).isTrue());
         assertThat(runAs("operator", "doctor")).as(() -> out.toString()).isZero();
     }
 

@@ -9,8 +9,8 @@ import io.qonnect.testbed.NodeSpec;
 import io.qonnect.testbed.Progress;
 import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.etcd.Etcd;
-import io.qonnect.testbed.kubernetes.Availability;
 import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.DeploymentAvailability;
 import io.qonnect.testbed.kubernetes.KubeCluster;
 import io.qonnect.testbed.kubernetes.KubeOptions;
 import io.qonnect.testbed.kubernetes.PodBehaviour;
@@ -79,9 +79,9 @@ class KubeClusterIT {
             view.create(Resource.DEPLOYMENTS, Workload.NAMESPACE, Workload.deployment("web", 3, "", "red"));
             await().atMost(Duration.ofSeconds(30)).until(() -> Workload.available(view, "web") == 3);
 
-            await().until(() -> watch.history().stream().anyMatch(Availability::isAvailable));
+            await().until(() -> watch.history().stream().anyMatch(DeploymentAvailability::isAvailable));
             RecordedChange first = watch.history().stream()
-                    .filter(Availability::isAvailable)
+                    .filter(DeploymentAvailability::isAvailable)
                     .findFirst()
                     .orElseThrow();
             assertThat(Duration.ofNanos(first.nanos() - created)).isGreaterThan(PodBehaviour.USUAL.startMin());

@@ -19,7 +19,7 @@ final class HelmTemplate {
             boolean isWrong = found.list().stream().anyMatch(p -> p.line() == number || p.line() == number + 1);
             if (isWrong && !words.stripLeading().startsWith("#") && action.find()) {
                 return Optional.of(new Problem(
-                        Codes.YAML_SYNTAX,
+                        SyntaxCodes.YAML_SYNTAX,
                         "",
                         line,
                         action.start() + 1,

@@ -17,7 +17,7 @@ final class KubectlDifferences {
         Optional<String> name = CoreSchema.isPlainText(key) ? Optional.of(key) : KubectlScalars.key(key);
         if (name.filter(key::equals).isEmpty()) {
             tree.add(
-                    Codes.YAML_KEY,
+                    SyntaxCodes.YAML_KEY,
                     line,
                     column,
                     name.map(n -> "is a field that kubectl reads as " + SafeText.quoted(n))
@@ -34,7 +34,7 @@ final class KubectlDifferences {
         int from = start.getPointer();
         if (event.getValue().isEmpty() && event.isPlain() && isBehindAWord(text, from) && tree.isInManifest()) {
             tree.add(
-                    Codes.YAML_SYNTAX,
+                    SyntaxCodes.YAML_SYNTAX,
                     line,
                     column,
                     "ends with a colon right before " + SafeText.quoted(Character.toString(text[from])),
@@ -49,7 +49,7 @@ final class KubectlDifferences {
         }
         if (at < end && tree.isInManifest()) {
             tree.add(
-                    Codes.ENCODING,
+                    SyntaxCodes.ENCODING,
                     line,
                     column,
                     String.format("has a text with the character U+%04X", text[at]),

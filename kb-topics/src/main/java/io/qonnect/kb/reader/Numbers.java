@@ -14,7 +14,7 @@ final class Numbers {
         boolean leadingZero = LEADING_ZERO.matcher(text).matches();
         Matcher octal = OCTAL.matcher(text);
         tree.add(
-                Codes.NUMBER,
+                SyntaxCodes.NUMBER,
                 line,
                 column,
                 "is " + SafeText.plain(text),

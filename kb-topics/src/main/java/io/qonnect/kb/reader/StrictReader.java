@@ -56,7 +56,7 @@ public final class StrictReader {
     private static List<LocatedValue> read(byte[] bytes, int mostDocuments, Region manifests, Problems problems) {
         if (bytes.length > LIMIT) {
             problems.add(document(
-                    Codes.TOO_LARGE,
+                    SyntaxCodes.TOO_LARGE,
                     "is " + bytes.length + " bytes long",
                     "at most " + LIMIT + " bytes are read",
                     "Make it smaller"));
@@ -69,7 +69,7 @@ public final class StrictReader {
         long lines = text.get().chars().filter(c -> c == '\n').count();
         if (lines > MOST_LINES) {
             problems.add(document(
-                    Codes.TOO_LARGE,
+                    SyntaxCodes.TOO_LARGE,
                     "has " + lines + " lines",
                     "at most " + MOST_LINES + " lines are read",
                     "Make it smaller"));
@@ -105,7 +105,7 @@ public final class StrictReader {
 
     private static void checkDocuments(List<LocatedValue> documents, boolean mayGrow, Problems problems) {
         if (documents.isEmpty()) {
-            problems.add(document(Codes.EMPTY, "is empty", "it must hold a value", "Write the document"));
+            problems.add(document(SyntaxCodes.EMPTY, "is empty", "it must hold a value", "Write the document"));
         }
         if (mayGrow) {
             long out = 0;
@@ -115,7 +115,7 @@ public final class StrictReader {
             }
             if (out > LIMIT) {
                 problems.add(document(
-                        Codes.TOO_LARGE,
+                        SyntaxCodes.TOO_LARGE,
                         (counted < documents.size() ? "is more than " : "is ") + out + " bytes long as JSON",
                         "at most " + LIMIT + " bytes are taken",
                         "Make it smaller"));

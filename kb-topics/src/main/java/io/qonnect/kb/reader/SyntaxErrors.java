@@ -25,14 +25,14 @@ final class SyntaxErrors {
             found = "the line is a code fence of Markdown";
             fix = "Remove the lines with ```";
         }
-        return new Problem(Codes.YAML_SYNTAX, "", line, column, "is not YAML here: " + found, ALLOWED, fix);
+        return new Problem(SyntaxCodes.YAML_SYNTAX, "", line, column, "is not YAML here: " + found, ALLOWED, fix);
     }
 
     /** Describes a character that YAML does not allow; its first occurrence is the one that the parser refused. */
     static Problem ofCharacter(String text, int codePoint) {
         String before = text.substring(0, Math.max(0, text.indexOf(codePoint)));
         return new Problem(
-                Codes.YAML_SYNTAX,
+                SyntaxCodes.YAML_SYNTAX,
                 "",
                 (int) before.chars().filter(c -> c == '\n').count() + 1,
                 before.length() - before.lastIndexOf('\n'),

@@ -37,7 +37,7 @@ final class TextDecoder {
             int line = (int) before.chars().filter(c -> c == '\n').count() + 1;
             int column = before.length() - before.lastIndexOf('\n');
             problems.add(new Problem(
-                    Codes.ENCODING,
+                    SyntaxCodes.ENCODING,
                     "",
                     line,
                     column,

@@ -88,7 +88,7 @@ final class TreeBuilder {
     private boolean isTooDeep(int levels, int line, int column) {
         if (levels > 0 && open.size() + levels > DEPTH) {
             stop(
-                    Codes.TOO_DEEP,
+                    SyntaxCodes.TOO_DEEP,
                     line,
                     column,
                     "is nested deeper than " + DEPTH + " levels",
@@ -113,7 +113,7 @@ final class TreeBuilder {
         Place first = open.element().key(key, new Place(line, column));
         if (first != null) {
             add(
-                    Codes.YAML_DUPLICATE_KEY,
+                    SyntaxCodes.YAML_DUPLICATE_KEY,
                     line,
                     column,
                     "is given twice, on line " + first.line() + " and on line " + line,
@@ -147,7 +147,7 @@ final class TreeBuilder {
             return;
         }
         add(
-                Codes.YAML_MERGE_KEY,
+                SyntaxCodes.YAML_MERGE_KEY,
                 place.line(),
                 place.column(),
                 "has a merge key that names no object",
@@ -186,7 +186,7 @@ final class TreeBuilder {
         copied += size.characters();
         if (copied > StrictReader.LIMIT) {
             stop(
-                    Codes.TOO_LARGE,
+                    SyntaxCodes.TOO_LARGE,
                     line,
                     column,
                     "is too long once its aliases are written out",
@@ -209,7 +209,7 @@ final class TreeBuilder {
     private Place value(JsonNode value, int line, int column) {
         if (++values > VALUES && !stopped) {
             stop(
-                    Codes.TOO_MANY_VALUES,
+                    SyntaxCodes.TOO_MANY_VALUES,
                     line,
                     column,
                     "is one value too many",
@@ -235,7 +235,7 @@ final class TreeBuilder {
                 i++;
             } else if (c == 0 || Character.isSurrogate(c)) {
                 add(
-                        Codes.ENCODING,
+                        SyntaxCodes.ENCODING,
                         line,
                         column,
                         "holds " + SafeText.quoted(String.valueOf(c)),

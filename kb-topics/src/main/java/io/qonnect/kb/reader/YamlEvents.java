@@ -92,7 +92,7 @@ final class YamlEvents {
         event.getSpecVersion()
                 .filter(v -> v.getMajor() != 1 || v.getMinor() != 2)
                 .ifPresent(v -> tree.add(
-                        Codes.YAML_VERSION,
+                        SyntaxCodes.YAML_VERSION,
                         line(event),
                         column(event),
                         "says YAML " + v.getMajor() + "." + v.getMinor(),
@@ -113,7 +113,7 @@ final class YamlEvents {
             return;
         }
         tree.add(
-                Codes.YAML_DOCUMENTS,
+                SyntaxCodes.YAML_DOCUMENTS,
                 startLine,
                 startColumn,
                 "is document number " + (mostDocuments + 1) + " of the text",
@@ -187,7 +187,7 @@ final class YamlEvents {
             refuseKey(line, column, "is missing");
         } else if (merges) {
             tree.add(
-                    Codes.YAML_MERGE_KEY,
+                    SyntaxCodes.YAML_MERGE_KEY,
                     line,
                     column,
                     "is a merge key",
@@ -206,7 +206,7 @@ final class YamlEvents {
         boolean isInManifest = tree.isInManifest();
         if (!isInManifest || value.isEmpty()) {
             tree.add(
-                    Codes.YAML_ALIAS,
+                    SyntaxCodes.YAML_ALIAS,
                     line,
                     column,
                     "holds the alias " + SafeText.quoted("*" + name),
@@ -231,7 +231,7 @@ final class YamlEvents {
         event.getAnchor()
                 .filter(anchor -> !tree.isInManifest())
                 .ifPresent(anchor -> tree.add(
-                        Codes.YAML_ALIAS,
+                        SyntaxCodes.YAML_ALIAS,
                         line(event),
                         column(event),
                         "holds the anchor " + SafeText.quoted("&" + anchor.getValue()),
@@ -245,7 +245,7 @@ final class YamlEvents {
 
     private void refuseTag(Event event, String tag) {
         tree.add(
-                Codes.YAML_TAG,
+                SyntaxCodes.YAML_TAG,
                 line(event),
                 column(event),
                 "holds the tag " + SafeText.quoted(tag),
@@ -254,7 +254,13 @@ final class YamlEvents {
     }
 
     private void refuseKey(int line, int column, String found) {
-        tree.add(Codes.YAML_KEY, line, column, "has a key that " + found, "keys must be text", "Write the key as text");
+        tree.add(
+                SyntaxCodes.YAML_KEY,
+                line,
+                column,
+                "has a key that " + found,
+                "keys must be text",
+                "Write the key as text");
     }
 
     private static int line(Event event) {

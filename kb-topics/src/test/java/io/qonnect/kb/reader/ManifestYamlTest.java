@@ -132,7 +132,7 @@ class ManifestYamlTest {
     void refusesTabsThatIndentAsKubectlDoes(String text) {
         assertThat(StrictReader.readAll(text.getBytes(StandardCharsets.UTF_8)).problems())
                 .extracting(Problem::code)
-                .containsExactly(Codes.YAML_SYNTAX);
+                .containsExactly(SyntaxCodes.YAML_SYNTAX);
     }
 
     @ParameterizedTest

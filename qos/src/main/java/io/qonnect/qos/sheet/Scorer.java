@@ -40,7 +40,7 @@ public final class Scorer {
         List<ScoredCluster> ranked = method.map(m ->
                         ClusterRanking.run(selection.feasible(), request.spec().qos(), m))
                 .orElse(List.of());
-        return Listing.of(
+        return SheetListing.of(
                 component.name(),
                 ranked,
                 selection.rejected(),

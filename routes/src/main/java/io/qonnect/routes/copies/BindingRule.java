@@ -8,7 +8,7 @@ import io.qonnect.kb.decision.Pending;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.routes.connectivity.values.PlaceholderHosts;
-import io.qonnect.routes.selection.Selector;
+import io.qonnect.routes.selection.ClusterSelector;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -88,7 +88,7 @@ final class BindingRule {
         ScoreSheet sheet = draft.input.usableSheet();
         ComponentScores scores =
                 sheet == null ? null : sheet.component(consumer.component).orElse(null);
-        if (scores == null || Selector.excluded(scores, consumer.cluster) != null) {
+        if (scores == null || ClusterSelector.excluded(scores, consumer.cluster) != null) {
             return false;
         }
         Pending pending = draft.pending.get(consumer.component);

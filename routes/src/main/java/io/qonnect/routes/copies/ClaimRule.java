@@ -6,8 +6,8 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Pending;
 import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.routes.selection.ClusterSelector;
 import io.qonnect.routes.selection.Pick;
-import io.qonnect.routes.selection.Selector;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -169,7 +169,7 @@ final class ClaimRule {
         if (!draft.input.facts().state(home).heard()) {
             return home + " is " + draft.input.facts().state(home);
         }
-        String excluded = Selector.excluded(scores, home);
+        String excluded = ClusterSelector.excluded(scores, home);
         return excluded == null ? pick.refused().getOrDefault(home, home + " cannot run it now") : excluded;
     }
 }

@@ -7,11 +7,11 @@ import io.qonnect.kb.decision.Extent;
 import io.qonnect.kb.score.Candidate;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.routes.selection.ClusterSelector;
 import io.qonnect.routes.selection.CurrentPlace;
 import io.qonnect.routes.selection.EarlierAttempts;
 import io.qonnect.routes.selection.Pick;
 import io.qonnect.routes.selection.RemainingCapacity;
-import io.qonnect.routes.selection.Selector;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -196,8 +196,8 @@ final class PlaceRule {
                 : null;
     }
 
-    Selector selector(ComponentSpec component, ComponentScores scores) {
-        return new Selector(
+    ClusterSelector selector(ComponentSpec component, ComponentScores scores) {
+        return new ClusterSelector(
                 component,
                 scores,
                 room,

@@ -1,6 +1,6 @@
 package io.qonnect.routes.kafka;
 
-import io.qonnect.kb.access.kafka.Refusal;
+import io.qonnect.kb.access.kafka.AccessRefusal;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.routes.lead.Input;
@@ -130,8 +130,8 @@ public final class DecisionLogWriter implements Adapters.Log, AutoCloseable {
             ready = producer;
             producer.partitionsFor(Topics.DECISIONS);
         } catch (KafkaException e) {
-            LOG.warn("The producer of the decision log cannot connect. why={}", Refusal.why(e));
-            if (ready != null && Refusal.of(e).isPresent()) {
+            LOG.warn("The producer of the decision log cannot connect. why={}", AccessRefusal.why(e));
+            if (ready != null && AccessRefusal.of(e).isPresent()) {
                 ready.close(Duration.ZERO); // the producer would never request its id again: KAFKA-20237
                 ready = null;
             }

@@ -1,7 +1,7 @@
 package io.qonnect.routes.kafka;
 
 import io.qonnect.kb.access.LogThrottle;
-import io.qonnect.kb.access.kafka.Refusal;
+import io.qonnect.kb.access.kafka.AccessRefusal;
 import io.qonnect.kb.record.UnreadableRecord;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.kb.topic.kafka.FromStart;
@@ -174,7 +174,7 @@ public final class InputReader implements Adapters.Inputs, AutoCloseable {
                 }
                 submit(() -> assign(listings));
             } else {
-                String why = Refusal.why(failure);
+                String why = AccessRefusal.why(failure);
                 boolean first = unreachable.compareAndSet(false, true);
                 if (throttle.isDue(why, System.nanoTime()) || first) {
                     LOG.warn("Kafka does not answer. reader={} why={}", share, why);
@@ -232,7 +232,7 @@ public final class InputReader implements Adapters.Inputs, AutoCloseable {
         }
         var unused = answer.all().whenComplete((all, failure) -> {
             if (failure != null && !closed) {
-                LOG.warn("The end offset of an input topic is unknown; retrying. why={}", Refusal.why(failure));
+                LOG.warn("The end offset of an input topic is unknown; retrying. why={}", AccessRefusal.why(failure));
                 var unusedLater = topics.schedule(
                         () -> submit(() -> {
                             if (of == term || of == start || of == silences) {

@@ -3,7 +3,7 @@ package io.qonnect.routes.kafka;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Metrics;
 import io.qonnect.kb.access.LogThrottle;
-import io.qonnect.kb.access.kafka.Refusal;
+import io.qonnect.kb.access.kafka.AccessRefusal;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.kb.topic.kafka.GroupBacklog;
 import java.util.List;
@@ -86,7 +86,7 @@ public final class StreamsLag implements AutoCloseable {
             assess.measured(GroupBacklog.read(admin, Topics.ASSESS_GROUP));
         } catch (ExecutionException failed) {
             Stream.of(intake, score, assess).forEach(Stage::unknown);
-            String why = Refusal.why(failed);
+            String why = AccessRefusal.why(failed);
             if (throttle.isDue(why, System.nanoTime())) {
                 LOG.warn(
                         "The lag of Streams cannot be measured; a lead needs the rights of `qonnect acls lead`. why={}",

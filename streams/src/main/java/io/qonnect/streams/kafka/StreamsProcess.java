@@ -1,6 +1,6 @@
 package io.qonnect.streams.kafka;
 
-import io.qonnect.kb.access.kafka.Refusal;
+import io.qonnect.kb.access.kafka.AccessRefusal;
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.topic.TopicFinding;
 import io.qonnect.kb.topic.TopicSpec;
@@ -94,7 +94,7 @@ public final class StreamsProcess implements AutoCloseable {
      */
     static KafkaStreams watched(String id, KafkaStreams streams, Readiness readiness) {
         streams.setUncaughtExceptionHandler(e -> {
-            Refusal.of(e)
+            AccessRefusal.of(e)
                     .ifPresentOrElse(
                             why -> LOG.error("A Kafka Streams application failed application={} reason={}", id, why),
                             () -> LOG.error("A stream thread failed and its application stops application={}", id, e));

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
  */
 final class MeasurementConditions implements AutoCloseable {
     private final Target target;
-    private final String loadBefore = Machine.load();
+    private final String loadBefore = MachineDescription.load();
     private final Map<String, Object> floors;
     private HiccupMeter hiccups;
 
@@ -36,11 +36,11 @@ final class MeasurementConditions implements AutoCloseable {
         report.put("floors", floors);
         Map<String, Object> load = new LinkedHashMap<>();
         load.put("before", loadBefore);
-        load.put("after", Machine.load());
+        load.put("after", MachineDescription.load());
         load.put("hiccups", hiccups.sample().summary());
         report.put("load", load);
-        report.put("versions", Machine.versions());
-        report.put("conditions", Machine.conditions(target));
+        report.put("versions", MachineDescription.versions());
+        report.put("conditions", MachineDescription.conditions(target));
     }
 
     @Override

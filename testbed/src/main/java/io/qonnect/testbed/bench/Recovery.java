@@ -6,7 +6,7 @@ import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.testbed.bench.load.OpenLoop;
 import io.qonnect.testbed.bench.load.SmallApps;
 import io.qonnect.testbed.bench.observe.AgentWrites;
-import io.qonnect.testbed.bench.observe.Availability;
+import io.qonnect.testbed.bench.observe.AvailabilityHistory;
 import io.qonnect.testbed.bench.observe.MemberWatcher;
 import io.qonnect.testbed.bench.observe.NotMeasured;
 import io.qonnect.testbed.bench.observe.ObservedObject;
@@ -120,7 +120,7 @@ public final class Recovery {
         return changedAt.values().stream().mapToLong(at -> now - at).min().orElse(0);
     }
 
-    private boolean isSettled(Availability history) {
+    private boolean isSettled(AvailabilityHistory history) {
         return objects.stream().allMatch(o -> {
             Set<String> clusters = history.clusters(o);
             return clusters.size() == 1 && history.availableIn(o).equals(clusters);

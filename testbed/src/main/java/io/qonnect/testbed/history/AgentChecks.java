@@ -6,8 +6,8 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.testbed.history.Facts.Known;
-import io.qonnect.testbed.history.Facts.Place;
+import io.qonnect.testbed.history.IndexedHistory.Known;
+import io.qonnect.testbed.history.IndexedHistory.Place;
 import io.qonnect.testbed.history.Violation.Harm;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,7 +31,7 @@ final class AgentChecks {
     private static final String INVENTORY = "/metadata/labels/qonnect.io~1inventory";
 
     private final String cluster;
-    private final Facts facts;
+    private final IndexedHistory facts;
     private final Findings findings;
     private final Map<ComponentKey, List<Given>> commands = new HashMap<>();
 
@@ -47,18 +47,18 @@ final class AgentChecks {
 
     private record Written(ComponentKey owner, Stamp stamp, boolean there) {}
 
-    private AgentChecks(String cluster, Facts facts, Findings findings) {
+    private AgentChecks(String cluster, IndexedHistory facts, Findings findings) {
         this.cluster = cluster;
         this.facts = facts;
         this.findings = findings;
         for (TopicRecord record : facts.records(Topics.commands(cluster))) {
-            Facts.read(record, Command.class)
+            IndexedHistory.read(record, Command.class)
                     .ifPresent(c -> commands.computeIfAbsent(c.component(), k -> new ArrayList<>())
                             .add(new Given(record, c)));
         }
     }
 
-    static void check(Facts facts, Findings findings) {
+    static void check(IndexedHistory facts, Findings findings) {
         Map<String, AgentChecks> byCluster = new HashMap<>();
         for (ApiWrite write : facts.history().writes()) {
             findings.count(write.isDelete() ? "deletes" : "writes", write.accepted() ? 1 : 0);

@@ -26,7 +26,7 @@ final class CopyChecks {
     /** A report with its broker timestamp in ms. */
     private record TimedReport(long at, String cluster, ComponentReport report) {}
 
-    static void check(Facts facts, Findings findings) {
+    static void check(IndexedHistory facts, Findings findings) {
         CopyProtocol protocol = new CopyProtocol(
                 facts, cluster -> facts.has(Topics.reports(cluster)), breach -> add(breach, facts, findings));
         Deque<TimedReport> reports = reports(facts, findings);
@@ -47,12 +47,12 @@ final class CopyChecks {
     }
 
     /** Returns the component reports of all clusters, the oldest first. */
-    private static Deque<TimedReport> reports(Facts facts, Findings findings) {
+    private static Deque<TimedReport> reports(IndexedHistory facts, Findings findings) {
         List<TimedReport> all = new ArrayList<>();
         for (String topic : facts.topics()) {
             Topics.clusterOfReports(topic)
                     .ifPresent(cluster -> facts.records(topic)
-                            .forEach(record -> Facts.read(record, Report.class)
+                            .forEach(record -> IndexedHistory.read(record, Report.class)
                                     .map(Report::component)
                                     .ifPresent(report -> all.add(new TimedReport(record.at(), cluster, report)))));
         }
@@ -75,7 +75,7 @@ final class CopyChecks {
         }
     }
 
-    private static void add(CopyProtocol.Breach breach, Facts facts, Findings findings) {
+    private static void add(CopyProtocol.Breach breach, IndexedHistory facts, Findings findings) {
         Stamp stamp = breach.decision().stamp();
         findings.add(
                 breach.rule() == CopyProtocol.Rule.Succession ? Clause.C7 : Clause.C4,

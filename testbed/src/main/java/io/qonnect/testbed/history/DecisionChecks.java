@@ -1,6 +1,5 @@
 package io.qonnect.testbed.history;
 
-
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.testbed.history.EffectiveLog.Entry;
 import io.qonnect.testbed.history.ReferenceFold.Standing;
@@ -13,15 +12,15 @@ import java.util.Set;
 
 /** Checks clause C4: the terms in the decision log. */
 final class DecisionChecks {
-    private final Facts facts;
+    private final IndexedHistory facts;
     private final Findings findings;
 
-    private DecisionChecks(Facts facts, Findings findings) {
+    private DecisionChecks(IndexedHistory facts, Findings findings) {
         this.facts = facts;
         this.findings = findings;
     }
 
-    static void check(Facts facts, Findings findings) {
+    static void check(IndexedHistory facts, Findings findings) {
         DecisionChecks checks = new DecisionChecks(facts, findings);
         checks.count();
         checks.terms();

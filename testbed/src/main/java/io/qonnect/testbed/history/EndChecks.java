@@ -6,8 +6,8 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.testbed.history.Facts.Place;
 import io.qonnect.testbed.history.History.End;
+import io.qonnect.testbed.history.IndexedHistory.Place;
 import io.qonnect.testbed.history.Violation.Harm;
 import java.time.Instant;
 import java.util.HashMap;
@@ -19,15 +19,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks clauses C8 and C9: the final state, and that nothing changes it any more. */
 final class EndChecks {
-    private final Facts facts;
+    private final IndexedHistory facts;
     private final Findings findings;
 
-    private EndChecks(Facts facts, Findings findings) {
+    private EndChecks(IndexedHistory facts, Findings findings) {
         this.facts = facts;
         this.findings = findings;
     }
 
-    static void check(Facts facts, Findings findings) {
+    static void check(IndexedHistory facts, Findings findings) {
         End end = facts.history().end();
         if (end != null) {
             EndChecks checks = new EndChecks(facts, findings);

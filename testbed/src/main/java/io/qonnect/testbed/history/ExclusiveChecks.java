@@ -9,7 +9,7 @@ import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.testbed.history.EffectiveLog.Entry;
-import io.qonnect.testbed.history.Facts.Place;
+import io.qonnect.testbed.history.IndexedHistory.Place;
 import io.qonnect.testbed.history.Violation.Harm;
 import java.time.Duration;
 import java.util.HashMap;
@@ -28,7 +28,7 @@ final class ExclusiveChecks {
     /** Heartbeats by cluster and broker timestamp in ms. */
     private final Map<String, TreeMap<Long, Heartbeat>> beats = new HashMap<>();
 
-    private ExclusiveChecks(Facts facts, Findings findings) {
+    private ExclusiveChecks(IndexedHistory facts, Findings findings) {
         this.findings = findings;
         for (String topic : facts.topics()) {
             Topics.clusterOfReports(topic)
@@ -37,7 +37,7 @@ final class ExclusiveChecks {
     }
 
     private void note(String cluster, TopicRecord record) {
-        Facts.read(record, Report.class).ifPresent(report -> {
+        IndexedHistory.read(record, Report.class).ifPresent(report -> {
             Heartbeat beat = report.heartbeat();
             if (beat != null) {
                 beats.computeIfAbsent(cluster, c -> new TreeMap<>()).put(record.at(), beat);
@@ -45,7 +45,7 @@ final class ExclusiveChecks {
         });
     }
 
-    static void check(Facts facts, Findings findings) {
+    static void check(IndexedHistory facts, Findings findings) {
         ExclusiveChecks checks = new ExclusiveChecks(facts, findings);
         Map<AppKey, Decision> last = new HashMap<>();
         for (Entry entry : facts.log().effective()) {

@@ -6,7 +6,7 @@ public final class HistoryChecker {
 
     /** Checks every clause for which the history has records. */
     public static Verdict check(History history) {
-        Facts facts = new Facts(history);
+        IndexedHistory facts = new IndexedHistory(history);
         Findings findings = new Findings();
         InboxChecks.check(facts, findings);
         DecisionChecks.check(facts, findings);

@@ -18,17 +18,17 @@ import java.util.Set;
 
 /** Checks clauses C1, C2, C3 and C11: what became of the published specs. */
 final class InboxChecks {
-    private final Facts facts;
+    private final IndexedHistory facts;
     private final Findings findings;
     private final List<TopicRecord> inbox;
 
-    private InboxChecks(Facts facts, Findings findings) {
+    private InboxChecks(IndexedHistory facts, Findings findings) {
         this.facts = facts;
         this.findings = findings;
         this.inbox = facts.records(Topics.SPECS);
     }
 
-    static void check(Facts facts, Findings findings) {
+    static void check(IndexedHistory facts, Findings findings) {
         InboxChecks checks = new InboxChecks(facts, findings);
         checks.acknowledged();
         checks.realTime();
@@ -153,12 +153,12 @@ final class InboxChecks {
         }
         Set<Long> dead = new HashSet<>();
         for (TopicRecord record : facts.records(Topics.deadLetters(Topics.SPECS))) {
-            Facts.read(record, DeadLetter.class).ifPresent(d -> dead.add(d.offset()));
+            IndexedHistory.read(record, DeadLetter.class).ifPresent(d -> dead.add(d.offset()));
         }
         findings.count("dead letters", dead.size());
         Set<Long> accepted = new HashSet<>();
         for (TopicRecord record : facts.records(Topics.APPLICATIONS)) {
-            Facts.read(record, Wish.class).ifPresent(w -> accepted.add(w.generation()));
+            IndexedHistory.read(record, Wish.class).ifPresent(w -> accepted.add(w.generation()));
         }
         Map<String, String> present = new HashMap<>();
         for (TopicRecord record : inbox) {

@@ -9,8 +9,8 @@ import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.placement.Placement;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.testbed.history.EffectiveLog.Entry;
-import io.qonnect.testbed.history.Facts.Known;
-import io.qonnect.testbed.history.Facts.Place;
+import io.qonnect.testbed.history.IndexedHistory.Known;
+import io.qonnect.testbed.history.IndexedHistory.Place;
 import io.qonnect.testbed.history.Violation.Harm;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,15 +22,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks clause C5: {@code placements} and {@code commands.*} against the effective decisions. */
 final class OutputChecks {
-    private final Facts facts;
+    private final IndexedHistory facts;
     private final Findings findings;
 
-    private OutputChecks(Facts facts, Findings findings) {
+    private OutputChecks(IndexedHistory facts, Findings findings) {
         this.facts = facts;
         this.findings = findings;
     }
 
-    static void check(Facts facts, Findings findings) {
+    static void check(IndexedHistory facts, Findings findings) {
         OutputChecks checks = new OutputChecks(facts, findings);
         if (facts.has(Topics.PLACEMENTS)) {
             checks.placements();
@@ -47,7 +47,7 @@ final class OutputChecks {
     private void placements() {
         Map<String, @Nullable Placement> tails = new TreeMap<>();
         for (TopicRecord record : facts.records(Topics.PLACEMENTS)) {
-            Placement placement = Facts.read(record, Placement.class).orElse(null);
+            Placement placement = IndexedHistory.read(record, Placement.class).orElse(null);
             tails.put(String.valueOf(record.key()), placement);
             if (placement != null) {
                 findings.count("placements", 1);
@@ -139,7 +139,7 @@ final class OutputChecks {
         Map<String, String> contents = new HashMap<>();
         Map<ComponentKey, Stamp> highest = new HashMap<>();
         for (TopicRecord record : records) {
-            Command command = Facts.read(record, Command.class).orElse(null);
+            Command command = IndexedHistory.read(record, Command.class).orElse(null);
             tails.put(String.valueOf(record.key()), command);
             if (command == null) {
                 continue;

@@ -21,7 +21,7 @@ public final class TcpProxy implements AutoCloseable {
     private final Gate gate = new Gate();
     private final Map<Direction, Toxic> toxics =
             new ConcurrentHashMap<>(Map.of(Direction.toServer, Toxic.NONE, Direction.toClient, Toxic.NONE));
-    private final Set<Link> links = ConcurrentHashMap.newKeySet();
+    private final Set<ProxyConnection> links = ConcurrentHashMap.newKeySet();
 
     private TcpProxy(ServerSocket listener, int target) {
         this.listener = listener;
@@ -61,8 +61,8 @@ public final class TcpProxy implements AutoCloseable {
         }
         client.setTcpNoDelay(true);
         server.setTcpNoDelay(true);
-        Link link = new Link(client, server);
-        links.removeIf(Link::isClosed);
+        ProxyConnection link = new ProxyConnection(client, server);
+        links.removeIf(ProxyConnection::isClosed);
         links.add(link);
         for (Direction way : Direction.values()) {
             link.carry(way, gate, () -> toxics.getOrDefault(way, Toxic.NONE));
@@ -96,7 +96,7 @@ public final class TcpProxy implements AutoCloseable {
 
     /** Resets all current connections; clients may connect again. */
     public void reset() {
-        links.forEach(Link::reset);
+        links.forEach(ProxyConnection::reset);
     }
 
     @Override
@@ -106,7 +106,7 @@ public final class TcpProxy implements AutoCloseable {
         } catch (IOException e) {
             throw new TestbedException("a proxy cannot be closed", e);
         }
-        links.forEach(Link::close);
+        links.forEach(ProxyConnection::close);
         heal();
     }
 }

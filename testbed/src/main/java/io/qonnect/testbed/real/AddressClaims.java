@@ -65,7 +65,7 @@ final class AddressClaims {
                 return;
             }
             if (Files.exists(MOUNTED) && isEmpty(NAMESPACES)) {
-                Commands.run("umount", NAMESPACES.toString());
+                SystemCommands.run("umount", NAMESPACES.toString());
                 Files.deleteIfExists(NAMESPACES);
             }
             Files.deleteIfExists(MOUNTED);

@@ -43,7 +43,7 @@ final class ClusterSetNames implements AutoCloseable {
     private final Path folder;
     private final Map<String, Member> members = new HashMap<>();
     private final Map<Path, String> written = new HashMap<>();
-    private final ExportedServices exported = new ExportedServices();
+    private final ExportRanking exported = new ExportRanking();
     private final ScheduledExecutorService prober = Executors.newScheduledThreadPool(2, task -> {
         Thread thread = new Thread(task, "cluster-set-probe");
         thread.setDaemon(true);
@@ -193,7 +193,7 @@ final class ClusterSetNames implements AutoCloseable {
         SortedMap<String, List<String>> seen = new TreeMap<>();
         places.forEach((place, names) -> names.forEach((name, addresses) -> {
             List<String> better = seen.computeIfAbsent(name, none -> new ArrayList<>());
-            if (place != ExportedServices.LAST || better.isEmpty()) {
+            if (place != ExportRanking.LAST || better.isEmpty()) {
                 better.addAll(addresses);
             }
         }));

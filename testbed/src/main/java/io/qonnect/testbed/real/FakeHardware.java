@@ -71,8 +71,8 @@ record FakeHardware(Path folder) {
         Path disk = folder.resolve("disk.img");
         if (!Files.exists(disk)) {
             Path next = folder.resolve("disk.new");
-            Commands.run("truncate", "--size=" + (long) (storage * DISK_PER_STORAGE), next.toString());
-            Commands.run(
+            SystemCommands.run("truncate", "--size=" + (long) (storage * DISK_PER_STORAGE), next.toString());
+            SystemCommands.run(
                     List.of("mkfs.ext4", "-q", "-m", "0", "-i", "65536", "-O", "^has_journal", next.toString()), "");
             Files.move(next, disk);
         }

@@ -68,7 +68,7 @@ final class ImageStore {
     }
 
     private static void copy(Path store, Path target) {
-        Commands.run("sh", "-c", COPY, store.toString(), target.toString());
+        SystemCommands.run("sh", "-c", COPY, store.toString(), target.toString());
     }
 
     /** Returns a store with the images of the given archives, based on the store without the last archive. */

@@ -18,7 +18,7 @@ record Machine(String name, String federation, ControlGroups groups) {
     /** Creates a machine with a loopback interface and IP forwarding. */
     static Machine create(String name, String federation, ControlGroups groups) {
         Machine machine = new Machine(name, federation, groups);
-        Commands.run("ip", "netns", "add", name);
+        SystemCommands.run("ip", "netns", "add", name);
         machine.ip("link set lo up");
         machine.run("sh", "-c", "echo 1 >/proc/sys/net/ipv4/ip_forward");
         groups.create(machine.group() + DAEMONS);
@@ -32,14 +32,14 @@ record Machine(String name, String federation, ControlGroups groups) {
 
     /** Runs {@code ip} commands on the machine, such as {@code route add default via 10.0.0.1}. */
     void ip(String... lines) {
-        Commands.run(List.of("ip", "-n", name, "-batch", "-"), String.join("\n", lines) + "\n");
+        SystemCommands.run(List.of("ip", "-n", name, "-batch", "-"), String.join("\n", lines) + "\n");
     }
 
     /** Runs a short command in the machine's network namespace. */
     String run(String... command) {
         List<String> all = new ArrayList<>(List.of("nsenter", "--net=/run/netns/" + name));
         all.addAll(List.of(command));
-        return Commands.run(all, "");
+        return SystemCommands.run(all, "");
     }
 
     /**
@@ -87,7 +87,7 @@ record Machine(String name, String federation, ControlGroups groups) {
     /** Kills all processes on the machine and removes it with its ends of all links. */
     void remove() {
         kill();
-        Commands.run("ip", "netns", "delete", name);
+        SystemCommands.run("ip", "netns", "delete", name);
         groups.remove(group());
     }
 }

@@ -32,7 +32,7 @@ public final class RealCluster implements MemberCluster {
     private static final int POLL_MILLIS = 100;
 
     private final RealNetwork network;
-    private final ClusterNetwork machines;
+    private final ClusterMachines machines;
     private final ControlMachine control;
     private final ClusterView view;
     private final List<RealNode> nodes;
@@ -43,7 +43,7 @@ public final class RealCluster implements MemberCluster {
 
     private RealCluster(
             RealNetwork network,
-            ClusterNetwork machines,
+            ClusterMachines machines,
             ControlMachine control,
             ClusterView view,
             List<RealNode> nodes,
@@ -66,7 +66,7 @@ public final class RealCluster implements MemberCluster {
      */
     public static RealCluster start(
             RealNetwork network, String name, List<NodeSpec> nodes, List<Path> images, Path folder) {
-        ClusterNetwork machines = network.join(name);
+        ClusterMachines machines = network.join(name);
         try {
             return start(network, machines, name, nodes, images, Folders.make(folder.toAbsolutePath()));
         } catch (RuntimeException failed) {
@@ -78,7 +78,7 @@ public final class RealCluster implements MemberCluster {
 
     private static RealCluster start(
             RealNetwork network,
-            ClusterNetwork machines,
+            ClusterMachines machines,
             String name,
             List<NodeSpec> specs,
             List<Path> images,
@@ -129,8 +129,8 @@ public final class RealCluster implements MemberCluster {
     }
 
     private static RealNode node(
-            String cluster, String name, int index, ClusterNetwork machines, ControlMachine control, Path proxy) {
-        Link link = machines.addNode(index, name);
+            String cluster, String name, int index, ClusterMachines machines, ControlMachine control, Path proxy) {
+        NetworkLink link = machines.addNode(index, name);
         ClusterAddresses addresses = machines.addresses();
         NodeFiles files = new NodeFiles(
                 Folders.make(control.folder().resolve("nodes").resolve(name)),

@@ -75,7 +75,7 @@ public final class RealNetwork implements AutoCloseable {
 
     /** Claims the first range that neither another federation nor the host's routes use. */
     private static AddressPlan claim(Path folder) {
-        List<Subnet> routed = routed(Commands.run("ip", "-4", "-o", "route", "show", "table", "all"));
+        List<Subnet> routed = routed(SystemCommands.run("ip", "-4", "-o", "route", "show", "table", "all"));
         for (AddressPlan plan : AddressPlan.all()) {
             if (routed.stream().noneMatch(plan.range()::overlaps) && AddressClaims.take(plan, folder)) {
                 return plan;
@@ -100,11 +100,11 @@ public final class RealNetwork implements AutoCloseable {
 
     private void linkHost() {
         String device = plan.prefix();
-        Commands.run("ip", "link", "add", device, "type", "veth", "peer", "name", "host", "netns", core.name());
+        SystemCommands.run("ip", "link", "add", device, "type", "veth", "peer", "name", "host", "netns", core.name());
         core.ip("addr add " + plan.core() + " peer " + plan.host() + " dev host", "link set host up");
-        Commands.run("ip", "addr", "add", plan.host(), "peer", plan.core(), "dev", device);
-        Commands.run("ip", "link", "set", device, "up");
-        Commands.run("ip", "route", "add", plan.range().toString(), "via", plan.core(), "dev", device);
+        SystemCommands.run("ip", "addr", "add", plan.host(), "peer", plan.core(), "dev", device);
+        SystemCommands.run("ip", "link", "set", device, "up");
+        SystemCommands.run("ip", "route", "add", plan.range().toString(), "via", plan.core(), "dev", device);
     }
 
     /**
@@ -168,7 +168,7 @@ public final class RealNetwork implements AutoCloseable {
     }
 
     /** Creates the machine of a cluster's control plane and links it to the core. */
-    synchronized ClusterNetwork join(String cluster) {
+    synchronized ClusterMachines join(String cluster) {
         int index = 0;
         while (clusters.containsValue(index)) {
             index++;
@@ -177,9 +177,9 @@ public final class RealNetwork implements AutoCloseable {
         clusters.put(cluster, index);
         Machine control = Machine.create(plan.prefix() + "-" + cluster, plan.prefix(), groups);
         String device = "cluster" + index;
-        Link link = Link.create(core, device, plan.core(), control, addresses.control());
+        NetworkLink link = NetworkLink.create(core, device, plan.core(), control, addresses.control());
         core.ip("route add " + addresses.range() + " via " + addresses.control() + " dev " + device);
-        return new ClusterNetwork(addresses, control, link);
+        return new ClusterMachines(addresses, control, link);
     }
 
     /** Removes a cluster whose machines are gone. */
@@ -210,11 +210,11 @@ public final class RealNetwork implements AutoCloseable {
 
     private static void remove(AddressPlan plan, ControlGroups groups) {
         groups.kill(plan.prefix());
-        if (Commands.ask("ip", "link", "show", plan.prefix()).ok()) {
-            Commands.run("ip", "link", "delete", plan.prefix());
+        if (SystemCommands.ask("ip", "link", "show", plan.prefix()).ok()) {
+            SystemCommands.run("ip", "link", "delete", plan.prefix());
         }
         for (String namespace : namespaces(plan)) {
-            Commands.run("ip", "netns", "delete", namespace);
+            SystemCommands.run("ip", "netns", "delete", namespace);
         }
         groups.remove(plan.prefix());
         Folders.delete(resolver(plan));

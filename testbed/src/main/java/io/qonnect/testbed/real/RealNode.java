@@ -55,7 +55,7 @@ public final class RealNode {
     private final String cluster;
     private final String name;
     private final NodeFiles files;
-    private final Link link;
+    private final NetworkLink link;
     private final RealPrograms programs;
     private final Path kubeconfig;
     private final Path proxyKubeconfig;
@@ -65,7 +65,7 @@ public final class RealNode {
             String cluster,
             String name,
             NodeFiles files,
-            Link link,
+            NetworkLink link,
             RealPrograms programs,
             Path kubeconfig,
             Path proxyKubeconfig) {
@@ -234,7 +234,7 @@ public final class RealNode {
         List<String> all = new ArrayList<>(
                 List.of("nsenter", "--mount=/proc/" + process(MOUNTS).pid() + "/ns/mnt"));
         all.addAll(List.of(command));
-        return Commands.run(all, "");
+        return SystemCommands.run(all, "");
     }
 
     /** Imports the images of a {@code docker save} archive from this machine. */

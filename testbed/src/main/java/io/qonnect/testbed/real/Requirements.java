@@ -51,7 +51,7 @@ public final class Requirements {
             return Optional.of("Real nodes need Linux.");
         }
         if (RealPrograms.look("unshare").isPresent()
-                && !Commands.ask("unshare", "--mount", "--net", "true").ok()) {
+                && !SystemCommands.ask("unshare", "--mount", "--net", "true").ok()) {
             return Optional.of("Real nodes need the right to make mounts and network namespaces:"
                     + " run this as root, in a container as a privileged one.");
         }

@@ -40,7 +40,7 @@ record BrokenCluster(String component, String cluster, Tier tier, Way way) {
             return null;
         }
         List<ComponentSpec> components = Bookinfo.components().stream()
-                .filter(c -> !c.name().equals(Users.WITH_DATA))
+                .filter(c -> !c.name().equals(SimUsers.WITH_DATA))
                 .toList();
         ComponentSpec component = components.get(world.engine.random(RANDOM).nextInt(components.size()));
         Tier tier = component.tiers().get(0);

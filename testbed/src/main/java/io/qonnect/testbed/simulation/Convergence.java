@@ -60,7 +60,7 @@ final class Convergence {
     }
 
     /** Checks that the profile published by Assess matches the simulated cluster. */
-    private void profile(SimCluster cluster) {
+    private void profile(SimMember cluster) {
         ClusterProfile profile = world.assess.profiles.get(cluster.name);
         if (profile == null) {
             missing.add("there is no profile of " + cluster.name);
@@ -119,7 +119,7 @@ final class Convergence {
             decision.copies().forEach(c -> known.add(c.component() + " in " + c.cluster()));
             decision.kept().forEach(k -> known.add(k.component() + " in " + k.cluster()));
         }
-        for (SimCluster cluster : world.clusters.values()) {
+        for (SimMember cluster : world.clusters.values()) {
             for (ComponentKey key : cluster.objects.data) {
                 String place = key.component() + " in " + cluster.name;
                 expect(
@@ -202,7 +202,7 @@ final class Convergence {
             missing.add(key + " is pending, and not wanted any more");
             return;
         }
-        for (SimCluster cluster : world.clusters.values()) {
+        for (SimMember cluster : world.clusters.values()) {
             ClusterRegistration registration = world.operators.registration(cluster.name);
             expect(
                     registration.closed()
@@ -315,7 +315,7 @@ final class Convergence {
                 copy.stamp());
     }
 
-    private void member(SimCluster cluster, ComponentKey key, Copy copy) {
+    private void member(SimMember cluster, ComponentKey key, Copy copy) {
         if (!cluster.name.equals(copy.cluster())) {
             expect(!cluster.objects.running.containsKey(key), "%s runs in %s, too", key, cluster.name);
         } else if (cluster.serves(key)) {

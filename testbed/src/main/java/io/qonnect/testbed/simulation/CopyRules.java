@@ -131,7 +131,7 @@ final class CopyRules implements CopyProtocol.Wishes {
         if (!bound || consumer.state() != CopyState.Serving || !consumer.wasAvailable()) {
             return;
         }
-        SimCluster cluster = world.cluster(consumer.cluster());
+        SimMember cluster = world.cluster(consumer.cluster());
         Optional<Stamp> runs = cluster.runsCleanly(app.component(consumer.component()));
         List<Binding> used = runs.map(stamp -> bindings.getOrDefault(place(app, consumer) + "/" + stamp, List.of()))
                 .orElse(List.of());

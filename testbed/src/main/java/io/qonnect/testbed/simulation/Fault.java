@@ -84,7 +84,7 @@ public enum Fault {
         return most;
     }
 
-    /** Whether {@link Nemesis} injects the fault at random times. The other faults have a probability per occasion. */
+    /** Whether {@link FaultInjector} injects the fault at random times. The other faults have a probability per occasion. */
     boolean struck() {
         return struck;
     }

@@ -112,7 +112,7 @@ final class LeadRules {
         Command command = world.log.command(value);
         Violation.unless(
                 command.action() != Command.Action.Run
-                        || command.objects().toString().contains(Users.version(command.generation())),
+                        || command.objects().toString().contains(SimUsers.version(command.generation())),
                 Invariant.S3,
                 "%s at %s is not rendered from generation %d, which it cites",
                 outgoing.key(),

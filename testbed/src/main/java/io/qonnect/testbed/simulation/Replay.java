@@ -32,7 +32,7 @@ final class Replay {
         Map<AppKey, Decision> before = new TreeMap<>(world.checker.fold.decisions());
         long changes = changes();
         world.leads.forEach(SimLead::kill);
-        world.clusters.values().forEach(SimCluster::restartAgent);
+        world.clusters.values().forEach(SimMember::restartAgent);
         world.assess.replay();
         world.score.replay();
         long end = engine.now() + LONGEST_ELECTION;

@@ -30,7 +30,7 @@ final class SimExclusives {
 
     private final World world;
     private final Engine engine;
-    private final SimCluster cluster;
+    private final SimMember cluster;
     private final SimFence fence;
     private final Map<ComponentKey, Workload> workloads = new TreeMap<>();
 
@@ -39,7 +39,7 @@ final class SimExclusives {
 
     private int versions;
 
-    SimExclusives(World world, SimCluster cluster) {
+    SimExclusives(World world, SimMember cluster) {
         this.world = world;
         this.engine = world.engine;
         this.cluster = cluster;

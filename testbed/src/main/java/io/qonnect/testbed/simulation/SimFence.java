@@ -46,14 +46,14 @@ final class SimFence {
         this.engine = engine;
         this.name = name;
         this.stop = stop;
-        keeper = new FenceKeeper(name, SimCluster.HEARTBEAT, engine.now());
+        keeper = new FenceKeeper(name, SimMember.HEARTBEAT, engine.now());
         silenceTimer = new AgentSilenceTimer(FENCE, engine.now());
     }
 
     /** Starts a new agent in place of the old one. */
     void agent(String incarnation) {
         int mine = ++agent;
-        keeper = new FenceKeeper(incarnation, SimCluster.HEARTBEAT, engine.now());
+        keeper = new FenceKeeper(incarnation, SimMember.HEARTBEAT, engine.now());
         turn(mine);
     }
 

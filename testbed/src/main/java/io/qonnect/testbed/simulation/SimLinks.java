@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** The links of one simulated cluster: a model of what its agent applies and reports of them. */
 final class SimLinks {
     private final World world;
-    private final SimCluster cluster;
+    private final SimMember cluster;
 
     /** The links that the cluster has. They survive restarts of the agent. */
     private final Map<AppKey, Links> applied = new TreeMap<>();
@@ -30,7 +30,7 @@ final class SimLinks {
 
     private final Map<AppKey, LinkReport> reported = new TreeMap<>();
 
-    SimLinks(World world, SimCluster cluster) {
+    SimLinks(World world, SimMember cluster) {
         this.world = world;
         this.cluster = cluster;
     }

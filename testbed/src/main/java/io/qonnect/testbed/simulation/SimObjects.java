@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class SimObjects {
     private final World world;
     private final Engine engine;
-    private final SimCluster cluster;
+    private final SimMember cluster;
     private final String name;
 
     /** Running workloads by component. */
@@ -64,7 +64,7 @@ final class SimObjects {
         }
     }
 
-    SimObjects(World world, SimCluster cluster) {
+    SimObjects(World world, SimMember cluster) {
         this.world = world;
         this.engine = world.engine;
         this.cluster = cluster;
@@ -263,7 +263,7 @@ final class SimObjects {
         now.stopping = true;
         now.available = false;
         boolean exclusive = world.users.isExclusive(key.application());
-        engine.after(engine.span(name, 10, exclusive ? 1_000 * Users.GRACE_SECONDS : 200), name + " is gone", () -> {
+        engine.after(engine.span(name, 10, exclusive ? 1_000 * SimUsers.GRACE_SECONDS : 200), name + " is gone", () -> {
             if (exclusive) {
                 world.checker.exclusives.gone(key, name);
             }

@@ -39,13 +39,13 @@ final class World {
     final Engine engine;
     final SimLog log;
     final SimEtcd etcd;
-    final Checker checker;
+    final InvariantChecker checker;
     final Strays strays;
-    final Users users;
+    final SimUsers users;
     final Operators operators;
     final SimAssess assess;
     final SimScore score;
-    final Map<String, SimCluster> clusters = new TreeMap<>();
+    final Map<String, SimMember> clusters = new TreeMap<>();
     final List<SimLead> leads = new ArrayList<>();
 
     /** Whether every lead has a {@link ShadowLead}. True in a quarter of the runs, since it doubles the cost. */
@@ -81,14 +81,14 @@ final class World {
         stateful = engine.chance("stateful", 0.25);
         linked = engine.chance("linked", 0.25);
         etcd = new SimEtcd(engine, settings("lead-1").leaseTtl().toNanos());
-        checker = new Checker(this);
+        checker = new InvariantChecker(this);
         strays = new Strays(this);
-        users = new Users(this);
+        users = new SimUsers(this);
         operators = new Operators(this);
         inputs.addAll(List.of(SimLog.DECISIONS, SimLog.APPLICATIONS, SimLog.CLUSTERS, SimLog.PROFILES, SimLog.SHEETS));
         for (ClusterProfile like : ClusterFactory.profiles(options.clusters())) {
             inputs.add(SimLog.reports(like.cluster()));
-            clusters.put(like.cluster(), new SimCluster(this, like));
+            clusters.put(like.cluster(), new SimMember(this, like));
             operators.register(like);
         }
         clusters.keySet().forEach(c -> inputs.add(SimLog.commands(c)));
@@ -116,7 +116,7 @@ final class World {
         return inputs;
     }
 
-    SimCluster cluster(String name) {
+    SimMember cluster(String name) {
         return Objects.requireNonNull(clusters.get(name), name);
     }
 
@@ -198,12 +198,12 @@ final class World {
         compact();
         users.act();
         users.republishWishes();
-        new Nemesis(this).act();
+        new FaultInjector(this).act();
         engine.runUntil(
                 engine.now() + Duration.ofSeconds(options.faultySeconds()).toNanos());
         faults = false;
         engine.trace(() -> "the faults end");
-        clusters.values().forEach(SimCluster::heal);
+        clusters.values().forEach(SimMember::heal);
         operators.settle();
         engine.runUntil(engine.now() + SETTLING_TIME);
         users.lastWishes();

@@ -65,7 +65,7 @@ public final class HistorySoaker {
                 : ClusterAffinity.ANY;
         try (Recorder recorder = new Recorder(federation.bootstrapServers(), clusters);
                 Publisher publisher = new Publisher(federation.bootstrapServers(), plan.seed(), affinity);
-                Nemesis nemesis = new Nemesis(federation, recorder::lead, publisher::kill, say)) {
+                FaultScriptRunner nemesis = new FaultScriptRunner(federation, recorder::lead, publisher::kill, say)) {
             Stage stage = new Stage(federation, plan, recorder, publisher, nemesis, say);
             stage.injectFaults();
             Instant repaired = Instant.now();
@@ -93,7 +93,7 @@ public final class HistorySoaker {
             SoakPlan plan,
             Recorder recorder,
             Publisher publisher,
-            Nemesis nemesis,
+            FaultScriptRunner nemesis,
             Consumer<String> say) {
 
         /**

@@ -1,6 +1,6 @@
 package io.qonnect.cli.publish.rendering;
 
-import io.qonnect.cli.Commands;
+import io.qonnect.cli.SuggestedCommands;
 import io.qonnect.kb.name.AppKey;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ public record Chart(Path path, List<Path> values, List<String> settings) {
         List<String> remarks = new ArrayList<>(printed.remarks());
         if (files.keySet().removeIf(name -> DEFINITIONS.matcher(name).matches())) {
             remarks.add("Left out: definitions of custom resources. The operators of a cluster install them: helm show"
-                    + " crds " + Commands.word(path.toString()) + " | kubectl apply --server-side -f -");
+                    + " crds " + SuggestedCommands.word(path.toString()) + " | kubectl apply --server-side -f -");
         }
         Map<String, String> again =
                 templates(helm.run("the chart " + path, arguments).output());

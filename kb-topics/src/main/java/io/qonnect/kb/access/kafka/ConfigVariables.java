@@ -43,7 +43,7 @@ final class ConfigVariables {
                         }
                     });
         } catch (KafkaException refused) {
-            problems.add("config.providers cannot be used: " + Refusal.reason(refused) + ".");
+            problems.add("config.providers cannot be used: " + AccessRefusal.reason(refused) + ".");
             return settings;
         }
         List<String> providers = List.of(settings.get(PROVIDERS).split("\\s*,\\s*", -1));

@@ -70,7 +70,7 @@ final class TokenServer {
         } catch (SSLException answered) {
             return Optional.empty();
         } catch (IOException | IllegalArgumentException silent) {
-            return Optional.of(url + " does not answer (" + Refusal.reason(silent) + ")");
+            return Optional.of(url + " does not answer (" + AccessRefusal.reason(silent) + ")");
         }
     }
 }

@@ -2,7 +2,7 @@ package io.qonnect.kb.topic.kafka;
 
 import static java.util.Objects.requireNonNull;
 
-import io.qonnect.kb.access.kafka.Refusal;
+import io.qonnect.kb.access.kafka.AccessRefusal;
 import io.qonnect.kb.topic.TopicCheck;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -81,6 +81,6 @@ final class NewTopics {
         return e.getCause() instanceof InvalidReplicationFactorException few
                 ? "it has too few brokers yet; start the others, or, if there are no more, set"
                         + " offsets.topic.replication.factor of the brokers to their number (" + few.getMessage() + ")"
-                : Refusal.why(e);
+                : AccessRefusal.why(e);
     }
 }

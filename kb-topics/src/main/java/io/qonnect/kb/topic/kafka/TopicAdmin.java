@@ -1,6 +1,6 @@
 package io.qonnect.kb.topic.kafka;
 
-import io.qonnect.kb.access.kafka.Refusal;
+import io.qonnect.kb.access.kafka.AccessRefusal;
 import io.qonnect.kb.topic.ObservedTopic;
 import io.qonnect.kb.topic.TopicCheck;
 import io.qonnect.kb.topic.TopicFinding;
@@ -239,7 +239,8 @@ public final class TopicAdmin {
                 described.put(name, future.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
             } catch (ExecutionException e) {
                 if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
-                    throw new IllegalStateException("Kafka does not describe topic " + name + ": " + Refusal.why(e), e);
+                    throw new IllegalStateException(
+                            "Kafka does not describe topic " + name + ": " + AccessRefusal.why(e), e);
                 }
             } catch (TimeoutException e) {
                 throw late(timeout, e);
@@ -268,7 +269,7 @@ public final class TopicAdmin {
         try {
             return future.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
-            throw new IllegalStateException("A request to Kafka failed: " + Refusal.why(e), e);
+            throw new IllegalStateException("A request to Kafka failed: " + AccessRefusal.why(e), e);
         } catch (TimeoutException e) {
             throw late(timeout, e);
         } catch (InterruptedException e) {

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.fixture.Seeds;
 import io.qonnect.kb.reader.Checks;
-import io.qonnect.kb.reader.Codes;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.reader.SyntaxCodes;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -509,12 +509,12 @@ class ApplicationRefusalTest {
         assertThat(problems(text))
                 .extracting(Problem::code)
                 .containsExactly(
-                        Codes.YAML_DUPLICATE_KEY,
-                        Codes.YAML_ALIAS,
-                        Codes.NUMBER,
+                        SyntaxCodes.YAML_DUPLICATE_KEY,
+                        SyntaxCodes.YAML_ALIAS,
+                        SyntaxCodes.NUMBER,
                         ApplicationCodes.WEIGHTS,
                         Checks.VALUE,
-                        Codes.YAML_TAG);
+                        SyntaxCodes.YAML_TAG);
     }
 
     @Test
@@ -526,13 +526,13 @@ class ApplicationRefusalTest {
 
     @Test
     void refusesBombsAndWhatIsNoObject() {
-        assertThat(only("[".repeat(5000)).code()).isEqualTo(Codes.TOO_DEEP);
+        assertThat(only("[".repeat(5000)).code()).isEqualTo(SyntaxCodes.TOO_DEEP);
         assertThat(only("just text").sentence())
                 .isEqualTo("line 1, column 1: the document is \"just text\"; it must be an object. Write fields under"
                         + " it.");
         assertThat(problems("a: &a [1]\nb: [*a, *a]"))
                 .extracting(Problem::code)
-                .contains(Codes.YAML_ALIAS, Checks.MISSING);
+                .contains(SyntaxCodes.YAML_ALIAS, Checks.MISSING);
     }
 
     @Test

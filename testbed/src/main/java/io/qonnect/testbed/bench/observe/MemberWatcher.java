@@ -16,7 +16,7 @@ import java.util.function.Function;
 public final class MemberWatcher implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
-    private final Availability history = new Availability();
+    private final AvailabilityHistory history = new AvailabilityHistory();
     private final List<ObjectWatch> watches = new ArrayList<>();
     private final Consumer<ObservedObject> listener;
 
@@ -69,7 +69,7 @@ public final class MemberWatcher implements AutoCloseable {
     }
 
     /** Evaluates a function on the history, under its lock. */
-    public <T> T ask(Function<Availability, T> question) {
+    public <T> T ask(Function<AvailabilityHistory, T> question) {
         lock.lock();
         try {
             return question.apply(history);

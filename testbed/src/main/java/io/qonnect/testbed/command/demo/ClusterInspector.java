@@ -1,8 +1,8 @@
 package io.qonnect.testbed.command.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.testbed.kubernetes.Availability;
 import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.DeploymentAvailability;
 import io.qonnect.testbed.kubernetes.Resource;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -59,7 +59,7 @@ final class ClusterInspector {
         workloads.deployments().forEach((component, object) -> {
             if (object.equals(name)) {
                 where.computeIfAbsent(component, c -> new ArrayList<>()).add(cluster);
-                if (!Availability.isAvailable(deployment)) {
+                if (!DeploymentAvailability.isAvailable(deployment)) {
                     problems.add(component + " on " + cluster + " is not available");
                 }
             }

@@ -6,7 +6,7 @@ import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.testbed.bench.Faults;
 import io.qonnect.testbed.bench.Target;
-import io.qonnect.testbed.bench.observe.Availability;
+import io.qonnect.testbed.bench.observe.AvailabilityHistory;
 import io.qonnect.testbed.bench.observe.MemberWatcher;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -267,7 +267,11 @@ final class DemoScenario implements AutoCloseable {
     }
 
     private static void place(
-            Availability history, String component, String object, Map<String, String> now, List<String> problems) {
+            AvailabilityHistory history,
+            String component,
+            String object,
+            Map<String, String> now,
+            List<String> problems) {
         Set<String> clusters = history.clusters(object);
         if (clusters.size() == 1 && history.availableIn(object).equals(clusters)) {
             now.put(component, clusters.iterator().next());

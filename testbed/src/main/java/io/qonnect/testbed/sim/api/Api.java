@@ -64,7 +64,7 @@ public final class Api implements Handler {
             if (reply != null) {
                 reply(request, received, reply, exchange);
             }
-        } catch (Refusal refusal) {
+        } catch (StatusError refusal) {
             reply(request, received, refusal.reply(), exchange);
         }
     }
@@ -80,7 +80,7 @@ public final class Api implements Handler {
     private @Nullable Reply answer(Request request, Exchange exchange) throws IOException, InterruptedException {
         String authorization = request.header("authorization");
         if (!authorization.startsWith(BEARER) || !tokens.contains(authorization.substring(BEARER.length()))) {
-            throw Refusal.unauthorized();
+            throw StatusError.unauthorized();
         }
         List<String> path = Arrays.stream(request.path().split("/", -1))
                 .filter(part -> !part.isEmpty())
@@ -107,7 +107,7 @@ public final class Api implements Handler {
                 path.size() > 2 && path.get(0).equals("api") && path.get(1).equals("v1");
         boolean group = path.size() > 2 && path.get(0).equals("apis") && discovery.group(path.get(1)) != null;
         if (core || group) {
-            throw Refusal.noResource();
+            throw StatusError.noResource();
         }
         return NO_PAGE;
     }
@@ -131,7 +131,7 @@ public final class Api implements Handler {
         if (!target.part().isEmpty() && !target.part().equals("status")) {
             Reply reply = parts.answer(target, request);
             if (reply == null) {
-                throw Refusal.noResource();
+                throw StatusError.noResource();
             }
             return reply;
         }
@@ -141,7 +141,7 @@ public final class Api implements Handler {
             case "PUT" -> updated(target, request);
             case "PATCH" -> patched(target, request);
             case "DELETE" -> deleted(target, request);
-            default -> throw Refusal.notAllowed();
+            default -> throw StatusError.notAllowed();
         };
     }
 
@@ -156,7 +156,7 @@ public final class Api implements Handler {
         }
         Stored found = writes.store().get(target.kind(), target.namespace(), target.name());
         if (found == null) {
-            throw Refusal.notFound(target.kind(), target.name());
+            throw StatusError.notFound(target.kind(), target.name());
         }
         return Reply.json(200, found.bytes());
     }
@@ -164,7 +164,7 @@ public final class Api implements Handler {
     private Reply created(Target target, Request request) {
         if (!target.isCollection()
                 || (target.kind().namespaced() && target.namespace().isEmpty())) {
-            throw Refusal.notAllowed();
+            throw StatusError.notAllowed();
         }
         Stored made = writes.create(target, RequestBody.object(request.body()), Options.of(request));
         return Reply.json(201, made.bytes());
@@ -172,7 +172,7 @@ public final class Api implements Handler {
 
     private Reply updated(Target target, Request request) {
         if (target.isCollection()) {
-            throw Refusal.notAllowed();
+            throw StatusError.notAllowed();
         }
         Stored stored = writes.update(target, RequestBody.object(request.body()), Options.of(request));
         return Reply.json(200, stored.bytes());
@@ -180,7 +180,7 @@ public final class Api implements Handler {
 
     private Reply patched(Target target, Request request) throws IOException {
         if (target.isCollection()) {
-            throw Refusal.notAllowed();
+            throw StatusError.notAllowed();
         }
         String type = request.header("content-type").split(";", 2)[0].strip();
         Options options = Options.of(request);
@@ -202,10 +202,11 @@ public final class Api implements Handler {
                 try {
                     Patches.json(copy, patch);
                 } catch (IllegalArgumentException cannot) {
-                    throw Refusal.of(422, "Invalid", "the server rejected our request due to an error in our request");
+                    throw StatusError.of(
+                            422, "Invalid", "the server rejected our request due to an error in our request");
                 }
             }
-            default -> throw Refusal.of(415, "UnsupportedMediaType", "415: Unsupported Media Type");
+            default -> throw StatusError.of(415, "UnsupportedMediaType", "415: Unsupported Media Type");
         }
         if (!copy.path("metadata").has("resourceVersion")) {
             copy.withObject("/metadata").put("resourceVersion", version);

@@ -76,8 +76,8 @@ final class Deletion {
         }
     }
 
-    private Refusal mismatch(String what, String wanted, String is, String hint) {
-        Refusal refusal = Refusal.about(
+    private StatusError mismatch(String what, String wanted, String is, String hint) {
+        StatusError refusal = StatusError.about(
                 target.kind(),
                 target.name(),
                 409,

@@ -52,8 +52,9 @@ final class Lists {
         }
     }
 
-    static Refusal tooLarge(long wanted, long current) {
-        return Refusal.of(504, "Timeout", "Timeout: Too large resource version: " + wanted + ", current: " + current)
+    static StatusError tooLarge(long wanted, long current) {
+        return StatusError.of(
+                        504, "Timeout", "Timeout: Too large resource version: " + wanted + ", current: " + current)
                 .cause("ResourceVersionTooLarge", "Too large resource version", "")
                 .retryAfter(1);
     }
@@ -62,7 +63,7 @@ final class Lists {
         try {
             return Long.parseUnsignedLong(text);
         } catch (NumberFormatException wrong) {
-            throw Refusal.badRequest("invalid resource version \"" + text + "\"");
+            throw StatusError.badRequest("invalid resource version \"" + text + "\"");
         }
     }
 
@@ -70,7 +71,7 @@ final class Lists {
         try {
             return text == null || text.isEmpty() ? 0 : Integer.parseInt(text);
         } catch (NumberFormatException wrong) {
-            throw Refusal.badRequest("invalid value for " + name);
+            throw StatusError.badRequest("invalid value for " + name);
         }
     }
 
@@ -121,13 +122,14 @@ final class Lists {
         try {
             read = Json.mapper().readTree(Base64.getUrlDecoder().decode(token));
         } catch (IOException | IllegalArgumentException wrong) {
-            throw Refusal.badRequest("continue key is not valid: " + wrong.getMessage());
+            throw StatusError.badRequest("continue key is not valid: " + wrong.getMessage());
         }
         List<Stored> items = snapshot(read.path("snapshot").asLong());
         if (items == null) {
-            throw Refusal.expired("The provided continue parameter is too old to display a consistent list result. You"
-                    + " can start a new list without the continue parameter, or use the continue token in this response"
-                    + " to retrieve the remainder of the results.");
+            throw StatusError.expired(
+                    "The provided continue parameter is too old to display a consistent list result. You"
+                            + " can start a new list without the continue parameter, or use the continue token in this response"
+                            + " to retrieve the remainder of the results.");
         }
         return page(
                 read.path("snapshot").asLong(),

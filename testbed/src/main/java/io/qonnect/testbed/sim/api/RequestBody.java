@@ -20,9 +20,9 @@ final class RequestBody {
                 return object;
             }
         } catch (IOException unreadable) {
-            throw Refusal.badRequest("the body could not be read as JSON: " + unreadable.getMessage());
+            throw StatusError.badRequest("the body could not be read as JSON: " + unreadable.getMessage());
         }
-        throw Refusal.badRequest("the body is not a JSON object");
+        throw StatusError.badRequest("the body is not a JSON object");
     }
 
     /** Does the same as {@link #fit}, with the error messages of server-side apply. */
@@ -32,7 +32,7 @@ final class RequestBody {
             if (kind.is("ConfigMap")
                     && !entry.getValue().isTextual()
                     && !entry.getValue().isNull()) {
-                throw Refusal.plain(
+                throw StatusError.plain(
                         500,
                         "failed to create typed patch object ("
                                 + object.path("metadata").path("namespace").asText() + "/" + target.name() + "; "
@@ -50,7 +50,7 @@ final class RequestBody {
         String version = object.path("apiVersion").asText(kind.apiVersion());
         String name = object.path("kind").asText(kind.name());
         if (!version.equals(kind.apiVersion()) || !name.equals(kind.name())) {
-            throw Refusal.badRequest(name + " in version \"" + version.substring(version.indexOf('/') + 1)
+            throw StatusError.badRequest(name + " in version \"" + version.substring(version.indexOf('/') + 1)
                     + "\" cannot be handled as a " + kind.name() + ": no kind \"" + name
                     + "\" is registered for version \"" + version + "\"");
         }
@@ -60,7 +60,7 @@ final class RequestBody {
         if (kind.namespaced()) {
             String namespace = metadata.path("namespace").asText(target.namespace());
             if (!namespace.isEmpty() && !namespace.equals(target.namespace())) {
-                throw Refusal.badRequest(
+                throw StatusError.badRequest(
                         "the namespace of the provided object does not match the namespace sent on the request");
             }
             metadata.put("namespace", target.namespace());
@@ -70,7 +70,7 @@ final class RequestBody {
         if (!target.isCollection()) {
             String own = metadata.path("name").asText();
             if (!own.isEmpty() && !own.equals(target.name())) {
-                throw Refusal.badRequest("the name of the object (" + own + ") does not match the name on the URL ("
+                throw StatusError.badRequest("the name of the object (" + own + ") does not match the name on the URL ("
                         + target.name() + ")");
             }
             metadata.put("name", target.name());
@@ -87,7 +87,7 @@ final class RequestBody {
             for (Map.Entry<String, JsonNode> entry : object.at(pointer).properties()) {
                 if (!entry.getValue().isTextual() && !entry.getValue().isNull()) {
                     String field = pointer.substring(pointer.lastIndexOf('/') + 1);
-                    throw Refusal.badRequest(kind.name() + " in version \"" + kind.version()
+                    throw StatusError.badRequest(kind.name() + " in version \"" + kind.version()
                             + "\" cannot be handled as a " + kind.name() + ": json: cannot unmarshal "
                             + entry.getValue().getNodeType().toString().toLowerCase(java.util.Locale.ROOT)
                             + " into Go struct field " + kind.name() + "." + field + " of type string");

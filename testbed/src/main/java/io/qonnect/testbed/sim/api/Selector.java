@@ -61,7 +61,7 @@ final class Selector {
         } else if (part.matches("[-A-Za-z0-9_./]+")) {
             conditions.add(o -> label(o, part) != null);
         } else {
-            throw Refusal.badRequest("unable to parse requirement: " + part);
+            throw StatusError.badRequest("unable to parse requirement: " + part);
         }
     }
 
@@ -73,7 +73,7 @@ final class Selector {
     private void field(String part) {
         Matcher equality = EQUALITY.matcher(part);
         if (!equality.matches()) {
-            throw Refusal.badRequest("invalid selector: '" + part + "'; can't understand '" + part + "'");
+            throw StatusError.badRequest("invalid selector: '" + part + "'; can't understand '" + part + "'");
         }
         String path = "/" + equality.group(1).replace('.', '/');
         String value = equality.group(3).strip();

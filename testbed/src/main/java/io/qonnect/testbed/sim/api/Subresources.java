@@ -27,7 +27,7 @@ final class Subresources {
         }
         Stored live = writes.store().get(target.kind(), target.namespace(), target.name());
         if (live == null) {
-            throw Refusal.notFound(target.kind(), target.name());
+            throw StatusError.notFound(target.kind(), target.name());
         }
         Target whole = new Target(target.kind(), target.namespace(), target.name(), "");
         return switch (target.part()) {

@@ -55,12 +55,12 @@ public final class Troubles {
     private static void apply(Trouble trouble) throws InterruptedException {
         switch (trouble.kind()) {
             case TOO_MANY ->
-                throw Refusal.of(
+                throw StatusError.of(
                                 429,
                                 "TooManyRequests",
                                 "the server has received too many requests and has asked us to try" + " again later")
                         .retryAfter((trouble.millis() + 999) / 1_000);
-            case ERROR -> throw Refusal.of(500, "InternalError", "Internal error occurred: trouble was asked for");
+            case ERROR -> throw StatusError.of(500, "InternalError", "Internal error occurred: trouble was asked for");
             case SLOW -> TimeUnit.MILLISECONDS.sleep(trouble.millis());
             default -> {
                 // handled elsewhere

@@ -3,7 +3,7 @@ package io.qonnect.testbed.sim.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.record.Json;
-import io.qonnect.testbed.sim.api.Refusal.Problem;
+import io.qonnect.testbed.sim.api.StatusError.Problem;
 import io.qonnect.testbed.sim.store.Kind;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -50,7 +50,7 @@ final class Validation {
             validation.byKind();
         }
         if (!validation.problems.isEmpty()) {
-            throw Refusal.invalid(kind, object.path("metadata").path("name").asText(), validation.problems);
+            throw StatusError.invalid(kind, object.path("metadata").path("name").asText(), validation.problems);
         }
     }
 

@@ -91,7 +91,7 @@ final class Watches {
         try {
             return Long.parseUnsignedLong(text);
         } catch (NumberFormatException wrong) {
-            throw Refusal.plain(
+            throw StatusError.plain(
                     500,
                     "resourceVersion: Invalid value: \"" + text + "\": strconv.ParseUint: parsing \"" + text
                             + "\": invalid syntax");
@@ -183,7 +183,7 @@ final class Watches {
     }
 
     private void error(long version) throws IOException {
-        Refusal gone = Refusal.expired("too old resource version: " + version + " (" + store.version() + ")");
+        StatusError gone = StatusError.expired("too old resource version: " + version + " (" + store.version() + ")");
         event("ERROR", Json.bytes(gone.status()));
         exchange.flush();
     }

@@ -57,16 +57,16 @@ public final class Writes {
             named(object);
             String name = object.path("metadata").path("name").asText();
             if (!object.path("metadata").path("resourceVersion").asText().isEmpty()) {
-                throw Refusal.plain(500, "resourceVersion should not be set on objects to be created");
+                throw StatusError.plain(500, "resourceVersion should not be set on objects to be created");
             }
             requireNamespace(target, name);
             boolean exists = store.get(target.kind(), target.namespace(), name) != null;
             if (exists && !options.dryRun()) {
-                throw Refusal.exists(target.kind(), name);
+                throw StatusError.exists(target.kind(), name);
             }
             ObjectNode made = born(target.kind(), object);
             if (exists) {
-                throw Refusal.exists(target.kind(), name);
+                throw StatusError.exists(target.kind(), name);
             }
             if (!target.kind().is("Node") && !target.kind().is("Namespace")) {
                 made.remove(STATUS);
@@ -155,10 +155,10 @@ public final class Writes {
         }
         Stored namespace = store.get(Kinds.NAMESPACE, "", target.namespace());
         if (namespace == null) {
-            throw Refusal.notFound(Kinds.NAMESPACE, target.namespace());
+            throw StatusError.notFound(Kinds.NAMESPACE, target.namespace());
         }
         if (namespace.deleting()) {
-            throw Refusal.forbidden(
+            throw StatusError.forbidden(
                             target.kind(),
                             name,
                             "unable to create new content in namespace " + target.namespace()
@@ -173,7 +173,7 @@ public final class Writes {
     private Stored existing(Target target) {
         Stored live = store.get(target.kind(), target.namespace(), target.name());
         if (live == null) {
-            throw Refusal.notFound(target.kind(), target.name());
+            throw StatusError.notFound(target.kind(), target.name());
         }
         return live;
     }
@@ -208,14 +208,14 @@ public final class Writes {
         JsonNode metadata = wanted.path("metadata");
         String uid = metadata.path("uid").asText();
         if (!uid.isEmpty() && !uid.equals(live.uid())) {
-            throw Refusal.conflict(
+            throw StatusError.conflict(
                     target.kind(),
                     target.name(),
                     "Precondition failed: UID in precondition: " + uid + ", UID in object meta: " + live.uid());
         }
         String version = metadata.path("resourceVersion").asText();
         if (!version.isEmpty() && !version.equals(Long.toString(live.version()))) {
-            throw Refusal.modified(target.kind(), target.name());
+            throw StatusError.modified(target.kind(), target.name());
         }
     }
 
@@ -318,7 +318,7 @@ public final class Writes {
      */
     Applied apply(Target target, ObjectNode config, Options options) {
         if (options.manager() == null || options.manager().isEmpty()) {
-            throw Refusal.about(
+            throw StatusError.about(
                             target.kind(),
                             "",
                             422,
@@ -328,13 +328,13 @@ public final class Writes {
                     .cause("FieldValueRequired", "Required value: is required for apply patch", "fieldManager");
         }
         if (config.path("metadata").has("managedFields")) {
-            throw Refusal.badRequest("metadata.managedFields must be nil");
+            throw StatusError.badRequest("metadata.managedFields must be nil");
         }
         return store.transaction(() -> {
             ObjectNode wanted = RequestBody.fitApplied(target, config);
             Stored live = store.get(target.kind(), target.namespace(), target.name());
             if (live == null && !target.part().isEmpty()) {
-                throw Refusal.notFound(target.kind(), target.name());
+                throw StatusError.notFound(target.kind(), target.name());
             }
             if (live == null) {
                 return new Applied(applyNew(target, wanted, options), true);
@@ -350,7 +350,7 @@ public final class Writes {
     private Stored applyNew(Target target, ObjectNode wanted, Options options) {
         String uid = wanted.path("metadata").path("uid").asText();
         if (!uid.isEmpty()) {
-            throw Refusal.conflict(
+            throw StatusError.conflict(
                     target.kind(),
                     target.name(),
                     "uid mismatch: the provided object specified uid " + uid + ", and no existing object was found");
@@ -380,7 +380,7 @@ public final class Writes {
             managed.write(next);
             return replaced(target, next, live, options);
         } catch (ApplyConflict conflict) {
-            throw Refusal.of(conflict);
+            throw StatusError.of(conflict);
         }
     }
 

@@ -1,6 +1,6 @@
 package io.qonnect.testbed.sim.control;
 
-import io.qonnect.testbed.sim.api.Refusal;
+import io.qonnect.testbed.sim.api.StatusError;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
@@ -77,7 +77,7 @@ final class WorkQueue {
     private void attempt(String name, Runnable task) {
         try {
             task.run();
-        } catch (Refusal refusal) {
+        } catch (StatusError refusal) {
             LOG.debug("refused task={} why={}", name, refusal.getMessage());
             if (refusal.code() != 404 && refusal.code() != 403) {
                 later(AGAIN_MILLIS, name, task);

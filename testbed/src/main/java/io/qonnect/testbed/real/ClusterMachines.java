@@ -4,13 +4,13 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** The machines and links of one cluster: the control plane's machine, which routes, and one machine per node. */
-final class ClusterNetwork {
+final class ClusterMachines {
     private final ClusterAddresses addresses;
     private final Machine control;
-    private final Link uplink;
-    private final Map<Integer, Link> nodes = new HashMap<>();
+    private final NetworkLink uplink;
+    private final Map<Integer, NetworkLink> nodes = new HashMap<>();
 
-    ClusterNetwork(ClusterAddresses addresses, Machine control, Link uplink) {
+    ClusterMachines(ClusterAddresses addresses, Machine control, NetworkLink uplink) {
         this.addresses = addresses;
         this.control = control;
         this.uplink = uplink;
@@ -25,15 +25,15 @@ final class ClusterNetwork {
     }
 
     /** Returns the link to the rest of the federation. */
-    Link uplink() {
+    NetworkLink uplink() {
         return uplink;
     }
 
     /** Creates the machine of a node and links it to the control plane's. */
-    synchronized Link addNode(int index, String name) {
+    synchronized NetworkLink addNode(int index, String name) {
         Machine node = Machine.create(control.name() + "." + name, control.federation(), control.groups());
         String device = "node" + index;
-        Link link = Link.create(control, device, addresses.control(), node, addresses.node(index));
+        NetworkLink link = NetworkLink.create(control, device, addresses.control(), node, addresses.node(index));
         control.ip("route add " + addresses.pods(index) + " via " + addresses.node(index) + " dev " + device);
         if (nodes.isEmpty()) {
             serveBy(index);
@@ -49,7 +49,7 @@ final class ClusterNetwork {
 
     /** Kills all processes on the cluster's machines and removes the machines. */
     synchronized void remove() {
-        nodes.values().forEach(Link::remove);
+        nodes.values().forEach(NetworkLink::remove);
         uplink.remove();
     }
 }

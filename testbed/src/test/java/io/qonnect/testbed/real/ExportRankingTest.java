@@ -7,13 +7,13 @@ import io.qonnect.kb.name.ComponentKey;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class ExportedServicesTest {
+class ExportRankingTest {
     private static final ComponentKey WEB = ComponentKey.parse("shop/shop/web");
     private static final JsonNode SERVICE = ConfigFiles.json("""
         {"metadata": {"name": "web", "namespace": "shop", "labels": {"qonnect.io/application": "shop", "qonnect.io/component": "web"}}}
         """);
 
-    private final ExportedServices exported = new ExportedServices();
+    private final ExportRanking exported = new ExportRanking();
 
     @Test
     void ranksServingClustersFirst() {
@@ -21,7 +21,7 @@ class ExportedServicesTest {
 
         assertThat(exported.place(SERVICE, "new")).isZero();
         assertThat(exported.place(SERVICE, "old")).isOne();
-        assertThat(exported.place(SERVICE, "other")).isEqualTo(ExportedServices.LAST);
+        assertThat(exported.place(SERVICE, "other")).isEqualTo(ExportRanking.LAST);
     }
 
     @Test

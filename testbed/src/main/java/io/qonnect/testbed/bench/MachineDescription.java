@@ -8,8 +8,8 @@ import java.util.Map;
 import org.apache.kafka.common.utils.AppInfoParser;
 
 /** Describes the machine and software versions of a measurement. */
-final class Machine {
-    private Machine() {}
+final class MachineDescription {
+    private MachineDescription() {}
 
     /** Returns the load averages over 1, 5 and 15 minutes; empty if the system has none. */
     static String load() {

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Map;
 
 /** An error response in the form of a Kubernetes {@code Status}. */
-public final class Refusal extends RuntimeException {
+public final class StatusError extends RuntimeException {
     private final int code;
     private final ObjectNode status;
 
-    private Refusal(int code, String reason, String message) {
+    private StatusError(int code, String reason, String message) {
         super(message);
         this.code = code;
         this.status = Json.mapper().createObjectNode();
@@ -31,24 +31,24 @@ public final class Refusal extends RuntimeException {
         }
     }
 
-    static Refusal of(int code, String reason, String message) {
-        return new Refusal(code, reason, message);
+    static StatusError of(int code, String reason, String message) {
+        return new StatusError(code, reason, message);
     }
 
     /** Creates an error without reason and details. */
-    static Refusal plain(int code, String message) {
-        Refusal refusal = new Refusal(code, "", message);
+    static StatusError plain(int code, String message) {
+        StatusError refusal = new StatusError(code, "", message);
         refusal.status.remove(java.util.List.of("reason", "details"));
         return refusal;
     }
 
     /** Creates the error for an unknown resource in a known group. */
-    static Refusal noResource() {
+    static StatusError noResource() {
         return of(404, "NotFound", "the server could not find the requested resource");
     }
 
-    static Refusal about(Kind kind, String name, int code, String reason, String message) {
-        Refusal refusal = new Refusal(code, reason, message);
+    static StatusError about(Kind kind, String name, int code, String reason, String message) {
+        StatusError refusal = new StatusError(code, reason, message);
         ObjectNode details = refusal.details().put("name", name);
         if (!kind.group().isEmpty()) {
             details.put("group", kind.group());
@@ -57,23 +57,23 @@ public final class Refusal extends RuntimeException {
         return refusal;
     }
 
-    static Refusal badRequest(String message) {
+    static StatusError badRequest(String message) {
         return of(400, "BadRequest", message);
     }
 
-    static Refusal unauthorized() {
+    static StatusError unauthorized() {
         return of(401, "Unauthorized", "Unauthorized");
     }
 
-    static Refusal notFound(Kind kind, String name) {
+    static StatusError notFound(Kind kind, String name) {
         return about(kind, name, 404, "NotFound", kind.resource() + " \"" + name + "\" not found");
     }
 
-    static Refusal exists(Kind kind, String name) {
+    static StatusError exists(Kind kind, String name) {
         return about(kind, name, 409, "AlreadyExists", kind.resource() + " \"" + name + "\" already exists");
     }
 
-    static Refusal conflict(Kind kind, String name, String why) {
+    static StatusError conflict(Kind kind, String name, String why) {
         return about(
                 kind,
                 name,
@@ -82,32 +82,33 @@ public final class Refusal extends RuntimeException {
                 "Operation cannot be fulfilled on " + kind.resource() + " \"" + name + "\": " + why);
     }
 
-    static Refusal modified(Kind kind, String name) {
+    static StatusError modified(Kind kind, String name) {
         return conflict(
                 kind,
                 name,
                 "the object has been modified; please apply your changes to the latest version and try again");
     }
 
-    static Refusal forbidden(Kind kind, String name, String why) {
+    static StatusError forbidden(Kind kind, String name, String why) {
         return about(kind, name, 403, "Forbidden", kind.resource() + " \"" + name + "\" is forbidden: " + why);
     }
 
-    static Refusal notAllowed() {
+    static StatusError notAllowed() {
         return of(405, "MethodNotAllowed", "the server does not allow this method on the requested resource");
     }
 
-    static Refusal expired(String message) {
+    static StatusError expired(String message) {
         return of(410, "Expired", message);
     }
 
-    static Refusal invalid(Kind kind, String name, List<Problem> problems) {
+    static StatusError invalid(Kind kind, String name, List<Problem> problems) {
         String text = problems.size() == 1
                 ? problems.get(0).sentence()
                 : "["
                         + String.join(
                                 ", ", problems.stream().map(Problem::sentence).toList()) + "]";
-        Refusal refusal = about(kind, name, 422, "Invalid", kind.qualified() + " \"" + name + "\" is invalid: " + text);
+        StatusError refusal =
+                about(kind, name, 422, "Invalid", kind.qualified() + " \"" + name + "\" is invalid: " + text);
         refusal.details().put("kind", kind.name());
         ArrayNode causes = refusal.details().putArray("causes");
         problems.forEach(p -> causes.addObject()
@@ -117,8 +118,8 @@ public final class Refusal extends RuntimeException {
         return refusal;
     }
 
-    static Refusal of(ApplyConflict conflict) {
-        Refusal refusal = of(409, "Conflict", conflict.sentence());
+    static StatusError of(ApplyConflict conflict) {
+        StatusError refusal = of(409, "Conflict", conflict.sentence());
         ArrayNode causes = refusal.details().putArray("causes");
         conflict.causes()
                 .forEach(c -> causes.addObject()
@@ -128,7 +129,7 @@ public final class Refusal extends RuntimeException {
         return refusal;
     }
 
-    Refusal cause(String reason, String message, String field) {
+    StatusError cause(String reason, String message, String field) {
         details()
                 .withArray("causes")
                 .addObject()
@@ -139,12 +140,12 @@ public final class Refusal extends RuntimeException {
     }
 
     /** Names the kind instead of the resource in the details. */
-    Refusal ofKind(Kind kind) {
+    StatusError ofKind(Kind kind) {
         details().put("kind", kind.name());
         return this;
     }
 
-    Refusal retryAfter(long seconds) {
+    StatusError retryAfter(long seconds) {
         details().put("retryAfterSeconds", seconds);
         return this;
     }

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
  * One connection through a {@link TcpProxy}. Each direction has one reading and one writing thread, so that a delay
  * does not reduce the throughput.
  */
-final class Link {
+final class ProxyConnection {
     private static final int READ_AT_ONCE = 64 * 1024;
     private static final int CHUNKS_UNDER_WAY = 1024;
 
@@ -32,7 +32,7 @@ final class Link {
         }
     }
 
-    Link(Socket client, Socket server) {
+    ProxyConnection(Socket client, Socket server) {
         this.client = client;
         this.server = server;
     }

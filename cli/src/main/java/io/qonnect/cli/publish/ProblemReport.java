@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Formats problems for the user; problems with the same cause are reported once. */
-public final class Refusal {
-    private Refusal() {}
+public final class ProblemReport {
+    private ProblemReport() {}
 
     static Problem ofApplication(String file) {
         return new Problem(

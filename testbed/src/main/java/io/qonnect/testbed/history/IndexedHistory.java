@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A history, parsed and indexed once for all checks. */
-final class Facts implements CopyProtocol.Wishes {
+final class IndexedHistory implements CopyProtocol.Wishes {
     /** The place of a copy: a component in a cluster. */
     record Place(String cluster, ComponentKey component) {
         @Override
@@ -37,7 +37,7 @@ final class Facts implements CopyProtocol.Wishes {
     private final Map<Place, Map<Stamp, Known>> copies = new HashMap<>();
     private final Map<AppKey, TreeMap<Long, Wish>> wishes = new HashMap<>();
 
-    Facts(History history) {
+    IndexedHistory(History history) {
         this.history = history;
         history.records()
                 .forEach(r -> topics.computeIfAbsent(r.topic(), t -> new ArrayList<>())

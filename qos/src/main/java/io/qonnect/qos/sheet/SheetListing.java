@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * that have a copy, and at most {@value #REJECTIONS} rejections, in up to {@value #BYTES} bytes of JSON. Terms are
  * included for the best candidate and the present clusters, then for the next best ones while there is space.
  */
-final class Listing {
+final class SheetListing {
     static final int CANDIDATES = 32;
     static final int REJECTIONS = 8;
     static final int BYTES = 8 * 1024;
@@ -29,7 +29,7 @@ final class Listing {
             .reversed()
             .thenComparing(r -> r.rejection().cluster());
 
-    private Listing() {}
+    private SheetListing() {}
 
     static ComponentScores of(
             String component,

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Cluster {@code grows} has no node and may add some; {@code room} has a free one. */
-class SelectorTest {
+class ClusterSelectorTest {
     private static final Resources POD = new Resources(1_000, 1, 0, 1);
     private static final ComponentSpec WEB =
             new ComponentSpec("web", List.of(), 1, POD, ClusterAffinity.ANY, List.of(), List.of());
@@ -38,7 +38,7 @@ class SelectorTest {
     private Pick place(Candidate... candidates) {
         ComponentScores scores =
                 new ComponentScores("web", List.of(candidates), candidates.length, Map.of(), List.of());
-        return new Selector(WEB, scores, room, new EarlierAttempts(Map.of(), Set.of()), 5).place(false);
+        return new ClusterSelector(WEB, scores, room, new EarlierAttempts(Map.of(), Set.of()), 5).place(false);
     }
 
     private static Candidate candidate(String cluster, double total, int tierRank) {

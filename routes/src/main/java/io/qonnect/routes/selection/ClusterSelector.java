@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * are closed, full or failed. A placed component leaves its cluster only if the cluster became infeasible, if its new
  * request does not fit, if it must leave (as in a drain), or if a better offer exceeds the threshold.
  */
-public final class Selector {
+public final class ClusterSelector {
     private final ComponentSpec component;
     private final ComponentScores scores;
     private final RemainingCapacity room;
@@ -33,7 +33,7 @@ public final class Selector {
      * @param tried results of earlier choices
      * @param minImprovementPercent improvement that a better offer needs to move the component
      */
-    public Selector(
+    public ClusterSelector(
             ComponentSpec component,
             ComponentScores scores,
             RemainingCapacity room,

@@ -6,10 +6,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class CommandsTest {
+class SuggestedCommandsTest {
     @Test
     void suggestsCommandsForTheSelectedFederation() {
-        Commands commands = new Commands("./qonnect", " --context two");
+        SuggestedCommands commands = new SuggestedCommands("./qonnect", " --context two");
         assertThat(commands.of("remove fog-cost")).isEqualTo("./qonnect remove fog-cost --context two");
         assertThat(commands.of("drain fog-cost --wait        # says how far it is"))
                 .isEqualTo("./qonnect drain fog-cost --wait --context two        # says how far it is");
@@ -18,15 +18,15 @@ class CommandsTest {
     @Test
     void quotesArgumentsForShells() throws Exception {
         for (String argument : List.of("apps/x.yaml", "my apps/x", "it's", "$HOME", "a;b", "")) {
-            Process shell = new ProcessBuilder("sh", "-c", "printf %s " + Commands.word(argument)).start();
+            Process shell = new ProcessBuilder("sh", "-c", "printf %s " + SuggestedCommands.word(argument)).start();
             assertThat(new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
                     .isEqualTo(argument);
         }
-        assertThat(Commands.word("apps/x.yaml")).isEqualTo("apps/x.yaml");
+        assertThat(SuggestedCommands.word("apps/x.yaml")).isEqualTo("apps/x.yaml");
     }
 
     @Test
     void addsNoOptionsThatWereNotGiven() {
-        assertThat(new Commands("qonnect", "").of("get apps")).isEqualTo("qonnect get apps");
+        assertThat(new SuggestedCommands("qonnect", "").of("get apps")).isEqualTo("qonnect get apps");
     }
 }

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** Runs short system commands, such as {@code ip}. */
-final class Commands {
+final class SystemCommands {
     /**
      * Result of a command.
      *
@@ -19,7 +19,7 @@ final class Commands {
         }
     }
 
-    private Commands() {}
+    private SystemCommands() {}
 
     /** Runs a command and returns its output; throws with the output if the command fails. */
     static String run(String... command) {

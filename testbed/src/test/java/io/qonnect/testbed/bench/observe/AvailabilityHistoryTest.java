@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-class AvailabilityTest {
-    private final Availability history = new Availability();
+class AvailabilityHistoryTest {
+    private final AvailabilityHistory history = new AvailabilityHistory();
 
     @Test
     void findsNoGapWhenNewCopyStartsFirst() {

@@ -4,15 +4,15 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Injects the timed faults of a run at random intervals, each in proportion to its rate. */
-final class Nemesis {
+final class FaultInjector {
     private static final String RANDOM = "nemesis";
 
     private final World world;
     private final Engine engine;
     private final List<Fault> faults;
-    private final List<SimCluster> clusters;
+    private final List<SimMember> clusters;
 
-    Nemesis(World world) {
+    FaultInjector(World world) {
         this.world = world;
         this.engine = world.engine;
         this.faults = Arrays.stream(Fault.values())
@@ -43,7 +43,7 @@ final class Nemesis {
     }
 
     private void strike(Fault fault) {
-        SimCluster cluster = clusters.get(engine.random(RANDOM).nextInt(clusters.size()));
+        SimMember cluster = clusters.get(engine.random(RANDOM).nextInt(clusters.size()));
         SimLead lead = world.leads.get(engine.random(RANDOM).nextInt(world.leads.size()));
         world.count("fault " + fault);
         engine.trace(() -> "fault " + fault);
@@ -87,7 +87,7 @@ final class Nemesis {
      * cluster are sent before the lead notices the silence. In half of the cases the reports of the cluster arrive
      * again before it receives the later commands.
      */
-    private void cutForLong(SimCluster cluster, long nanos) {
+    private void cutForLong(SimMember cluster, long nanos) {
         cluster.cut(nanos);
         engine.after(engine.span("moment", 0, 300), "a wish", world.users::wishForAny);
         if (engine.chance("moment", 0.5)) {
@@ -101,7 +101,7 @@ final class Nemesis {
         }
     }
 
-    private void open(SimCluster cluster) {
+    private void open(SimMember cluster) {
         if (world.faults()) {
             world.operators.open(cluster.name);
         }

@@ -12,8 +12,8 @@ import java.util.Set;
  * Computes from the histories of its Deployments whether a workload was always available while it moved between
  * clusters.
  */
-public final class Availability {
-    private Availability() {}
+public final class DeploymentAvailability {
+    private DeploymentAvailability() {}
 
     /** Merges the changes of several watches in order of time. */
     public static List<RecordedChange> merge(Collection<WatchRecorder> recorders) {

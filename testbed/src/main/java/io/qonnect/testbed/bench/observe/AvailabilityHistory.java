@@ -12,7 +12,7 @@ import java.util.TreeSet;
  * Records when each Deployment was available in at least one cluster, to prove that a move causes no gap. Not thread
  * safe. Events of one cluster must be passed in order.
  */
-public final class Availability {
+public final class AvailabilityHistory {
     private final Map<String, List<Change>> changes = new TreeMap<>();
     private final Map<String, Map<String, ObservedObject>> present = new TreeMap<>();
 

@@ -1,7 +1,7 @@
 package io.qonnect.kb.reader;
 
 /** Codes of syntax problems, which do not depend on the meaning of a document. */
-public final class Codes {
+public final class SyntaxCodes {
     public static final String TOO_LARGE = "TOO_LARGE";
     public static final String TOO_DEEP = "TOO_DEEP";
     public static final String TOO_MANY_VALUES = "TOO_MANY_VALUES";
@@ -17,5 +17,5 @@ public final class Codes {
     public static final String YAML_DOCUMENTS = "YAML_DOCUMENTS";
     public static final String YAML_VERSION = "YAML_VERSION";
 
-    private Codes() {}
+    private SyntaxCodes() {}
 }

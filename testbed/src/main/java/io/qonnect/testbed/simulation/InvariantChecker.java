@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Checks invariants S1, S4, S5 and S6 during the run, independently of the code under test. */
-final class Checker {
+final class InvariantChecker {
     private final World world;
     final DecisionFold fold = new DecisionFold();
     private final ReferenceFold reference = new ReferenceFold();
@@ -34,7 +34,7 @@ final class Checker {
     final LeadRules leads;
     final SheetRules sheets = new SheetRules();
     final ExclusiveRules exclusives = new ExclusiveRules();
-    final HealthRules health;
+    final LastCopyRules health;
     private long effective;
 
     /** Number of effective decisions before each offset of the decision log. */
@@ -60,11 +60,11 @@ final class Checker {
     /** The last decision in which a component was not wanted in any cluster. */
     private final Map<ComponentKey, Stamp> unwanted = new TreeMap<>();
 
-    Checker(World world) {
+    InvariantChecker(World world) {
         this.world = world;
         copies = new CopyRules(world);
         leads = new LeadRules(world);
-        health = new HealthRules(world);
+        health = new LastCopyRules(world);
     }
 
     /** Returns the decision that a lead builds on: its own last one in this term, or else the one in its fold. */

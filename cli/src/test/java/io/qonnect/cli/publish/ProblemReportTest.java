@@ -10,15 +10,18 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class RefusalTest {
+class ProblemReportTest {
     /** {@code helm template} without a namespace renders every object for {@code default}. */
     @Test
     void reportsCommonCauseOnce() {
-        assertThat(Refusal.sentences(problems(30)))
+        assertThat(ProblemReport.sentences(problems(30)))
                 .hasSize(2)
                 .satisfies(all -> assertThat(all.get(0)).contains("namespace is \"default\""))
                 .satisfies(all -> assertThat(all.get(1)).startsWith("The same applies to 29 more objects, as when"));
-        assertThat(Refusal.sentences(problems(1))).singleElement().asString().contains("namespace is \"default\"");
+        assertThat(ProblemReport.sentences(problems(1)))
+                .singleElement()
+                .asString()
+                .contains("namespace is \"default\"");
     }
 
     private static List<Problem> problems(int objects) {

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * that it is leaving. This is what a controller would do that writes ServiceExports from the topic of placements. A
  * copy that is still being prepared is used only if there is no other.
  */
-final class ExportedServices {
+final class ExportRanking {
     /** Rank of a cluster that exports a Service only if no other cluster does. */
     static final int LAST = Integer.MAX_VALUE;
 

@@ -7,8 +7,8 @@ import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.jspecify.annotations.Nullable;
 
 /** Explains authentication and authorization failures of Kafka clients. */
-public final class Refusal {
-    private Refusal() {}
+public final class AccessRefusal {
+    private AccessRefusal() {}
 
     /** Returns what was refused and how to fix it, as a sentence without full stop; empty for any other failure. */
     public static Optional<String> of(@Nullable Throwable failure) {

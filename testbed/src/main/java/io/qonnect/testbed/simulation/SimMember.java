@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * One member cluster: a model of its agent and its API server. Workloads go on running when the network or the agent is
  * down. Roll-outs keep the old pods until the new ones are available.
  */
-final class SimCluster {
+final class SimMember {
     static final Duration HEARTBEAT = Duration.ofMillis(250);
 
     private final World world;
@@ -50,7 +50,7 @@ final class SimCluster {
     final SimObjects objects;
     final SimLinks links;
 
-    SimCluster(World world, ClusterProfile like) {
+    SimMember(World world, ClusterProfile like) {
         this.world = world;
         this.engine = world.engine;
         this.name = like.cluster();

@@ -9,31 +9,31 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class AvailabilityTest {
+class DeploymentAvailabilityTest {
     private static final long MILLI = 1_000_000;
 
     @Test
     void hasNoGapWhenNewCopyStartsFirst() {
         var history = List.of(seen("a", 0, 0), seen("a", 10, 1), seen("b", 20, 0), seen("b", 30, 1), deleted("a", 40));
-        assertThat(Availability.longestGap(history, 100 * MILLI)).isZero();
+        assertThat(DeploymentAvailability.longestGap(history, 100 * MILLI)).isZero();
     }
 
     @Test
     void measuresGapBetweenOldAndNewCopy() {
         var history = List.of(seen("a", 10, 1), deleted("a", 20), seen("b", 25, 0), seen("b", 50, 2));
-        assertThat(Availability.longestGap(history, 100 * MILLI)).isEqualTo(Duration.ofMillis(30));
+        assertThat(DeploymentAvailability.longestGap(history, 100 * MILLI)).isEqualTo(Duration.ofMillis(30));
     }
 
     @Test
     void countsGapThatNeverEnds() {
         var history = List.of(seen("a", 10, 1), seen("a", 20, 0));
-        assertThat(Availability.longestGap(history, 100 * MILLI)).isEqualTo(Duration.ofMillis(80));
+        assertThat(DeploymentAvailability.longestGap(history, 100 * MILLI)).isEqualTo(Duration.ofMillis(80));
     }
 
     @Test
     void ignoresTimeBeforeFirstStart() {
         var history = List.of(seen("a", 0, 0), seen("a", 90, 1));
-        assertThat(Availability.longestGap(history, 100 * MILLI)).isZero();
+        assertThat(DeploymentAvailability.longestGap(history, 100 * MILLI)).isZero();
     }
 
     @Test
@@ -45,12 +45,12 @@ class AvailabilityTest {
                 new RecordedChange("a", 20 * MILLI, "MODIFIED", going),
                 seen("b", 30, 1),
                 deleted("a", 40));
-        assertThat(Availability.longestGap(history, 100 * MILLI)).isEqualTo(Duration.ofMillis(10));
+        assertThat(DeploymentAvailability.longestGap(history, 100 * MILLI)).isEqualTo(Duration.ofMillis(10));
     }
 
     @Test
     void rejectsHistoryWithoutAvailability() {
-        assertThatThrownBy(() -> Availability.longestGap(List.of(seen("a", 0, 0)), MILLI))
+        assertThatThrownBy(() -> DeploymentAvailability.longestGap(List.of(seen("a", 0, 0)), MILLI))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("nothing was ever available in 1 changes");
     }

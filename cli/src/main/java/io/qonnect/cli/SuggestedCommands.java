@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
  * @param program how this program is called
  * @param connection the options that selected the federation, each with a leading space; empty when none were given
  */
-public record Commands(String program, String connection) {
+public record SuggestedCommands(String program, String connection) {
     /** Quotes an argument for a shell, if necessary. */
     public static String word(String argument) {
         return argument.matches("[\\w./:@%,=+-]+") ? argument : "'" + argument.replace("'", "'\\''") + "'";

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Checks that a lead never gives up the last healthy copy of a component, judged by the reports that this lead has read
  * when it decides.
  */
-final class HealthRules {
+final class LastCopyRules {
     private final World world;
 
     /** Key: lead/cluster/component. The last report that the lead has read. */
@@ -31,7 +31,7 @@ final class HealthRules {
         }
     }
 
-    HealthRules(World world) {
+    LastCopyRules(World world) {
         this.world = world;
     }
 

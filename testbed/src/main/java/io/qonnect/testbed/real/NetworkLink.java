@@ -6,12 +6,12 @@ package io.qonnect.testbed.real;
  * @param upper machine closer to the core
  * @param upperDevice name of the upper machine's interface
  */
-record Link(Machine upper, String upperDevice, Machine lower) {
+record NetworkLink(Machine upper, String upperDevice, Machine lower) {
     private static final String LOWER_DEVICE = "eth0";
 
     /** Connects two machines; the upper one becomes the default gateway of the lower one. */
-    static Link create(Machine upper, String device, String upperAddress, Machine lower, String lowerAddress) {
-        Commands.run(
+    static NetworkLink create(Machine upper, String device, String upperAddress, Machine lower, String lowerAddress) {
+        SystemCommands.run(
                 "ip",
                 "link",
                 "add",
@@ -30,7 +30,7 @@ record Link(Machine upper, String upperDevice, Machine lower) {
                 "addr add " + lowerAddress + " peer " + upperAddress + " dev " + LOWER_DEVICE,
                 "link set " + LOWER_DEVICE + " up",
                 "route add default via " + upperAddress);
-        return new Link(upper, device, lower);
+        return new NetworkLink(upper, device, lower);
     }
 
     /** Removes the link and the lower machine. */

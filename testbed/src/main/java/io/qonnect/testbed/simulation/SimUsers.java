@@ -24,7 +24,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Simulates users who publish, change and delete applications, and Intake, which accepts their specs. */
-final class Users {
+final class SimUsers {
     private static final List<Objective> OBJECTIVES = List.of(Objective.energy, Objective.cost, Objective.performance);
 
     /** Termination grace period of the pods, in seconds. */
@@ -47,7 +47,7 @@ final class Users {
 
     private long generation;
 
-    Users(World world) {
+    SimUsers(World world) {
         this.world = world;
         this.engine = world.engine;
         for (int i = 1; i <= world.options.applications(); i++) {
@@ -138,7 +138,7 @@ final class Users {
                                         .replace(":1.20.3\"", version(generation))
                                         .getBytes(StandardCharsets.UTF_8),
                                 JsonNode.class)
-                        .map(Users::stopsSoon)
+                        .map(SimUsers::stopsSoon)
                         .orElseThrow())
                 .toList();
         return new ComponentSpec(

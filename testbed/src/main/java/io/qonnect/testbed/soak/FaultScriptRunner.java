@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 /**
  * Injects faults into a federation by a script and repairs each after its time. A part that is already down is skipped.
  */
-final class Nemesis implements AutoCloseable {
+final class FaultScriptRunner implements AutoCloseable {
     private static final int ATTEMPTS = 20;
 
     private final Federation federation;
@@ -40,7 +40,7 @@ final class Nemesis implements AutoCloseable {
     }
 
     /** @param lead returns the name of the leading replica */
-    Nemesis(Federation federation, Supplier<String> lead, Runnable killPublisher, Consumer<String> say) {
+    FaultScriptRunner(Federation federation, Supplier<String> lead, Runnable killPublisher, Consumer<String> say) {
         this.federation = federation;
         this.lead = lead;
         this.killPublisher = killPublisher;
