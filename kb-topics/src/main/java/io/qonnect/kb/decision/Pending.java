@@ -22,6 +22,9 @@ public record Pending(String component, Map<String, Integer> reasons, String mes
     /** Reason code: a cluster is too far from that of a connected component, or its distance is unknown. */
     public static final String TOO_FAR = "TooFar";
 
+    /** Reason code: calls between a cluster and that of a connected component would not arrive. */
+    public static final String NO_WAY = "NoWay";
+
     public Pending {
         reasons = reasons == null ? Map.of() : java.util.Collections.unmodifiableMap(new java.util.TreeMap<>(reasons));
     }

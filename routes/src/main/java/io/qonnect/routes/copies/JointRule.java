@@ -14,7 +14,6 @@ import io.qonnect.routes.joint.JointSelector;
 import io.qonnect.routes.joint.Layout;
 import io.qonnect.routes.joint.Member;
 import io.qonnect.routes.joint.Member.Freedom;
-import io.qonnect.routes.selection.ClusterAvailability.Closed;
 import io.qonnect.routes.selection.CurrentPlace;
 import io.qonnect.routes.selection.Pick;
 import java.util.ArrayList;
@@ -33,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * Components that get no place this way go through {@link PlaceRule} afterwards, which records why.
  */
 final class JointRule {
+    private static final Set<String> CONNECTION_CODES = Set.of(Pending.TOO_FAR, Pending.NO_WAY);
+
     private final DecisionDraft draft;
     private final PlanningInput input;
     private final PlaceRule rule;
@@ -109,10 +110,7 @@ final class JointRule {
                 take(open, pick, layout);
             }
         });
-        draft.room.barWith((cluster, component) -> {
-            String tooFar = layout.tooFar(component, cluster);
-            return tooFar == null ? null : new Closed(Pending.TOO_FAR, tooFar);
-        });
+        draft.room.barWith((cluster, component) -> layout.refusal(component, cluster));
         left.forEach(open -> takeAlone(open, layout));
     }
 
@@ -233,11 +231,11 @@ final class JointRule {
         }
         recorder.record(open, pick);
         Pending pending = draft.pending.get(name);
-        if (pending != null && pending.has(Pending.TOO_FAR) && broken == null) {
+        if (pending != null && CONNECTION_CODES.stream().anyMatch(pending::has) && broken == null) {
             open.scores().candidates().stream()
                     .map(c -> draft.room.refuses(c.cluster(), open.component()))
                     .filter(Objects::nonNull)
-                    .filter(closed -> closed.code().equals(Pending.TOO_FAR))
+                    .filter(closed -> CONNECTION_CODES.contains(closed.code()))
                     .findFirst()
                     .filter(closed -> !pending.message().contains(closed.text()))
                     .ifPresent(closed -> draft.pending.put(name, with(pending, closed.text())));

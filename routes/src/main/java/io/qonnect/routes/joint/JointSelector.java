@@ -5,6 +5,7 @@ import io.qonnect.qos.explain.Gain;
 import io.qonnect.routes.connectivity.MissingWays;
 import io.qonnect.routes.joint.Member.Freedom;
 import io.qonnect.routes.selection.ClusterAvailability;
+import io.qonnect.routes.selection.ClusterAvailability.Closed;
 import io.qonnect.routes.selection.CurrentPlace;
 import io.qonnect.routes.selection.Pick;
 import io.qonnect.routes.selection.RemainingCapacity;
@@ -217,7 +218,8 @@ public final class JointSelector {
         if (offer != null) {
             return pick(member, Pick.Kind.Offer, cluster, offer);
         }
-        String broken = present.leave() == null ? before.tooFar(member.name(), present.cluster()) : present.leave();
+        Closed refusal = before.refusal(member.name(), present.cluster());
+        String broken = present.leave() == null && refusal != null ? refusal.text() : present.leave();
         if (broken != null) {
             return pick(member, Pick.Kind.Leave, cluster, broken);
         }

@@ -1,6 +1,8 @@
 package io.qonnect.routes.joint;
 
+import io.qonnect.kb.decision.Pending;
 import io.qonnect.kb.score.Candidate;
+import io.qonnect.routes.selection.ClusterAvailability.Closed;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -50,11 +52,11 @@ public final class Layout {
     }
 
     /** Returns why a component cannot go to a cluster while the others are where they are; null = it can. */
-    public @Nullable String tooFar(String component, String cluster) {
+    public @Nullable Closed refusal(String component, String cluster) {
         return reaches(component, cluster).stream()
                 .filter(Reach::isForbidden)
                 .findFirst()
-                .map(this::text)
+                .map(r -> new Closed(r.whyNoWay() == null ? Pending.TOO_FAR : Pending.NO_WAY, text(r)))
                 .orElse(null);
     }
 

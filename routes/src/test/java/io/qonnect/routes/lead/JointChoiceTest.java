@@ -101,11 +101,10 @@ class JointChoiceTest {
         expose("a", null);
         expose("b", null);
         start(limited(null), ONLY_APART);
-        assertThat(stage.decision().pending())
-                .singleElement()
-                .extracting(Pending::message)
-                .asString()
-                .contains("front in a has no way to back in b");
+        assertThat(stage.decision().pending()).singleElement().satisfies(pending -> {
+            assertThat(pending.reasons()).containsKey(Pending.NO_WAY).doesNotContainKey(Pending.TOO_FAR);
+            assertThat(pending.message()).contains("front in a has no way to back in b");
+        });
 
         expose("b", Exposure.NODES);
         assertThat(places()).containsExactly("back@b", "front@a");
