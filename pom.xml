@@ -176,8 +176,9 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
-        <!-- without nodelay, the JDK's HTTP server in tests delays each response by 40 ms -->
-        <configuration><argLine>@{argLine} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dsun.net.httpserver.nodelay=true</argLine></configuration>
+        <!-- Two JVMs, because most modules wait for the one before them. Without nodelay, the JDK's HTTP server in tests delays each
+             response by 40 ms. -->
+        <configuration><forkCount>2</forkCount><argLine>@{argLine} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dsun.net.httpserver.nodelay=true</argLine></configuration>
       </plugin>
     </plugins>
   </build>

@@ -42,9 +42,8 @@
               <arg value="${java.home}" />
             </exec>
           </target></configuration></execution></executions></plugin>
-      <!-- marked tests run concurrently, and classes run in two JVMs, because many tests mostly wait -->
+      <!-- marked tests run concurrently, because many tests mostly wait -->
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><configuration>
-        <forkCount>2</forkCount>
         <properties><configurationParameters>junit.jupiter.execution.parallel.enabled=true</configurationParameters></properties>
       </configuration></plugin>
     </plugins>
