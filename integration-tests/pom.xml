@@ -33,8 +33,8 @@
         <excludedGroups>${slow.tests}</excludedGroups>
         <properties><configurationParameters>junit.jupiter.execution.parallel.enabled=true</configurationParameters></properties>
       </configuration></plugin>
-      <!-- Integration tests run concurrently, too. Those of the lead measure failover times, so they run only beside each other. The test that
-           measures milliseconds runs alone, and so do those on the shared federation, whose nine clusters use both cores. -->
+      <!-- Integration tests run concurrently, too. Those of the lead have leases of two seconds, so they run only beside tests that mostly
+           wait. Those on the shared federation run alone, because its nine clusters use both cores. -->
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId>
         <!-- By default, the empty namespace of a moved application stays for a minute, which is too long for tests. -->
         <configuration><environmentVariables>
@@ -43,12 +43,11 @@
         <executions>
           <execution><id>default</id><goals><goal>integration-test</goal><goal>verify</goal></goals>
             <configuration><forkCount>${jvms}</forkCount>
-              <excludes><exclude>**/lead/*IT.java</exclude><exclude>**/federation/*IT.java</exclude><exclude>**/real/*IT.java</exclude></excludes></configuration></execution>
+              <excludes><exclude>**/lead/*IT.java</exclude><exclude>**/SimApiServerIT.java</exclude>
+                <exclude>**/federation/*IT.java</exclude><exclude>**/real/*IT.java</exclude></excludes></configuration></execution>
           <execution><id>lead</id><goals><goal>integration-test</goal><goal>verify</goal></goals>
             <configuration><forkCount>${jvms}</forkCount>
-              <includes><include>**/lead/*IT.java</include></includes><excludes><exclude>**/LeaseIT.java</exclude></excludes></configuration></execution>
-          <execution><id>lease</id><goals><goal>integration-test</goal><goal>verify</goal></goals>
-            <configuration><includes><include>**/LeaseIT.java</include></includes></configuration></execution>
+              <includes><include>**/lead/*IT.java</include><include>**/SimApiServerIT.java</include></includes></configuration></execution>
           <execution><id>federation</id><goals><goal>integration-test</goal><goal>verify</goal></goals>
             <configuration><includes><include>**/federation/*IT.java</include></includes></configuration></execution>
           <!-- The shared federation runs until its JVM ends, so clusters with real nodes start in another one. -->
@@ -65,7 +64,7 @@
     <profile><id>named</id><activation><property><name>it.test</name></property></activation>
       <properties><jvms>1</jvms></properties>
       <build><plugins><plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId>
-        <executions><execution><id>lead</id><phase>none</phase></execution><execution><id>lease</id><phase>none</phase></execution><execution><id>federation</id><phase>none</phase></execution><execution><id>real</id><phase>none</phase></execution></executions></plugin></plugins></build>
+        <executions><execution><id>lead</id><phase>none</phase></execution><execution><id>federation</id><phase>none</phase></execution><execution><id>real</id><phase>none</phase></execution></executions></plugin></plugins></build>
     </profile>
   </profiles>
 </project>

@@ -14,8 +14,12 @@ final class Contenders implements AutoCloseable {
 
     /** Starts a lease that uses the given etcd endpoints. */
     LeaseRecorder start(String name, String... endpoints) {
+        return start(name, TTL, endpoints);
+    }
+
+    LeaseRecorder start(String name, Duration ttl, String... endpoints) {
         LeaseRecorder recorder = new LeaseRecorder();
-        EtcdLease lease = new EtcdLease(EtcdAccess.open(List.of(endpoints)), "it", name, TTL, recorder);
+        EtcdLease lease = new EtcdLease(EtcdAccess.open(List.of(endpoints)), "it", name, ttl, recorder);
         all.add(recorder);
         recorder.lease = lease;
         lease.warmUp();

@@ -41,19 +41,19 @@ class LeaseIT {
         return contenders.start(name, etcd.endpoint());
     }
 
+    /** The lease is so long that neither its expiry nor the next poll can end the wait: only the watch can. */
     @Test
     void passesToNextWithHigherEpochOnStop() {
-        LeaseRecorder first = contender("lead-1");
+        Duration ttl = Duration.ofMinutes(5);
+        LeaseRecorder first = contenders.start("lead-1", ttl, etcd.endpoint());
         await().until(first::leads);
-        LeaseRecorder second = contender("lead-2");
+        LeaseRecorder second = contenders.start("lead-2", ttl, etcd.endpoint());
         second.lease().contended().join();
         assertThat(second.epochs()).isEmpty();
 
-        long stopped = System.nanoTime();
         first.lease().close();
-        await().pollInterval(Duration.ofMillis(2)).until(second::leads);
+        await().until(second::leads);
 
-        assertThat(Duration.ofNanos(second.grantedAt() - stopped)).isLessThan(Duration.ofMillis(200));
         assertThat(second.epochs().get(0)).isGreaterThan(first.epochs().get(0));
     }
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 
-class SimApiServerTest extends ApiServerContractTest {
+class SimApiServerIT extends ApiServerContractTest {
     @TempDir
     private static Path folder;
 
