@@ -3,6 +3,10 @@ package io.qonnect.it.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.util.Collection;
+import java.nio.file.Path;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.link.Driver;
 import io.qonnect.testbed.federation.Federation;
@@ -30,25 +34,27 @@ class IstioIT {
     private static final int MOVES_PER_ROUND = APPLICATIONS.size() * PROVIDERS.size();
     private static final int CALLS_PER_SECOND = 100;
 
-    @Test
-    void callsFollowTheirProviders() throws IOException, InterruptedException {
+    @ParameterizedTest
+    @EnumSource(names = {"ISTIO", "ISTIO_MULTICLUSTER"})
+    void callsFollowTheirProviders(Driver driver) throws IOException, InterruptedException {
         assumeTrue(Istiod.isBuilt() || System.getenv("CI") != null, "istiod is missing; .ci/istiod builds it");
         int moves = Integer.getInteger("qonnect.moves", TIERS.size() * MOVES_PER_ROUND);
         int rounds = (moves + MOVES_PER_ROUND - 1) / MOVES_PER_ROUND;
         try (RealFederation real = RealFederation.start(1)) {
-            useIstio(real.federation());
+            use(driver, real.federation());
             real.awaitClusters();
             place(real, 0);
             List<String> consumers = consumers(real);
             try (Istiod istiod = new Istiod(
                             real.federation().member(CALLER).kubeconfig(),
+                            driver == Driver.ISTIO ? List.of() : otherClusters(real.federation()),
                             real.folder().resolve("istiod.log"));
                     MeshCaller caller = new MeshCaller(istiod, services())) {
                 caller.start(CALLS_PER_SECOND);
                 IntStream.rangeClosed(1, rounds).forEach(round -> place(real, round));
 
                 List<String> failed = caller.finish();
-                System.out.println("[istio] " + failed.size() + " of " + caller.calls() + " calls failed in "
+                System.out.println("[" + driver.id() + "] " + failed.size() + " of " + caller.calls() + " calls failed in "
                         + rounds * MOVES_PER_ROUND + " moves");
                 assertThat(failed).isEmpty();
             }
@@ -56,17 +62,23 @@ class IstioIT {
         }
     }
 
-    private static void useIstio(Federation federation) throws IOException {
+    private static void use(Driver driver, Federation federation) throws IOException {
         for (PaperCluster cluster : federation.clusters()) {
             Istiod.define(federation.member(cluster.name()).view());
         }
-        federation.real().useDriver(Driver.ISTIO, federation.bootstrapServers());
-        Connectivity mesh = new Connectivity(Driver.ISTIO, "testbed", null, Map.of());
+        federation.real().useDriver(driver, federation.bootstrapServers());
+        Connectivity mesh = new Connectivity(driver, "testbed", null, Map.of());
         KnowledgeBase.prepare(
                 federation.bootstrapServers(),
                 federation.clusters().stream()
                         .map(cluster -> cluster.realRegistration(true).withConnectivity(mesh))
                         .toList());
+    }
+
+    private static Collection<Path> otherClusters(Federation federation) {
+        Map<String, Path> kubeconfigs = new TreeMap<>(federation.kubeconfigs());
+        kubeconfigs.remove(CALLER);
+        return kubeconfigs.values();
     }
 
     /** Gives each provider the next tier, and waits until its pods are gone from all other clusters. */

@@ -1,5 +1,8 @@
 package io.qonnect.it.real;
 
+import java.util.Base64;
+import java.util.Collection;
+import io.qonnect.testbed.kubernetes.Kubeconfig;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -22,15 +25,23 @@ import java.util.Map;
 final class Istiod implements AutoCloseable {
     private static final Path HOME = Tools.userCache().resolve("istio");
     private static final Path PROGRAM = HOME.resolve("pilot-discovery");
+    private static final String NAMESPACE = "istio-system";
+    private static final Resource SECRETS = new Resource("v1", "secrets");
     private static final Resource DEFINITIONS = new Resource("apiextensions.k8s.io/v1", "customresourcedefinitions");
 
     private final int xdsPort = Ports.free();
     private final Proc process;
 
-    Istiod(Path kubeconfig, Path log) {
+    /** @param remotes kubeconfigs of the clusters whose exported Services istiod reads, too */
+    Istiod(Path kubeconfig, Collection<Path> remotes, Path log) throws IOException {
         ObjectNode namespace = Json.mapper().createObjectNode();
-        namespace.putObject("metadata").put("name", "istio-system");
-        ClusterView.of(kubeconfig).create(Resource.NAMESPACES, null, namespace);
+        namespace.putObject("metadata").put("name", NAMESPACE);
+        ClusterView cluster = ClusterView.of(kubeconfig);
+        cluster.create(Resource.NAMESPACES, null, namespace);
+        for (Path remote : remotes) {
+            cluster.create(SECRETS, NAMESPACE, remoteSecret(remote));
+        }
+        Map<String, String> environment = remotes.isEmpty() ? Map.of() : Map.of("ENABLE_MCS_SERVICE_DISCOVERY", "true");
         List<String> command = List.of(
                 PROGRAM.toString(),
                 "discovery",
@@ -41,15 +52,30 @@ final class Istiod implements AutoCloseable {
                 "--httpsAddr=",
                 "--secureGRPCAddr=",
                 "--ctrlz_port=0");
-        process = Proc.start(new ProcSpec("istiod", command, Map.of(), log, false));
+        process = Proc.start(new ProcSpec("istiod", command, environment, log, false));
         Ready.awaitOrKill(process, RealFederation.PATIENCE, () -> Ports.isServed(xdsPort));
+    }
+
+    /** Returns the Secret that {@code istioctl create-remote-secret} would write. Istiod refuses paths in it. */
+    private static ObjectNode remoteSecret(Path file) throws IOException {
+        Kubeconfig remote = Kubeconfig.read(file);
+        String authority = Base64.getEncoder().encodeToString(Files.readAllBytes(remote.authority()));
+        String text = Files.readString(file)
+                .replaceFirst("certificate-authority: \"[^\"]+\"", "certificate-authority-data: " + authority);
+        ObjectNode secret = Json.mapper().createObjectNode();
+        secret.putObject("metadata")
+                .put("name", "istio-remote-secret-" + remote.cluster())
+                .putObject("labels")
+                .put("istio/multiCluster", "true");
+        secret.putObject("stringData").put(remote.cluster(), text);
+        return secret;
     }
 
     static boolean isBuilt() {
         return Files.isExecutable(PROGRAM);
     }
 
-    /** Creates the definitions of Istio's networking kinds in a cluster. */
+    /** Creates the definitions of Istio's networking kinds and of ServiceExport in a cluster. */
     static void define(ClusterView cluster) throws IOException {
         try (MappingIterator<JsonNode> all = new YAMLMapper()
                 .readerFor(JsonNode.class)
@@ -58,6 +84,7 @@ final class Istiod implements AutoCloseable {
                     .filter(definition -> definition.at("/spec/group").asText().equals("networking.istio.io"))
                     .forEach(definition -> cluster.create(DEFINITIONS, null, definition));
         }
+        cluster.create(DEFINITIONS, null, new YAMLMapper().readTree(HOME.resolve("service-exports.yaml").toFile()));
     }
 
     /** Returns the bootstrap configuration with which gRPC's xDS client asks this istiod. */
@@ -66,7 +93,7 @@ final class Istiod implements AutoCloseable {
                 {"xds_servers": [
                    {"server_uri": "127.0.0.1:%d", "channel_creds": [{"type": "insecure"}], "server_features": ["xds_v3"]}],
                  "node": {"id": "sidecar~127.0.0.1~caller.default~default.svc.cluster.local",
-                          "metadata": {"GENERATOR": "grpc", "NAMESPACE": "default"}}}""".formatted(xdsPort);
+                          "metadata": {"GENERATOR": "grpc", "CLUSTER_ID": "Kubernetes", "NAMESPACE": "default"}}}""".formatted(xdsPort);
     }
 
     @Override
