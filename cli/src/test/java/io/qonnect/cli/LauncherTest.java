@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -277,7 +278,7 @@ class LauncherTest {
     }
 
     private Process start(Path program, String... args) throws IOException {
-        List<String> command = new java.util.ArrayList<>(List.of("/bin/sh", program.toString()));
+        List<String> command = new ArrayList<>(List.of("/bin/sh", program.toString()));
         command.addAll(List.of(args));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.matches("QONNECT_.*|JAVA_HOME|LANG|LC_.*"));

@@ -8,6 +8,7 @@ import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.RecordHeaders;
+import io.qonnect.kb.record.UnreadableRecord;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.Heartbeat;
@@ -227,7 +228,7 @@ class ReportProducerTest {
     private static Report read(ProducerRecord<String, byte[]> record) {
         try {
             return Json.read(record.value(), Report.class);
-        } catch (io.qonnect.kb.record.UnreadableRecord bug) {
+        } catch (UnreadableRecord bug) {
             throw new AssertionError(bug);
         }
     }

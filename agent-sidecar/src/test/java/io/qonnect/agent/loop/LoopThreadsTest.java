@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.qonnect.kb.name.AppKey;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -59,7 +61,7 @@ class LoopThreadsTest {
             asks.countDown();
             try {
                 threads.read(() -> 1);
-            } catch (java.util.concurrent.CancellationException | java.util.concurrent.RejectedExecutionException end) {
+            } catch (CancellationException | RejectedExecutionException end) {
                 over.countDown();
             }
         });

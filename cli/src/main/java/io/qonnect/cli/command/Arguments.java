@@ -3,6 +3,7 @@ package io.qonnect.cli.command;
 import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.Console;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.quantity.Span;
 import java.time.Duration;
 
 /** Parses names and durations. */
@@ -28,7 +29,7 @@ final class Arguments {
 
     /** Parses a duration such as {@code 30s}. */
     static Duration span(String option, String text) {
-        var parsed = io.qonnect.kb.quantity.Span.parse(text);
+        var parsed = Span.parse(text);
         return parsed.value().orElseThrow(() -> CommandFailed.usage(option + " " + parsed.problem() + "."));
     }
 }

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -37,7 +38,7 @@ final class ApplicationChecks {
         int serving = 0;
         List<Finding> waiting = new ArrayList<>();
         for (Decision decision : snapshot.view().fold().decisions().values()) {
-            String app = Texts.app(java.util.Objects.requireNonNull(decision.application()));
+            String app = Texts.app(Objects.requireNonNull(decision.application()));
             decision.pending().forEach(p -> waiting.add(pending(app, decision, p, snapshot)));
             for (Copy copy : decision.copies()) {
                 serving += copy.state() == CopyState.Serving ? 1 : 0;
@@ -99,7 +100,7 @@ final class ApplicationChecks {
         View view = snapshot.view();
         Optional<ComponentReport> report = view.report(
                         copy.cluster(),
-                        new ComponentKey(java.util.Objects.requireNonNull(decision.application()), copy.component()))
+                        new ComponentKey(Objects.requireNonNull(decision.application()), copy.component()))
                 .filter(r -> !r.stamp().isBelow(copy.stamp()));
         String where = app + "/" + copy.component() + " in " + copy.cluster();
         String describe = "`" + snapshot.commands().of("describe app " + app) + "` shows more.";

@@ -1,11 +1,13 @@
 package io.qonnect.cli.kafka;
 
 import io.qonnect.cli.CommandFailed;
+import io.qonnect.cli.Console;
 import io.qonnect.kb.access.kafka.KafkaAccess;
 import io.qonnect.kb.record.RecordHeaders;
 import io.qonnect.kb.topic.kafka.ProducerOrder;
 import io.qonnect.telemetry.Traces;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -83,7 +85,7 @@ public final class Sender implements AutoCloseable {
         if (cause instanceof UnknownTopicOrPartitionException || text.contains("not present in metadata")) {
             return CommandFailed.notAccepted("The broker at " + bootstrap + " has no topic " + topic
                     + " or does not answer; nothing was published. Start a federation with " + "`"
-                    + io.qonnect.cli.Console.program() + " up`, or check --bootstrap-servers.");
+                    + Console.program() + " up`, or check --bootstrap-servers.");
         }
         if (cause instanceof TimeoutException) {
             return CommandFailed.unknown("The broker at " + bootstrap + " did not confirm in time (" + text
@@ -94,6 +96,6 @@ public final class Sender implements AutoCloseable {
 
     @Override
     public void close() {
-        producer.close(java.time.Duration.ofSeconds(1));
+        producer.close(Duration.ofSeconds(1));
     }
 }

@@ -7,6 +7,7 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -71,10 +72,7 @@ public record AppStatus(
         Map<String, String> clusters = components.stream()
                 .filter(c -> c.cluster() != null)
                 .collect(Collectors.toMap(
-                        ComponentStatus::component,
-                        c -> String.valueOf(c.cluster()),
-                        (a, b) -> a,
-                        java.util.LinkedHashMap::new));
+                        ComponentStatus::component, c -> String.valueOf(c.cluster()), (a, b) -> a, LinkedHashMap::new));
         return new AppStatus(
                 application,
                 wish.map(Wish::generation).orElse(-1L),

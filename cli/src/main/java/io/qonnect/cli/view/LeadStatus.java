@@ -2,6 +2,7 @@ package io.qonnect.cli.view;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,7 @@ public record LeadStatus(String lead, State state, long epoch, Instant since, In
     public static List<LeadStatus> all(View view, @Nullable Long held) {
         Map<String, LeadStatus> newest = new LinkedHashMap<>();
         List<Terms.Term> terms = new ArrayList<>(view.terms());
-        java.util.Collections.reverse(terms);
+        Collections.reverse(terms);
         for (Terms.Term term : terms) {
             State state = newest.isEmpty() && held == null ? State.LedLast : State.Led;
             if (held != null && held == term.epoch()) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * Describes how one type of item is listed.
@@ -88,7 +89,7 @@ public record Listing<T>(
                 .map(c -> c.cells().apply(item))
                 .toList();
         int lines = cells.stream().mapToInt(List::size).max().orElse(0);
-        return java.util.stream.IntStream.range(0, lines)
+        return IntStream.range(0, lines)
                 .mapToObj(i -> cells.stream()
                         .map(c -> c.size() == 1 ? c.get(0) : c.get(i))
                         .toList())

@@ -9,6 +9,7 @@ import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.MemberCluster;
 import io.qonnect.testbed.NodeSpec;
 import io.qonnect.testbed.kubernetes.PodBehaviour;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -65,7 +66,7 @@ abstract class ClusterCases {
     static ObjectNode json(String text) {
         try {
             return (ObjectNode) Json.mapper().readTree(text.replace('\'', '"'));
-        } catch (java.io.IOException wrong) {
+        } catch (IOException wrong) {
             throw new IllegalArgumentException(text, wrong);
         }
     }

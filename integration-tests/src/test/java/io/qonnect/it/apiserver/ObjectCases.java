@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.record.Json;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -329,7 +330,7 @@ abstract class ObjectCases extends ClusterCases {
     void jsonPatchIsAtomic() throws Exception {
         made(configMap("one", "{'a':'1'}"));
         String steps = "[{'op':'test','path':'/data/a','value':'1'},{'op':'replace','path':'/data/a','value':'2'}]";
-        JsonNode patch = io.qonnect.kb.record.Json.mapper().readTree(steps.replace('\'', '"'));
+        JsonNode patch = Json.mapper().readTree(steps.replace('\'', '"'));
 
         Answer first = api().send("PATCH", config("one"), "application/json-patch+json", patch);
         Answer second = api().send("PATCH", config("one"), "application/json-patch+json", patch);

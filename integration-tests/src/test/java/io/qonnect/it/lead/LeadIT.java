@@ -18,7 +18,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -204,8 +206,8 @@ class LeadIT {
         assertThat(world.records(Topics.commands(B))).isEmpty();
         assertThat(commands)
                 .allSatisfy(command -> assertThat(command.headers().toArray())
-                        .noneMatch(header ->
-                                header.key().toLowerCase(java.util.Locale.ROOT).startsWith("camel")
+                        .noneMatch(
+                                header -> header.key().toLowerCase(Locale.ROOT).startsWith("camel")
                                         || header.key().startsWith("kafka.")));
     }
 
@@ -216,8 +218,7 @@ class LeadIT {
         awaitPlace("first", A);
         // Start from a high base, so that an empty etcd grants lower epochs.
         leads.get("lead-1").terminate();
-        new io.qonnect.cli.etcd.EtcdGateway(world.etcd.endpoint())
-                .put("/qonnect/" + LeadEnvironment.SYSTEM + "/base", "100");
+        new EtcdGateway(world.etcd.endpoint()).put("/qonnect/" + LeadEnvironment.SYSTEM + "/base", "100");
         leads.start("lead-2");
         world.publish("second", 2, A);
         awaitPlace("second", A);
@@ -229,7 +230,7 @@ class LeadIT {
                         .map(r -> Json.tryRead(r.value(), Event.class).orElseThrow())
                         .anyMatch(e ->
                                 e.reason().equals("epoch-floor") && e.message().contains("above " + highest)));
-        new io.qonnect.cli.etcd.EtcdGateway(world.etcd.endpoint())
+        new EtcdGateway(world.etcd.endpoint())
                 .put("/qonnect/" + LeadEnvironment.SYSTEM + "/base", Long.toString(highest));
         world.publish("third", 3, B);
         awaitPlace("third", B);
@@ -258,7 +259,7 @@ class LeadIT {
                 .pollInterval(Duration.ofMillis(200))
                 .until(() -> {
                     LeadEnvironment.Log log = world.log();
-                    return java.util.stream.IntStream.range(0, apps)
+                    return IntStream.range(0, apps)
                             .noneMatch(i -> log.place("app-" + i).isEmpty());
                 });
         await().atMost(SOON)

@@ -6,6 +6,8 @@ import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.process.Proc;
 import io.qonnect.testbed.process.ProcSpec;
 import io.qonnect.testbed.process.Ready;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -65,8 +67,8 @@ final class LeadProcesses implements AutoCloseable {
     String log(String name) {
         try {
             return Files.readString(folder.resolve(name + ".log"));
-        } catch (java.io.IOException e) {
-            throw new java.io.UncheckedIOException(e);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

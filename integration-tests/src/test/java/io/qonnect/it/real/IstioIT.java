@@ -3,10 +3,6 @@ package io.qonnect.it.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.util.Collection;
-import java.nio.file.Path;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.link.Driver;
 import io.qonnect.testbed.federation.Federation;
@@ -14,6 +10,8 @@ import io.qonnect.testbed.federation.PaperCluster;
 import io.qonnect.testbed.kafka.KnowledgeBase;
 import io.qonnect.testbed.kubernetes.Resource;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,7 +19,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Moves providers while a real istiod tells a caller at the edge where they are. {@code -Dqonnect.moves} sets how often. */
 @Tag("slow")
@@ -54,8 +53,8 @@ class IstioIT {
                 IntStream.rangeClosed(1, rounds).forEach(round -> place(real, round));
 
                 List<String> failed = caller.finish();
-                System.out.println("[" + driver.id() + "] " + failed.size() + " of " + caller.calls() + " calls failed in "
-                        + rounds * MOVES_PER_ROUND + " moves");
+                System.out.println("[" + driver.id() + "] " + failed.size() + " of " + caller.calls()
+                        + " calls failed in " + rounds * MOVES_PER_ROUND + " moves");
                 assertThat(failed).isEmpty();
             }
             assertThat(consumers(real)).hasSameSizeAs(APPLICATIONS).isEqualTo(consumers);

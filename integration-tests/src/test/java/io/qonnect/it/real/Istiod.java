@@ -1,14 +1,12 @@
 package io.qonnect.it.real;
 
-import java.util.Base64;
-import java.util.Collection;
-import io.qonnect.testbed.kubernetes.Kubeconfig;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.Kubeconfig;
 import io.qonnect.testbed.kubernetes.Resource;
 import io.qonnect.testbed.process.Ports;
 import io.qonnect.testbed.process.Proc;
@@ -18,6 +16,8 @@ import io.qonnect.testbed.tools.Tools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
@@ -84,7 +84,10 @@ final class Istiod implements AutoCloseable {
                     .filter(definition -> definition.at("/spec/group").asText().equals("networking.istio.io"))
                     .forEach(definition -> cluster.create(DEFINITIONS, null, definition));
         }
-        cluster.create(DEFINITIONS, null, new YAMLMapper().readTree(HOME.resolve("service-exports.yaml").toFile()));
+        cluster.create(
+                DEFINITIONS,
+                null,
+                new YAMLMapper().readTree(HOME.resolve("service-exports.yaml").toFile()));
     }
 
     /** Returns the bootstrap configuration with which gRPC's xDS client asks this istiod. */

@@ -12,6 +12,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -71,7 +72,7 @@ record Web(String name, ClusterView view) {
     }
 
     /** Returns the nodes of the running pods. */
-    java.util.List<String> nodes() {
+    List<String> nodes() {
         return view.list(Resource.PODS, NAMESPACE, "app=" + name).stream()
                 .filter(pod -> pod.at("/metadata/deletionTimestamp").isMissingNode())
                 .filter(pod -> pod.at("/status/phase").asText().equals("Running"))

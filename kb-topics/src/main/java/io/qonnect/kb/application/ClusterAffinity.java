@@ -1,7 +1,9 @@
 package io.qonnect.kb.application;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Restricts the clusters of a component by name and label.
@@ -15,9 +17,7 @@ public record ClusterAffinity(List<String> clusterNames, Map<String, String> mat
 
     public ClusterAffinity {
         clusterNames = clusterNames == null ? List.of() : List.copyOf(clusterNames);
-        matchLabels = matchLabels == null
-                ? Map.of()
-                : java.util.Collections.unmodifiableMap(new java.util.TreeMap<>(matchLabels));
+        matchLabels = matchLabels == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(matchLabels));
         exclude = exclude == null ? List.of() : List.copyOf(exclude);
     }
 }

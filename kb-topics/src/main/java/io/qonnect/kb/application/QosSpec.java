@@ -1,5 +1,6 @@
 package io.qonnect.kb.application;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,7 +16,7 @@ import java.util.TreeMap;
 public record QosSpec(
         Map<Objective, Double> weights, Algorithm algorithm, List<Constraint> constraints, WhenUnknown whenUnknown) {
     public QosSpec {
-        weights = java.util.Collections.unmodifiableMap(new TreeMap<>(weights));
+        weights = Collections.unmodifiableMap(new TreeMap<>(weights));
         constraints = constraints == null ? List.of() : List.copyOf(constraints);
         whenUnknown = whenUnknown == null ? WhenUnknown.Penalize : whenUnknown;
     }

@@ -1,6 +1,8 @@
 package io.qonnect.kb.cluster;
 
+import java.util.Collections;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,8 +37,8 @@ public record ClusterProfile(
         String incarnation,
         long sequence) {
     public ClusterProfile {
-        labels = labels == null ? Map.of() : java.util.Collections.unmodifiableMap(new java.util.TreeMap<>(labels));
-        facts = facts == null ? Map.of() : java.util.Collections.unmodifiableMap(new java.util.TreeMap<>(facts));
+        labels = labels == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(labels));
+        facts = facts == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(facts));
     }
 
     /** Returns a copy without facts, capacity and report position, which change often. */

@@ -1,6 +1,8 @@
 package io.qonnect.kb.decision;
 
+import java.util.Collections;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The inputs that a decision was based on.
@@ -11,8 +13,6 @@ import java.util.Map;
  */
 public record Citation(long generation, long profileOffset, Map<String, Long> sequences) {
     public Citation {
-        sequences = sequences == null
-                ? Map.of()
-                : java.util.Collections.unmodifiableMap(new java.util.TreeMap<>(sequences));
+        sequences = sequences == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(sequences));
     }
 }

@@ -2,6 +2,7 @@ package io.qonnect.kb.decision;
 
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -120,7 +121,7 @@ public final class DecisionFold {
 
     /** The newest effective decisions, by application; a live view. */
     public Map<AppKey, Decision> decisions() {
-        return java.util.Collections.unmodifiableMap(newest);
+        return Collections.unmodifiableMap(newest);
     }
 
     /**

@@ -1,6 +1,8 @@
 package io.qonnect.kb.decision;
 
+import java.util.Collections;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * A component that fits no cluster now. It is placed as soon as one has room.
@@ -26,7 +28,7 @@ public record Pending(String component, Map<String, Integer> reasons, String mes
     public static final String NO_WAY = "NoWay";
 
     public Pending {
-        reasons = reasons == null ? Map.of() : java.util.Collections.unmodifiableMap(new java.util.TreeMap<>(reasons));
+        reasons = reasons == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(reasons));
     }
 
     /** Whether this reason code is among its reasons. */

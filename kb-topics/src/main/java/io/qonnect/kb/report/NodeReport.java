@@ -1,7 +1,9 @@
 package io.qonnect.kb.report;
 
 import io.qonnect.kb.cluster.Resources;
+import java.util.Collections;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * One node of the cluster.
@@ -25,8 +27,7 @@ public record NodeReport(
         Map<String, String> labels,
         Map<String, Reading> readings) {
     public NodeReport {
-        labels = labels == null ? Map.of() : java.util.Collections.unmodifiableMap(new java.util.TreeMap<>(labels));
-        readings =
-                readings == null ? Map.of() : java.util.Collections.unmodifiableMap(new java.util.TreeMap<>(readings));
+        labels = labels == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(labels));
+        readings = readings == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(readings));
     }
 }

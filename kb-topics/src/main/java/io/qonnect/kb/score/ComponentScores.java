@@ -1,7 +1,9 @@
 package io.qonnect.kb.score;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The scores of all clusters for one component.
@@ -21,7 +23,7 @@ public record ComponentScores(
         List<Rejection> rejections) {
     public ComponentScores {
         candidates = List.copyOf(candidates);
-        reasons = java.util.Collections.unmodifiableMap(new java.util.TreeMap<>(reasons));
+        reasons = Collections.unmodifiableMap(new TreeMap<>(reasons));
         rejections = List.copyOf(rejections);
     }
 }

@@ -1,8 +1,10 @@
 package io.qonnect.kb.score;
 
 import io.qonnect.kb.name.AppKey;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Value of {@code rescore}: no listed candidate can take a component; list the next ones.
@@ -13,6 +15,6 @@ import java.util.Map;
  */
 public record Rescore(AppKey application, long generation, Map<String, List<String>> full) {
     public Rescore {
-        full = full == null ? Map.of() : java.util.Collections.unmodifiableMap(new java.util.TreeMap<>(full));
+        full = full == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(full));
     }
 }

@@ -1,6 +1,8 @@
 package io.qonnect.kb.topic;
 
+import java.util.Collections;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The definition of a topic.
@@ -15,6 +17,6 @@ import java.util.Map;
 public record TopicSpec(
         String name, String key, String value, String owner, int partitions, Map<String, String> config) {
     public TopicSpec {
-        config = java.util.Collections.unmodifiableMap(new java.util.TreeMap<>(config));
+        config = Collections.unmodifiableMap(new TreeMap<>(config));
     }
 }

@@ -8,6 +8,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.qonnect.kb.fixture.ModuleRules;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 /** The contract's row of the module table: what it may use, and where. */
@@ -61,7 +62,7 @@ class ArchitectureTest {
                 .orShould()
                 .callMethod(System.class, "nanoTime")
                 .orShould()
-                .callMethod(java.time.Instant.class, "now")
+                .callMethod(Instant.class, "now")
                 .orShould()
                 .dependOnClassesThat()
                 .areAssignableTo(Thread.class)

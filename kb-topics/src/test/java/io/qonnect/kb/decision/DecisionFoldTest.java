@@ -8,6 +8,7 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
 import java.time.Instant;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class DecisionFoldTest {
@@ -111,7 +112,7 @@ class DecisionFoldTest {
                 .application(AppKey.parse("bookinfo"), 3)
                 .deleted(deleted)
                 .trigger(new Trigger("WishChanged", "new wish"))
-                .cited(new Citation(3, 1, java.util.Map.of()))
+                .cited(new Citation(3, 1, Map.of()))
                 .build();
     }
 }

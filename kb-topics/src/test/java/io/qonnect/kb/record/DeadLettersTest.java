@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.qonnect.kb.reader.StrictReader;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class DeadLettersTest {
@@ -40,7 +41,7 @@ class DeadLettersTest {
 
     @Test
     void takesARecordWithoutKeyAndValue() {
-        DeadLetter letter = DeadLetters.of("t", 0, 1, null, null, "UNREADABLE", java.util.List.of("no"));
+        DeadLetter letter = DeadLetters.of("t", 0, 1, null, null, "UNREADABLE", List.of("no"));
         assertThat(letter.key()).isNull();
         assertThat(letter.value()).isEmpty();
         assertThat(letter.problems()).containsExactly("no");

@@ -17,6 +17,7 @@ import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.Report;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -88,8 +89,7 @@ class RecordGoldenTest {
     }
 
     private static JsonNode tree(String name) throws UnreadableRecord {
-        return Json.read(
-                read(FOLDER.resolve(name + ".json")).getBytes(java.nio.charset.StandardCharsets.UTF_8), JsonNode.class);
+        return Json.read(read(FOLDER.resolve(name + ".json")).getBytes(StandardCharsets.UTF_8), JsonNode.class);
     }
 
     private static String pretty(byte[] json) throws UnreadableRecord {

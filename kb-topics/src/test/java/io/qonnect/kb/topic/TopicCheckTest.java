@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class TopicCheckTest {
     @Test
     void knowsTheClustersByTheirTopics() {
-        assertThat(Topics.clustersOf(java.util.List.of(
+        assertThat(Topics.clustersOf(List.of(
                         Topics.commands("b"),
                         Topics.reports("a"),
                         Topics.commands("a"),

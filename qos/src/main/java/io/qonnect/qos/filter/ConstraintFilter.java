@@ -6,6 +6,7 @@ import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.qos.objective.Amounts;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Rejects clusters that violate a Required constraint, or whose value for it is stale or unknown. */
@@ -46,7 +47,7 @@ public final class ConstraintFilter implements Filter {
             return Feasibility.no(
                     Codes.VALUE_UNKNOWN,
                     constraint.metric() + " of " + c.name() + " is "
-                            + fact.state().name().toLowerCase(java.util.Locale.ROOT)
+                            + fact.state().name().toLowerCase(Locale.ROOT)
                             + (fact.problem() == null ? "" : " (" + fact.problem() + ")") + "; Required is " + wanted
                             + ".");
         }

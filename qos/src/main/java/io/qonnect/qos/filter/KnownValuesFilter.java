@@ -7,6 +7,7 @@ import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.qos.objective.Objectives;
+import java.util.Locale;
 
 /** With {@code whenUnknown: Exclude}, rejects clusters without a fresh value for a weighted objective. */
 final class KnownValuesFilter implements Filter {
@@ -22,7 +23,7 @@ final class KnownValuesFilter implements Filter {
                     return Feasibility.no(
                             Codes.VALUE_UNKNOWN,
                             metric.id() + " of " + c.name() + " is "
-                                    + fact.state().name().toLowerCase(java.util.Locale.ROOT)
+                                    + fact.state().name().toLowerCase(Locale.ROOT)
                                     + (fact.problem() == null ? "" : " (" + fact.problem() + ")") + "; objective "
                                     + objective + " with whenUnknown Exclude needs it.");
                 }

@@ -2,6 +2,7 @@ package io.qonnect.qos.method;
 
 import io.qonnect.kb.application.Algorithm;
 import io.qonnect.kb.application.WhenUnknown;
+import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -42,7 +43,7 @@ public final class Normalisation {
         if (n == 0) {
             return normalized;
         }
-        double[] scores = method.scores(java.util.Arrays.copyOf(known, n), values.length - n);
+        double[] scores = method.scores(Arrays.copyOf(known, n), values.length - n);
         double ofUnknown = whenUnknown == WhenUnknown.Ignore ? Math.max(0, min(scores) - BELOW_WORST) : 0;
         int next = 0;
         for (int i = 0; i < values.length; i++) {

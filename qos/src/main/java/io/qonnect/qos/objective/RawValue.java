@@ -2,6 +2,7 @@ package io.qonnect.qos.objective;
 
 import io.qonnect.kb.cluster.FactState;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,7 @@ public record RawValue(
         @Nullable Instant observedAt,
         Map<String, Double> parts) {
     public RawValue {
-        parts = java.util.Collections.unmodifiableMap(new TreeMap<>(parts));
+        parts = Collections.unmodifiableMap(new TreeMap<>(parts));
     }
 
     /** Returns the value to compare; NaN when it is not fresh. */

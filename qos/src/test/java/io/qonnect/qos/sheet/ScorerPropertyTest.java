@@ -27,6 +27,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 
 /** Properties of every scoring method, checked on random federations. */
 class ScorerPropertyTest {
@@ -216,7 +217,7 @@ class ScorerPropertyTest {
     }
 
     private static Map<String, Double> totals(ComponentScores scores) {
-        Map<String, Double> totals = new java.util.TreeMap<>();
+        Map<String, Double> totals = new TreeMap<>();
         scores.candidates().forEach(c -> totals.put(c.cluster(), c.total()));
         return totals;
     }

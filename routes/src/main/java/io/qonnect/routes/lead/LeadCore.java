@@ -15,6 +15,7 @@ import io.qonnect.routes.liveness.Liveness;
 import io.qonnect.routes.trimming.TrimPlanner;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -137,8 +138,8 @@ public final class LeadCore {
         }
         if (state.wish == null || state.wish.generation() < read.wish().generation()) {
             state.wish = read.wish();
-            state.failures = java.util.Map.of();
-            state.full = java.util.Map.of();
+            state.failures = Map.of();
+            state.full = Map.of();
             touch(state, arrival);
         }
     }
@@ -164,7 +165,7 @@ public final class LeadCore {
                 && seen != null
                 && state.decision.stamp().equals(seen);
         if (state != null && meant) {
-            state.failures = java.util.Map.of();
+            state.failures = Map.of();
             state.resumed = true;
             touch(state, arrival);
         }

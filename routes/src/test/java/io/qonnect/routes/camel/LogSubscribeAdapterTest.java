@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.routes.process.Mailbox;
+import java.util.Collection;
 import org.apache.camel.component.kafka.consumer.support.subcription.TopicInfo;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.MockConsumer;
@@ -13,10 +14,10 @@ import org.junit.jupiter.api.Test;
 class LogSubscribeAdapterTest {
     private static final ConsumerRebalanceListener NOBODY = new ConsumerRebalanceListener() {
         @Override
-        public void onPartitionsRevoked(java.util.Collection<TopicPartition> partitions) {}
+        public void onPartitionsRevoked(Collection<TopicPartition> partitions) {}
 
         @Override
-        public void onPartitionsAssigned(java.util.Collection<TopicPartition> partitions) {}
+        public void onPartitionsAssigned(Collection<TopicPartition> partitions) {}
     };
 
     private final MockConsumer<String, String> consumer = new MockConsumer<>("earliest");

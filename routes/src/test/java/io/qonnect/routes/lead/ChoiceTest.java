@@ -7,6 +7,7 @@ import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.report.CopyCondition;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -139,8 +140,7 @@ class ChoiceTest {
         small.wish(ShopWishes.wish(ShopWishes.one(), 1));
         small.sheet("front a=0.9");
         assertThat(small.states()).isEmpty();
-        assertThat(small.decision().pending().get(0).reasons())
-                .containsExactly(java.util.Map.entry("InsufficientCapacity", 1));
+        assertThat(small.decision().pending().get(0).reasons()).containsExactly(Map.entry("InsufficientCapacity", 1));
 
         small.node("a", node, Resources.ZERO);
         small.drain();

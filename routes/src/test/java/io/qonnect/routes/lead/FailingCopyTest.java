@@ -114,7 +114,7 @@ class FailingCopyTest {
         assertThat(stage.decision().pending().get(0).message())
                 .isEqualTo("front failed 3 times and is left alone until its wish changes: Failed in a: the roll-out"
                         + " failed; Failed in b: the roll-out failed; Failed in c: the roll-out failed");
-        stage.pass(java.time.Duration.ofMinutes(1));
+        stage.pass(Duration.ofMinutes(1));
         assertThat(stage.log).hasSize(decisions);
 
         stage.says("front", "c", CopyCondition.Available);

@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -198,7 +199,7 @@ public final class LeadFixture {
     }
 
     /** Changes the registration of a cluster. */
-    void declare(String name, java.util.function.UnaryOperator<ClusterRegistration> change) {
+    void declare(String name, UnaryOperator<ClusterRegistration> change) {
         ClusterRegistration open = ClusterRegistration.open(name, Tier.edge, null, null, Map.of(), Map.of());
         give(new Input.RegistrationRead(name, change.apply(open)));
         drain();

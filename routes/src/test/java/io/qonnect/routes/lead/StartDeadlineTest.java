@@ -10,6 +10,7 @@ import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.CopyCondition;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,7 +34,7 @@ class StartDeadlineTest {
                 .put("kind", "Deployment")
                 .set(
                         "spec",
-                        Json.tryRead(deploymentSpec.getBytes(java.nio.charset.StandardCharsets.UTF_8), JsonNode.class)
+                        Json.tryRead(deploymentSpec.getBytes(StandardCharsets.UTF_8), JsonNode.class)
                                 .orElseThrow());
         return new ComponentSpec(
                 like.name(),

@@ -154,7 +154,7 @@ class OutputReconcilerTest {
     @Test
     void writesTombstonesWhenCopiesAreGone() throws UnreadableRecord {
         next().forEach(this::echo);
-        stage.wish(io.qonnect.kb.fixture.SpecBuilder.deleted(LeadFixture.APP, 2));
+        stage.wish(SpecBuilder.deleted(LeadFixture.APP, 2));
         stage.drain();
         List<OutgoingRecord> stop = next();
         assertThat(texts(stop)).containsExactlyInAnyOrder("placements front 5.2", "a front 5.2");

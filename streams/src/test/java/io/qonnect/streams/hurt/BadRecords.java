@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** All invalid inputs as records, and records that are invalid only in their context. */
@@ -169,8 +170,7 @@ final class BadRecords {
         return core.report("fog-1", incoming(Topics.reports("fog-1"), key, value), 1);
     }
 
-    private void add(
-            int number, String what, String where, String code, java.util.function.Supplier<List<Effect>> read) {
+    private void add(int number, String what, String where, String code, Supplier<List<Effect>> read) {
         all.add(new BadRecord(number, what, where, code, read));
     }
 

@@ -28,6 +28,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -245,7 +246,7 @@ class ScoreCoreTest {
         testbed();
         run(core.wish(Bookinfo.wish(7, Objective.energy)));
         run(core.placement(placement("reviews", "fog-energy", CopyState.Serving)));
-        assertThat(((Wish) java.util.Objects.requireNonNull(kept.get("wish/bookinfo/bookinfo")))
+        assertThat(((Wish) Objects.requireNonNull(kept.get("wish/bookinfo/bookinfo")))
                         .wanted()
                         .orElseThrow()
                         .components())

@@ -3,6 +3,7 @@ package io.qonnect.testbed.kafka;
 import io.qonnect.kb.access.kafka.KafkaAccess;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.record.Json;
+import io.qonnect.kb.topic.TopicSpec;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.kb.topic.kafka.TopicAdmin;
 import io.qonnect.testbed.TestbedException;
@@ -33,7 +34,7 @@ public final class KnowledgeBase {
         // a new topic has no leader for a moment, so retry soon
         Map<String, Object> settings = kafka.client(Map.of("retry.backoff.ms", 20));
         try (Admin admin = Admin.create(settings)) {
-            List<io.qonnect.kb.topic.TopicSpec> topics = new ArrayList<>(Topics.shared());
+            List<TopicSpec> topics = new ArrayList<>(Topics.shared());
             clusters.forEach(cluster -> topics.addAll(Topics.ofCluster(cluster.name())));
             new TopicAdmin(admin, TIMEOUT).ensure(topics);
         }

@@ -2,6 +2,7 @@ package io.qonnect.testbed.network;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -51,7 +52,7 @@ public interface Toxic {
     static Toxic slices(int size) {
         return (bytes, arrivedNanos, on) -> {
             for (int from = 0; from < bytes.length; from += size) {
-                on.write(java.util.Arrays.copyOfRange(bytes, from, Math.min(bytes.length, from + size)));
+                on.write(Arrays.copyOfRange(bytes, from, Math.min(bytes.length, from + size)));
             }
         };
     }
@@ -64,7 +65,7 @@ public interface Toxic {
         return (bytes, arrivedNanos, on) -> {
             long before = left.getAndAdd(-bytes.length);
             if (before < bytes.length) {
-                on.write(java.util.Arrays.copyOf(bytes, (int) Math.max(0, before)));
+                on.write(Arrays.copyOf(bytes, (int) Math.max(0, before)));
                 throw new IOException("the limit of " + bytesInAll + " bytes is reached");
             }
             on.write(bytes);

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Checks what this machine needs to run real nodes. */
@@ -38,9 +39,9 @@ public final class Requirements {
 
     /** Returns the first missing requirement, with instructions; empty if real nodes can be started. */
     public static Optional<String> missing() {
-        return Stream.<java.util.function.Supplier<Optional<String>>>of(
+        return Stream.<Supplier<Optional<String>>>of(
                         Requirements::forbidden, Requirements::missingPackages, RealPrograms::missing)
-                .map(java.util.function.Supplier::get)
+                .map(Supplier::get)
                 .flatMap(Optional::stream)
                 .findFirst();
     }

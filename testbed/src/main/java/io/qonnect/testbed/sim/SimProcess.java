@@ -28,6 +28,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** A JVM with all simulated clusters of a federation. Their objects are lost when the process ends. */
 public final class SimProcess extends ProcPart {
@@ -74,7 +75,7 @@ public final class SimProcess extends ProcPart {
         SimProcess process = new SimProcess(Proc.start(spec(plan, folder, names.size())), plan);
         Ready.awaitOrKill(process.proc(), PATIENCE, process::isReady);
         for (SimPlan.Member member : members) {
-            Credentials own = java.util.Objects.requireNonNull(credentials.get(member.name()));
+            Credentials own = Objects.requireNonNull(credentials.get(member.name()));
             process.clusters.put(member.name(), SimCluster.of(process, member, own, certificate));
         }
         return process;

@@ -20,6 +20,7 @@ import io.qonnect.kb.score.ScoreSheet;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -46,7 +47,7 @@ final class Convergence {
 
     private void expect(boolean holds, String facts, Object... values) {
         if (!holds) {
-            missing.add(String.format(java.util.Locale.ROOT, facts, values));
+            missing.add(String.format(Locale.ROOT, facts, values));
         }
     }
 

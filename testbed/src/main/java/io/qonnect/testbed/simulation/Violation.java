@@ -1,5 +1,7 @@
 package io.qonnect.testbed.simulation;
 
+import java.util.Locale;
+
 /** Thrown when an invariant does not hold. Any other exception is a defect of the run. */
 public final class Violation extends RuntimeException {
     private final Invariant invariant;
@@ -25,7 +27,7 @@ public final class Violation extends RuntimeException {
      */
     static void unless(boolean holds, Invariant invariant, String facts, Object... values) {
         if (!holds) {
-            throw new Violation(invariant, String.format(java.util.Locale.ROOT, facts, values));
+            throw new Violation(invariant, String.format(Locale.ROOT, facts, values));
         }
     }
 }

@@ -3,6 +3,7 @@ package io.qonnect.testbed.soak;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 
@@ -27,7 +28,7 @@ final class FaultScript {
     private FaultScript() {}
 
     /** Returns the faults of a seed. The time between two faults varies from half to one and a half times the mean. */
-    static List<Step> of(long seed, Duration length, Duration every, java.util.Set<FaultKind> kinds) {
+    static List<Step> of(long seed, Duration length, Duration every, Set<FaultKind> kinds) {
         List<Step> steps = new ArrayList<>();
         if (kinds.isEmpty()) {
             return steps;

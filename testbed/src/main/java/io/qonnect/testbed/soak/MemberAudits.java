@@ -9,6 +9,7 @@ import io.qonnect.testbed.history.OwnedObject;
 import io.qonnect.testbed.kubernetes.Resource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -55,7 +56,7 @@ final class MemberAudits {
      * server.
      */
     private static Optional<ApiWrite> write(String cluster, String line) {
-        Optional<JsonNode> read = Json.tryRead(line.getBytes(java.nio.charset.StandardCharsets.UTF_8), JsonNode.class);
+        Optional<JsonNode> read = Json.tryRead(line.getBytes(StandardCharsets.UTF_8), JsonNode.class);
         if (read.isEmpty()) {
             return Optional.empty();
         }

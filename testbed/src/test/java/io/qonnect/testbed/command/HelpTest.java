@@ -7,6 +7,7 @@ import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.Main;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,7 +26,7 @@ class HelpTest {
     @ParameterizedTest
     @MethodSource("everyCommand")
     void onlyMainCommandHasVersionOption(List<String> command) {
-        List<String> args = new java.util.ArrayList<>(command);
+        List<String> args = new ArrayList<>(command);
         args.add("--help");
         run(args.toArray(String[]::new));
         assertThat(out.toString()).doesNotContain("--version");
@@ -34,7 +35,7 @@ class HelpTest {
     @ParameterizedTest
     @MethodSource("everyCommand")
     void helpHasExample(List<String> command) {
-        List<String> args = new java.util.ArrayList<>(command);
+        List<String> args = new ArrayList<>(command);
         args.add("--help");
         assertThat(run(args.toArray(String[]::new))).isEqualTo(ExitCode.OK);
         assertThat(out.toString()).containsPattern("Examples?:\\R  qonnect " + String.join(" ", command));
@@ -53,7 +54,7 @@ class HelpTest {
     }
 
     static List<List<String>> everyCommand() {
-        List<List<String>> all = new java.util.ArrayList<>();
+        List<List<String>> all = new ArrayList<>();
         collect(Main.commandLine("./qonnect"), List.of(), all);
         return all;
     }
@@ -63,7 +64,7 @@ class HelpTest {
             if (!name.equals(sub.getCommandName())) {
                 return; // an alias of the same command
             }
-            List<String> own = new java.util.ArrayList<>(path);
+            List<String> own = new ArrayList<>(path);
             own.add(name);
             all.add(own);
             collect(sub, own, all);

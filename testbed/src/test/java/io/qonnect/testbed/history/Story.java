@@ -1,6 +1,7 @@
 package io.qonnect.testbed.history;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.Citation;
 import io.qonnect.kb.decision.Copy;
@@ -23,7 +24,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -162,7 +165,7 @@ final class Story {
     static Copy copy(String cluster, CopyState state, Stamp stamp, long generation) {
         return Copy.builder("web", cluster, state, stamp)
                 .generation(generation)
-                .size(1, io.qonnect.kb.cluster.Resources.ZERO)
+                .size(1, Resources.ZERO)
                 .reason("because")
                 .build();
     }
@@ -185,7 +188,7 @@ final class Story {
                 .deleted(deleted)
                 .copies(List.of(copies))
                 .trigger(new Trigger("WishChanged", "it changed"))
-                .cited(new Citation(generation, -1, java.util.Map.of()))
+                .cited(new Citation(generation, -1, Map.of()))
                 .build();
     }
 
@@ -194,7 +197,7 @@ final class Story {
     }
 
     void placement(AppKey application, Stamp stamp, long generation, boolean deleted, Copy... copies) {
-        List<Placement.PlacedCopy> placed = java.util.Arrays.stream(copies)
+        List<Placement.PlacedCopy> placed = Arrays.stream(copies)
                 .map(c -> new Placement.PlacedCopy(
                         c.cluster(), c.state(), c.stamp(), c.generation(), c.replicas(), c.reason()))
                 .toList();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +14,7 @@ class ReadyServicesTest {
     @Test
     void findsServiceWithReadyEndpoint() {
         assertThat(ReadyServices.of(List.of(service("web", "10.131.17.5")), List.of(READY)))
-                .isEqualTo(java.util.Map.of("web.shop", Set.of("10.131.17.5")));
+                .isEqualTo(Map.of("web.shop", Set.of("10.131.17.5")));
         assertThat(ReadyServices.of(
                         List.of(service("web", "10.131.17.5")), List.of(slice("web", "10.131.18.2", false))))
                 .isEmpty();
@@ -24,7 +25,7 @@ class ReadyServicesTest {
     void findsReadyPodsOfHeadlessService() {
         assertThat(ReadyServices.of(
                         List.of(service("web", "None")), List.of(READY, slice("web", "10.131.18.3", false))))
-                .isEqualTo(java.util.Map.of("web.shop", Set.of("10.131.18.2")));
+                .isEqualTo(Map.of("web.shop", Set.of("10.131.18.2")));
     }
 
     private static JsonNode service(String name, String address) {

@@ -7,6 +7,7 @@ import io.qonnect.kb.quantity.ParsedQuantity;
 import io.qonnect.kb.reader.Checks;
 import io.qonnect.kb.reader.DidYouMean;
 import io.qonnect.kb.reader.LocatedValue;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -89,7 +90,7 @@ final class PodRequests {
     }
 
     private Iterable<LocatedValue> list(LocatedValue pod, String name) {
-        return pod.field(name).map(LocatedValue::items).orElse(java.util.List.of());
+        return pod.field(name).map(LocatedValue::items).orElse(List.of());
     }
 
     private Resources container(LocatedValue container) {

@@ -21,6 +21,7 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.StrictReader;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecord;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -30,8 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ApplicationReaderTest {
     private static final long MI = 1L << 20;
 
-    private final Application shop = ApplicationReader.read(
-                    Texts.shop().getBytes(java.nio.charset.StandardCharsets.UTF_8))
+    private final Application shop = ApplicationReader.read(Texts.shop().getBytes(StandardCharsets.UTF_8))
             .orElseThrow();
 
     @Test

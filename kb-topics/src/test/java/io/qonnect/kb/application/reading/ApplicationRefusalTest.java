@@ -10,6 +10,7 @@ import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.SyntaxCodes;
 import java.util.List;
 import java.util.Random;
+import java.util.regex.Matcher;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -544,9 +545,7 @@ class ApplicationRefusalTest {
         String filled = "{apiVersion: v1, kind: ConfigMap, metadata: {name: x}, data: {a: \""
                 + "${store.host}".repeat(20_000) + "\"}}";
         Problem problem = only(Texts.shop()
-                .replaceFirst(
-                        "    manifests:\n",
-                        "    manifests:\n    - " + java.util.regex.Matcher.quoteReplacement(filled) + "\n"));
+                .replaceFirst("    manifests:\n", "    manifests:\n    - " + Matcher.quoteReplacement(filled) + "\n"));
         assertThat(problem.sentence()).contains("spec.components.web could become a command of");
     }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.sim.store.Kind;
 import java.io.IOException;
+import java.util.Locale;
 import java.util.Map;
 
 /** Checks that a request body is an object of the kind, name and namespace in the path. */
@@ -89,7 +90,7 @@ final class RequestBody {
                     String field = pointer.substring(pointer.lastIndexOf('/') + 1);
                     throw StatusError.badRequest(kind.name() + " in version \"" + kind.version()
                             + "\" cannot be handled as a " + kind.name() + ": json: cannot unmarshal "
-                            + entry.getValue().getNodeType().toString().toLowerCase(java.util.Locale.ROOT)
+                            + entry.getValue().getNodeType().toString().toLowerCase(Locale.ROOT)
                             + " into Go struct field " + kind.name() + "." + field + " of type string");
                 }
             }

@@ -38,7 +38,7 @@ public final class StatusError extends RuntimeException {
     /** Creates an error without reason and details. */
     static StatusError plain(int code, String message) {
         StatusError refusal = new StatusError(code, "", message);
-        refusal.status.remove(java.util.List.of("reason", "details"));
+        refusal.status.remove(List.of("reason", "details"));
         return refusal;
     }
 

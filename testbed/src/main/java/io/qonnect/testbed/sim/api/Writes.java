@@ -11,9 +11,12 @@ import io.qonnect.testbed.sim.store.Kind.Trait;
 import io.qonnect.testbed.sim.store.Kinds;
 import io.qonnect.testbed.sim.store.Store;
 import io.qonnect.testbed.sim.store.Stored;
+import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Base64;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.UnaryOperator;
@@ -141,10 +144,9 @@ public final class Writes {
                     .forEach(e -> object.withObject("/data")
                             .put(
                                     e.getKey(),
-                                    java.util.Base64.getEncoder()
-                                            .encodeToString(e.getValue()
-                                                    .asText()
-                                                    .getBytes(java.nio.charset.StandardCharsets.UTF_8))));
+                                    Base64.getEncoder()
+                                            .encodeToString(
+                                                    e.getValue().asText().getBytes(StandardCharsets.UTF_8))));
             object.remove("stringData");
         }
     }
@@ -265,7 +267,7 @@ public final class Writes {
 
     private static void keepSystem(ObjectNode next, ObjectNode live) {
         ObjectNode metadata = next.withObject("/metadata");
-        metadata.remove(java.util.List.of(OF_THE_SYSTEM));
+        metadata.remove(List.of(OF_THE_SYSTEM));
         copy(metadata, live.path("metadata"), OF_THE_SYSTEM);
     }
 
@@ -281,7 +283,7 @@ public final class Writes {
     private static ObjectNode spec(ObjectNode object) {
         ObjectNode spec = Json.mapper().createObjectNode();
         spec.setAll(object);
-        spec.remove(java.util.List.of("metadata", STATUS));
+        spec.remove(List.of("metadata", STATUS));
         return spec;
     }
 

@@ -6,6 +6,7 @@ import io.qonnect.testbed.sim.api.Writes;
 import io.qonnect.testbed.sim.store.Stored;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** The garbage collector: deletes dependents after their owner, before it (foreground), or not at all (orphan). */
 final class GarbageCollector {
@@ -72,7 +73,7 @@ final class GarbageCollector {
                 o -> o.path("uid").asText().equals(uid));
     }
 
-    private static void removeIf(JsonNode list, java.util.function.Predicate<JsonNode> condition) {
+    private static void removeIf(JsonNode list, Predicate<JsonNode> condition) {
         Iterator<JsonNode> items = list.iterator();
         while (items.hasNext()) {
             if (condition.test(items.next())) {

@@ -6,6 +6,7 @@ import io.qonnect.testbed.kubernetes.PodBehaviour;
 import io.qonnect.testbed.sim.store.Kinds;
 import io.qonnect.testbed.sim.store.Stored;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
 
 /** Simulates the kubelets: nodes become ready, pods start after a delay or crash, and stop after a delay. */
 final class Kubelets implements Reconciler {
@@ -71,7 +72,7 @@ final class Kubelets implements Reconciler {
         }
     }
 
-    private void after(long millis, String what, Stored pod, java.util.function.Consumer<Stored> step) {
+    private void after(long millis, String what, Stored pod, Consumer<Stored> step) {
         work.later(millis, what + "/" + pod.uid(), () -> {
             Stored now = objects.get(Kinds.POD, pod.namespace(), pod.name());
             if (now != null && now.uid().equals(pod.uid())) {

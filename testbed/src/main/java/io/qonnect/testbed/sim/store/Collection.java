@@ -2,6 +2,7 @@ package io.qonnect.testbed.sim.store;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.SortedMap;
@@ -69,7 +70,7 @@ final class Collection {
             }
             found.add(change);
         }
-        java.util.Collections.reverse(found);
+        Collections.reverse(found);
         return found;
     }
 

@@ -6,6 +6,7 @@ import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.Main;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,7 +30,7 @@ class SimulateCommandTest {
             --report /no/such/file   | --report is "/no/such/file"; it must be a file in a folder that can be written.
             """)
     void explainsInvalidOptions(String options, String expected) {
-        List<String> args = new java.util.ArrayList<>(List.of("simulate"));
+        List<String> args = new ArrayList<>(List.of("simulate"));
         args.addAll(List.of(options.split(" ")));
         assertThat(run(args.toArray(String[]::new))).isEqualTo(ExitCode.USAGE);
         assertThat(err.toString()).contains(expected);
