@@ -68,8 +68,8 @@ final class JoinCommand extends BaseCommand {
     @Option(
             names = "--connectivity",
             paramLabel = "DRIVER",
-            description =
-                    "service, istio, istio-multicluster, mcs or values. Default: service with --network or --expose, else values.")
+            completionCandidates = DriverNames.class,
+            description = "${COMPLETION-CANDIDATES}. Default: service with --network or --expose, else values.")
     @Nullable
     String connectivity;
 

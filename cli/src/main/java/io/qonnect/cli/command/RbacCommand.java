@@ -19,7 +19,8 @@ final class RbacCommand extends BaseCommand {
     @Option(
             names = "--connectivity",
             paramLabel = "DRIVER",
-            description = "Adds the rights of the cluster's driver: service, istio, istio-multicluster or mcs.")
+            completionCandidates = DriverNames.class,
+            description = "Adds the rights of the cluster's driver: ${COMPLETION-CANDIDATES}.")
     String connectivity = Driver.VALUES.id();
 
     @Override
