@@ -145,7 +145,7 @@ public final class CopyProtocol {
         boolean restarts = exclusive && restarts(old, now);
         if (restarts) {
             checkReported(old, CopyCondition.Fenced, after, "it was started again");
-        } else if (!NEXT.getOrDefault(old.state(), Set.of()).contains(now.state())) {
+        } else if (!mayFollow(old, now)) {
             breach(Rule.Transition, after, now, "a copy went from " + old.state() + " to " + now.state());
         }
         checkStamp(now, restarts || needsCommand(old, now) ? after.stamp() : old.stamp(), after);
@@ -164,9 +164,18 @@ public final class CopyProtocol {
                 || old.state().runs() != now.state().runs();
     }
 
-    /** Whether a copy starts again without any other change, as an exclusive one does that its watchdog stopped. */
+    private static boolean mayFollow(Copy old, Copy now) {
+        return NEXT.getOrDefault(old.state(), Set.of()).contains(now.state());
+    }
+
+    /**
+     * Whether a copy starts again in a way that only a stop by its watchdog explains: after it has served, or without
+     * any other change.
+     */
     private static boolean restarts(Copy old, Copy now) {
-        return now.state() == Preparing && !now.stamp().equals(old.stamp()) && !needsCommand(old, now);
+        return now.state() == Preparing
+                && !now.stamp().equals(old.stamp())
+                && !(mayFollow(old, now) && needsCommand(old, now));
     }
 
     /**

@@ -383,6 +383,18 @@ final class HistoryCheckerTest {
     }
 
     @Test
+    void c7AcceptsRestartOfFencedCopyAtNewerWish() {
+        story.exclusive = true;
+        story.publish(STAYS, "web");
+        story.decide(STAYS, new Stamp(7, 7), 3, false, exclusive(EDGE, Serving, 7));
+        story.report(STAYS, new Stamp(7, 7), CopyCondition.Fenced);
+        story.publish(STAYS, "web");
+        story.decide(STAYS, new Stamp(7, 8), 4, false, copy(Preparing, new Stamp(7, 8), 4));
+
+        assertThat(story.verdict().violations()).noneMatch(v -> v.clause() == Clause.C7 || v.clause() == Clause.C4);
+    }
+
+    @Test
     void c6AcceptsWritesOfWatchdog() {
         ObjectNode body = Json.mapper().createObjectNode();
         body.withObject("/metadata/annotations").put("qonnect.io/fenced", "7.1 a/5");
