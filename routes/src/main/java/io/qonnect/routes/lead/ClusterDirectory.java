@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What is declared of each cluster: its registration, and how other clusters reach it. */
+/** The registrations of all clusters, and the networks by which other clusters reach them. */
 final class ClusterDirectory {
     private final Map<String, ClusterRegistration> registrations = new TreeMap<>();
 

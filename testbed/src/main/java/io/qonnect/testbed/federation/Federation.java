@@ -10,6 +10,7 @@ import io.qonnect.testbed.kafka.Broker;
 import io.qonnect.testbed.kafka.KnowledgeBase;
 import io.qonnect.testbed.kubernetes.KubeCluster;
 import io.qonnect.testbed.process.Folders;
+import io.qonnect.testbed.process.ParallelSteps;
 import io.qonnect.testbed.process.ServerLocation;
 import io.qonnect.testbed.sim.SimCluster;
 import io.qonnect.testbed.sim.SimProcess;
@@ -31,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * each in its own process. Everything ends with {@link #close()}, or with this JVM.
  */
 public final class Federation implements AutoCloseable {
+    static final int STARTS_AT_ONCE = 4;
+
     private final FederationOptions options;
 
     /** Settings of an external Kafka; empty if the federation has its own broker. */
@@ -105,7 +108,7 @@ public final class Federation implements AutoCloseable {
         } else {
             servers.addAll(controlPlanes(tools, progress));
         }
-        ParallelStart.run(servers);
+        ParallelSteps.run(servers, STARTS_AT_ONCE);
         progress.step("creating topics and registering the clusters");
         KnowledgeBase.prepare(
                 kafkaAccess(),

@@ -11,6 +11,7 @@ import io.qonnect.testbed.images.Images;
 import io.qonnect.testbed.images.Images.ProductImage;
 import io.qonnect.testbed.kafka.PlacementFollower;
 import io.qonnect.testbed.process.Folders;
+import io.qonnect.testbed.process.ParallelSteps;
 import io.qonnect.testbed.process.ServerLocation;
 import io.qonnect.testbed.real.RealCluster;
 import io.qonnect.testbed.real.RealNetwork;
@@ -138,7 +139,7 @@ public final class RealMembers implements AutoCloseable {
             }
         }
         if (!installs.isEmpty()) {
-            ParallelStart.run(installs);
+            ParallelSteps.run(installs, Federation.STARTS_AT_ONCE);
         }
         pods().values().forEach(pod -> {
             pod.awaitReady();

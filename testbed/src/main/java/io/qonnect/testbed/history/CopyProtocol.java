@@ -62,7 +62,7 @@ public final class CopyProtocol {
         }
     }
 
-    /** What the protocol needs to know of the wish that a decision is about. */
+    /** The wishes that decisions are about, as far as the protocol needs them. */
     public interface Wishes {
         /** Whether the application must never run twice. */
         boolean isExclusive(Decision decision);

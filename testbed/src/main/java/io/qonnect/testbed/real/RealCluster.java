@@ -11,6 +11,7 @@ import io.qonnect.testbed.kubernetes.Credentials;
 import io.qonnect.testbed.kubernetes.Credentials.User;
 import io.qonnect.testbed.kubernetes.Resource;
 import io.qonnect.testbed.process.Folders;
+import io.qonnect.testbed.process.ParallelSteps;
 import io.qonnect.testbed.process.Proc;
 import io.qonnect.testbed.process.Ready;
 import java.nio.file.Files;

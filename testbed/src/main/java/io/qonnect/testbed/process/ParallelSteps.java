@@ -1,4 +1,4 @@
-package io.qonnect.testbed.real;
+package io.qonnect.testbed.process;
 
 import io.qonnect.testbed.TestbedException;
 import java.util.ArrayList;
@@ -7,14 +7,20 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 
 /** Runs independent tasks in parallel. */
-final class ParallelSteps {
+public final class ParallelSteps {
     private ParallelSteps() {}
 
+    /** Runs all tasks at once. */
+    public static void run(List<Runnable> steps) {
+        run(steps, Math.max(1, steps.size()));
+    }
+
     /** Returns when all tasks have ended; throws the first failure, if there was one. */
-    static void run(List<Runnable> steps) {
-        ExecutorService threads = Executors.newFixedThreadPool(Math.max(1, steps.size()));
+    public static void run(List<Runnable> steps, int atOnce) {
+        ExecutorService threads = Executors.newFixedThreadPool(atOnce);
         try {
             List<Future<?>> running = new ArrayList<>();
             steps.forEach(step -> running.add(threads.submit(step)));
@@ -28,13 +34,27 @@ final class ParallelSteps {
             }
             if (!failures.isEmpty()) {
                 Throwable first = failures.get(0);
-                throw first instanceof RuntimeException known ? known : new TestbedException("a step failed", first);
+                throw first instanceof TestbedException known
+                        ? known
+                        : new TestbedException("a step failed: " + first, first);
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new TestbedException("interrupted while starting", interrupted);
         } finally {
-            threads.shutdownNow();
+            awaitTermination(threads);
+        }
+    }
+
+    /** Waits for running tasks to end, so that nothing is started after the rest was closed. */
+    private static void awaitTermination(ExecutorService threads) {
+        threads.shutdownNow();
+        try {
+            if (!threads.awaitTermination(1, TimeUnit.MINUTES)) {
+                throw new TestbedException("a step could not be stopped");
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
         }
     }
 }
