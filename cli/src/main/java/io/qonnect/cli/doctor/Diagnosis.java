@@ -28,7 +28,7 @@ public record Diagnosis(List<Finding> findings) {
             findings.addAll(ClusterChecks.of(snapshot));
             findings.addAll(ConnectionChecks.of(snapshot));
             findings.addAll(ApplicationChecks.of(snapshot));
-            findings.addAll(VersionChecks.of(snapshot.view().versions()));
+            findings.addAll(VersionChecks.of(snapshot));
         }
         return new Diagnosis(findings);
     }

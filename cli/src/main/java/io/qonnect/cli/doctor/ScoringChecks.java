@@ -61,10 +61,10 @@ final class ScoringChecks {
         }
         Instant since = group.since();
         Duration waits = since == null ? Duration.ZERO : Duration.between(since, snapshot.at());
-        if (group.members() > 0 && waits.compareTo(BEHIND_AFTER) <= 0) {
+        if (!group.members().isEmpty() && waits.compareTo(BEHIND_AFTER) <= 0) {
             return Optional.empty();
         }
-        String who = group.members() == 0 ? "No instance of Streams" : "Streams is behind: it no longer";
+        String who = group.members().isEmpty() ? "No instance of Streams" : "Streams is behind: it no longer";
         String what = scores ? " takes in wishes and scores them" : " follows the reports of clusters";
         String backlog = since == null
                 ? "Nothing waits for it yet."

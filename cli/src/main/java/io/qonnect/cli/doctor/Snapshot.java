@@ -5,6 +5,7 @@ import io.qonnect.cli.view.View;
 import io.qonnect.kb.topic.TopicFinding;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,7 +69,7 @@ public record Snapshot(
      *
      * @param id such as {@code qonnect-score}
      * @param fault why the group could not be inspected; null = it could
-     * @param members number of its active members
+     * @param members client ids of its active members
      * @param wishes number of records in the inbox that are neither accepted nor refused yet
      * @param records number of all records that wait for the group
      * @param since time at which the oldest waiting record was written, by the broker's clock; null = none waits
@@ -76,10 +77,14 @@ public record Snapshot(
     public record Group(
             String id,
             @Nullable String fault,
-            int members,
+            List<String> members,
             long wishes,
             long records,
-            @Nullable Instant since) {}
+            @Nullable Instant since) {
+        public Group {
+            members = List.copyOf(members);
+        }
+    }
 
     /**
      * The offsets of a partition.
@@ -102,6 +107,7 @@ public record Snapshot(
      * @param alarms active alarms as etcd names them: {@code NOSPACE}, {@code CORRUPT}
      * @param base number that is added to revisions to get epochs; 0 = not set
      * @param lead the lead that holds the lease; null = none
+     * @param standbys versions of the other leads, by name
      */
     public record Etcd(
             String endpoint,
@@ -112,9 +118,11 @@ public record Snapshot(
             long quotaBytes,
             List<String> alarms,
             long base,
-            @Nullable Holder lead) {
+            @Nullable Holder lead,
+            Map<String, String> standbys) {
         public Etcd {
             alarms = List.copyOf(alarms);
+            standbys = Map.copyOf(standbys);
         }
 
         /** The epoch of the present term; 0 = no lead holds the lease. */
@@ -124,7 +132,7 @@ public record Snapshot(
 
         /** Returns the state of a member that does not answer. */
         public static Etcd silent(String endpoint, String fault) {
-            return new Etcd(endpoint, fault, "", 0, 0, 0, List.of(), 0, null);
+            return new Etcd(endpoint, fault, "", 0, 0, 0, List.of(), 0, null, Map.of());
         }
     }
 

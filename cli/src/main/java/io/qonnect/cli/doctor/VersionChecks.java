@@ -1,9 +1,13 @@
 package io.qonnect.cli.doctor;
 
+import io.qonnect.cli.view.View;
+import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.record.ProductVersion;
+import io.qonnect.kb.topic.StreamsClientId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Finds the processes whose version is below the newest one in the federation. */
@@ -11,6 +15,23 @@ final class VersionChecks {
     private static final int MOST_NAMED = 10;
 
     private VersionChecks() {}
+
+    static List<Finding> of(Snapshot snapshot) {
+        Map<String, String> versions = new TreeMap<>(snapshot.view().versions());
+        List<StreamsClientId> instances = snapshot.kafka().groups().stream()
+                .flatMap(group -> group.members().stream()
+                        .flatMap(member -> StreamsClientId.ofMember(member, group.id()).stream()))
+                .toList();
+        if (!instances.isEmpty()) {
+            // the newest record shows only one instance, which may have ended since
+            versions.remove(View.STREAMS);
+        }
+        instances.forEach(id -> versions.put("the Streams instance " + SafeText.plain(id.instance()), id.version()));
+        snapshot.etcd()
+                .forEach(member -> member.standbys()
+                        .forEach((name, version) -> versions.put("the standby " + SafeText.plain(name), version)));
+        return of(versions);
+    }
 
     /** @param versions version by process; empty for a version that did not say it */
     static List<Finding> of(Map<String, String> versions) {
@@ -27,7 +48,7 @@ final class VersionChecks {
                 .toList();
         if (behind.isEmpty()) {
             return List.of(Finding.ok(
-                    Finding.Area.versions, "The lead, Streams and the agents have version " + newest.get() + "."));
+                    Finding.Area.versions, "Leads, Streams and the agents have version " + newest.get() + "."));
         }
         String more = behind.size() > MOST_NAMED ? " and " + (behind.size() - MOST_NAMED) + " more" : "";
         return List.of(Finding.warning(

@@ -20,10 +20,11 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and writes single keys of etcd through its JSON gateway, which exists since version 3.4. */
+/** Reads and writes keys of etcd through its JSON gateway, which exists since version 3.4. */
 public final class EtcdGateway {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -82,6 +83,18 @@ public final class EtcdGateway {
         return entry(key).map(EtcdGateway::text);
     }
 
+    /** Returns the values of all keys with a prefix that ends in a slash, by the rest of the key. */
+    public Map<String, String> children(String prefix) {
+        String end = prefix.substring(0, prefix.length() - 1) + (char) ('/' + 1);
+        ObjectNode request =
+                Json.mapper().createObjectNode().put("key", base64(prefix)).put("range_end", base64(end));
+        Map<String, String> values = new TreeMap<>();
+        for (JsonNode entry : call("/v3/kv/range", request, false).path("kvs")) {
+            values.put(decode(entry.path("key")).substring(prefix.length()), text(entry));
+        }
+        return values;
+    }
+
     /** Writes a value. */
     public void put(String key, String value) {
         ObjectNode request =
@@ -126,7 +139,11 @@ public final class EtcdGateway {
 
     /** Decodes the value of an entry. */
     public static String text(JsonNode entry) {
-        return new String(Base64.getDecoder().decode(entry.path("value").asText()), StandardCharsets.UTF_8);
+        return decode(entry.path("value"));
+    }
+
+    private static String decode(JsonNode base64) {
+        return new String(Base64.getDecoder().decode(base64.asText()), StandardCharsets.UTF_8);
     }
 
     private JsonNode call(String path, ObjectNode body, boolean writes) {

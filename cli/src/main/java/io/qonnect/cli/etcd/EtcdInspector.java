@@ -9,6 +9,7 @@ import io.qonnect.kb.record.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /** Inspects members of etcd without changing anything. */
@@ -28,7 +29,7 @@ public final class EtcdInspector {
                     .map(EtcdInspector::number)
                     .orElse(0L);
             JsonNode entry = leader.at("/kvs/0");
-            JsonNode status = ifAllowed(gateway::status);
+            JsonNode status = ifAllowed(gateway::status, MissingNode.getInstance());
             return new Snapshot.Etcd(
                     endpoint,
                     null,
@@ -36,13 +37,14 @@ public final class EtcdInspector {
                     leader.at("/header/revision").asLong(),
                     status.path("dbSize").asLong(),
                     status.path("dbSizeQuota").asLong(),
-                    alarms(ifAllowed(gateway::alarms)),
+                    alarms(ifAllowed(gateway::alarms, MissingNode.getInstance())),
                     base,
                     entry.isMissingNode()
                             ? null
                             : new Snapshot.Holder(
                                     holderName(EtcdGateway.text(entry)),
-                                    entry.path("create_revision").asLong()));
+                                    entry.path("create_revision").asLong()),
+                    ifAllowed(() -> gateway.children(LeaseKeys.standbys(systemId)), Map.of()));
         } catch (CommandFailed e) {
             return Snapshot.Etcd.silent(endpoint, reason(e, endpoint));
         }
@@ -55,12 +57,12 @@ public final class EtcdInspector {
                 .orElse(value);
     }
 
-    /** Some versions of etcd with authentication report the status of a member only to root. */
-    private static JsonNode ifAllowed(Supplier<JsonNode> asked) {
+    /** With authentication, etcd may report the status of a member only to root, and limit a user to single keys. */
+    private static <T> T ifAllowed(Supplier<T> asked, T otherwise) {
         try {
             return asked.get();
         } catch (CommandFailed refused) {
-            return MissingNode.getInstance();
+            return otherwise;
         }
     }
 

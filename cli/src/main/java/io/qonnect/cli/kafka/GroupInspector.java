@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -44,7 +45,7 @@ final class GroupInspector {
 
     private Snapshot.Group of(String id) {
         try {
-            int members = members(id);
+            List<String> members = members(id);
             List<GroupBacklog> behind = behind(id);
             long wishes = behind.stream()
                     .filter(GroupBacklog::isInbox)
@@ -55,7 +56,7 @@ final class GroupInspector {
                     behind.stream().collect(Collectors.toMap(GroupBacklog::partition, GroupBacklog::next));
             return new Snapshot.Group(id, null, members, wishes, records, oldest(next));
         } catch (IllegalStateException unknown) {
-            return new Snapshot.Group(id, unknown.getMessage(), 0, 0, 0, null);
+            return new Snapshot.Group(id, unknown.getMessage(), List.of(), 0, 0, null);
         }
     }
 
@@ -72,14 +73,17 @@ final class GroupInspector {
         }
     }
 
-    private int members(String id) {
+    private List<String> members(String id) {
         try {
             Map<String, ConsumerGroupDescription> groups =
                     admin.describeConsumerGroups(List.of(id)).all().get();
-            return groups.values().stream().mapToInt(g -> g.members().size()).sum();
+            return groups.values().stream()
+                    .flatMap(group -> group.members().stream())
+                    .map(MemberDescription::clientId)
+                    .toList();
         } catch (ExecutionException e) {
             if (e.getCause() instanceof GroupIdNotFoundException) {
-                return 0; // the group never existed, or has expired
+                return List.of(); // the group never existed, or has expired
             }
             throw KafkaInspector.fault(e);
         } catch (InterruptedException e) {

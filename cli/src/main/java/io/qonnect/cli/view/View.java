@@ -33,6 +33,9 @@ import java.util.function.Predicate;
  * safe.
  */
 public final class View {
+    /** The key of Streams in {@link #versions}. */
+    public static final String STREAMS = "Streams";
+
     private final Map<AppKey, Wish> wishes = new TreeMap<>();
     private final Map<String, ClusterRegistration> clusters = new TreeMap<>();
     private final Map<String, ClusterProfile> profiles = new TreeMap<>();

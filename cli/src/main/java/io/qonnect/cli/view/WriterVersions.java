@@ -10,9 +10,9 @@ import java.util.TreeMap;
 final class WriterVersions {
     private static final Map<String, String> WRITERS = Map.of(
             Topics.DECISIONS, "the lead",
-            Topics.APPLICATIONS, "Streams",
-            Topics.CLUSTER_PROFILES, "Streams",
-            Topics.SCORE_SHEETS, "Streams");
+            Topics.APPLICATIONS, View.STREAMS,
+            Topics.CLUSTER_PROFILES, View.STREAMS,
+            Topics.SCORE_SHEETS, View.STREAMS);
 
     private final Map<String, TopicRecord> newest = new HashMap<>();
 

@@ -138,20 +138,20 @@ class DiagnosisTest {
 
     @Test
     void findsEtcdWithTooLowEpochs() {
-        fixture.etcdIs(new Snapshot.Etcd("http://etcd-1", null, "3.6.16", 3, 1, 0, List.of(), 0, null));
+        fixture.etcdIs(new Snapshot.Etcd("http://etcd-1", null, "3.6.16", 3, 1, 0, List.of(), 0, null, Map.of()));
         assertThat(fixture.complaints())
                 .containsExactly(
                         "problem etcd: etcd numbers terms too low: the next one is 4, and the log of decisions has 5"
                                 + " already. It is new, or was restored to an older state. [epoch-floor]",
                         "problem lead: Nobody leads: no lead holds the lease in etcd at http://etcd-1. [TermEnded]");
-        fixture.etcdIs(new Snapshot.Etcd("http://etcd-1", null, "3.6.16", 3, 1, 0, List.of(), 5, null));
+        fixture.etcdIs(new Snapshot.Etcd("http://etcd-1", null, "3.6.16", 3, 1, 0, List.of(), 5, null, Map.of()));
         assertThat(fixture.complaints()).hasSize(1);
     }
 
     /** Some versions of etcd with authentication report their status only to root. */
     @Test
     void acceptsEtcdThatHidesItsSize() {
-        fixture.etcdIs(new Snapshot.Etcd("http://etcd-1", null, "", 40, 0, 0, List.of(), 0, null));
+        fixture.etcdIs(new Snapshot.Etcd("http://etcd-1", null, "", 40, 0, 0, List.of(), 0, null, Map.of()));
         assertThat(fixture.complaints()).noneMatch(complaint -> complaint.contains(" etcd: "));
     }
 
@@ -212,8 +212,8 @@ class DiagnosisTest {
     @Test
     void findsMissingStreamsInstances() {
         fixture.groupsAre(
-                new Snapshot.Group(Topics.SCORE_GROUP, null, 0, 2, 9, Fixture.AT.minusSeconds(59)),
-                new Snapshot.Group(Topics.ASSESS_GROUP, null, 0, 0, 0, null));
+                new Snapshot.Group(Topics.SCORE_GROUP, null, List.of(), 2, 9, Fixture.AT.minusSeconds(59)),
+                new Snapshot.Group(Topics.ASSESS_GROUP, null, List.of(), 0, 0, null));
         assertThat(fixture.complaints())
                 .containsExactly(
                         "problem scoring: No instance of Streams takes in wishes and scores them (consumer group"
@@ -227,7 +227,8 @@ class DiagnosisTest {
 
     @Test
     void findsHangingStreamsInstance() {
-        fixture.groupsAre(new Snapshot.Group(Topics.ASSESS_GROUP, null, 1, 0, 40, Fixture.AT.minusSeconds(20)));
+        fixture.groupsAre(
+                new Snapshot.Group(Topics.ASSESS_GROUP, null, List.of("member"), 0, 40, Fixture.AT.minusSeconds(20)));
         assertThat(fixture.complaints()).isEmpty();
         fixture.secondsLater(60);
         assertThat(fixture.complaints())
@@ -239,7 +240,8 @@ class DiagnosisTest {
 
     @Test
     void warnsWhenGroupsCannotBeInspected() {
-        fixture.groupsAre(new Snapshot.Group(Topics.SCORE_GROUP, "Not authorized to access group", 0, 0, 0, null));
+        fixture.groupsAre(
+                new Snapshot.Group(Topics.SCORE_GROUP, "Not authorized to access group", List.of(), 0, 0, null));
         assertThat(fixture.complaints())
                 .containsExactly(
                         "warning scoring: Cannot check whether Streams accepts and scores wishes. Kafka's answer about"

@@ -64,7 +64,7 @@ final class Fixture {
     }
 
     static Snapshot.Etcd member(List<String> alarms, long base, Snapshot.@Nullable Holder holder) {
-        return new Snapshot.Etcd("http://etcd-1", null, "3.6.16", 40, 1 << 20, 1 << 30, alarms, base, holder);
+        return new Snapshot.Etcd("http://etcd-1", null, "3.6.16", 40, 1 << 20, 1 << 30, alarms, base, holder, Map.of());
     }
 
     static Copy copy(String component, CopyState state) {
@@ -198,7 +198,7 @@ final class Fixture {
 
     /** Returns a consumer group without a backlog. */
     static Snapshot.Group works(String id) {
-        return new Snapshot.Group(id, null, 2, 0, 0, null);
+        return new Snapshot.Group(id, null, List.of("member"), 0, 0, null);
     }
 
     void groupsAre(Snapshot.Group... all) {

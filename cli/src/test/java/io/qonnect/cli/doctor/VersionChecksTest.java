@@ -2,6 +2,8 @@ package io.qonnect.cli.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.kb.topic.Topics;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -26,6 +28,39 @@ class VersionChecksTest {
                     .isEqualTo("Behind version 0.10.0: the agent of a (0.9.0), the agent of b (an earlier version),"
                             + " the agent of c (an earlier version), the lead (0.10.0-rc.1).");
         });
+    }
+
+    @Test
+    void namesEachStandbyAndStreamsInstance() {
+        Fixture fixture = new Fixture();
+        fixture.etcdIs(new Snapshot.Etcd(
+                "http://etcd-1",
+                null,
+                "3.6.16",
+                3,
+                1,
+                0,
+                List.of(),
+                0,
+                null,
+                Map.of("lead-2", "1.0.0", "lead-3", "1.1.0")));
+        fixture.groupsAre(new Snapshot.Group(
+                Topics.SCORE_GROUP,
+                null,
+                List.of(
+                        "streams-1-qonnect-score-StreamThread-1-consumer",
+                        "streams-v2-qonnect-score-v1.1.0-rc.1-StreamThread-1-consumer",
+                        "streams-3-qonnect-score-v1.1.0-StreamThread-2-consumer",
+                        "console-consumer"),
+                0,
+                0,
+                null));
+
+        assertThat(fixture.diagnosis().findings())
+                .filteredOn(finding -> finding.area() == Finding.Area.versions)
+                .extracting(Finding::found)
+                .containsExactly("Behind version 1.1.0: the Streams instance streams-1 (an earlier version),"
+                        + " the Streams instance streams-v2 (1.1.0-rc.1), the standby lead-2 (1.0.0).");
     }
 
     @Test

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.qonnect.cli.etcd.EtcdGateway;
+import io.qonnect.cli.etcd.EtcdInspector;
 import io.qonnect.it.testbed.NeedsTools;
+import io.qonnect.kb.record.ProductVersion;
 import io.qonnect.testbed.Progress;
 import io.qonnect.testbed.etcd.Etcd;
 import io.qonnect.testbed.tools.Tools;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -55,6 +58,21 @@ class LeaseIT {
         await().until(second::leads);
 
         assertThat(second.epochs().get(0)).isGreaterThan(first.epochs().get(0));
+    }
+
+    @Test
+    void listsStandbyUntilItLeads() {
+        EtcdGateway gateway = new EtcdGateway(etcd.endpoint());
+        LeaseRecorder first = contender("lead-1");
+        await().until(first::leads);
+        contender("lead-2");
+        await().untilAsserted(() -> assertThat(EtcdInspector.at(gateway, "it").standbys())
+                .isEqualTo(Map.of("lead-2", ProductVersion.CURRENT)));
+
+        first.lease().close();
+
+        await().atMost(TTL.multipliedBy(10))
+                .until(() -> EtcdInspector.at(gateway, "it").standbys().isEmpty());
     }
 
     @Test

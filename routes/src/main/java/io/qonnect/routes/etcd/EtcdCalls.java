@@ -88,6 +88,12 @@ final class EtcdCalls implements AutoCloseable {
         return found.isEmpty() ? Optional.empty() : Optional.of(found.get(0));
     }
 
+    /** Writes a key bound to a lease. */
+    void put(ByteSequence key, String value, long lease) throws EtcdUnavailable {
+        PutOption bound = PutOption.builder().withLeaseId(lease).build();
+        await("put", client().getKVClient().put(key, EtcdKeys.bytes(value), bound));
+    }
+
     /** Creates a key bound to a lease unless the key exists. The same transaction reads another key. */
     Created create(ByteSequence key, String value, long lease, ByteSequence alsoRead) throws EtcdUnavailable {
         Txn txn = client().getKVClient()

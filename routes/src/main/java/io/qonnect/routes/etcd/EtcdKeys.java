@@ -6,7 +6,7 @@ import io.qonnect.kb.name.DnsLabel;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The two etcd keys of an installation: see {@link LeaseKeys}.
+ * The etcd keys of an installation: see {@link LeaseKeys}.
  *
  * @param systemId id of the installation; a DNS label
  */
@@ -21,6 +21,10 @@ record EtcdKeys(String systemId) {
 
     ByteSequence base() {
         return bytes(LeaseKeys.base(systemId));
+    }
+
+    ByteSequence standby(String name) {
+        return bytes(LeaseKeys.standbys(systemId) + name);
     }
 
     static ByteSequence bytes(String text) {

@@ -32,6 +32,7 @@ public final class EtcdLease implements AutoCloseable {
     private final Duration ttl;
     private final EtcdKeys keys;
     private final EtcdCalls calls;
+    private final StandbyKey standby;
     private final LeaseEvents events;
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "lease"));
@@ -62,6 +63,7 @@ public final class EtcdLease implements AutoCloseable {
         this.events = events;
         keys = new EtcdKeys(systemId);
         calls = new EtcdCalls(etcd, ttl.dividedBy(5));
+        standby = new StandbyKey(calls, keys.standby(name), ttl);
     }
 
     /** Connects and loads the classes for the first campaign, without campaigning. Failures are only logged. */
@@ -217,6 +219,9 @@ public final class EtcdLease implements AutoCloseable {
         }
         lastWarning = "";
         contended.complete(true);
+        if (leader.isPresent()) {
+            standby.keep();
+        }
     }
 
     private void campaign() throws EtcdUnavailable {

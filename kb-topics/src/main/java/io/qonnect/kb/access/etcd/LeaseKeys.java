@@ -1,6 +1,6 @@
 package io.qonnect.kb.access.etcd;
 
-/** The two etcd keys of an installation, derived from its system id. Leads write them; the command line reads them. */
+/** The etcd keys of an installation, derived from its system id. Leads write them; the command line reads them. */
 public final class LeaseKeys {
     private LeaseKeys() {}
 
@@ -15,6 +15,14 @@ public final class LeaseKeys {
      */
     public static String base(String systemId) {
         return of(systemId) + "base";
+    }
+
+    /**
+     * Prefix of the keys of the replicas that do not lead. The name of a replica follows, and the value is its version.
+     * Only {@code doctor} reads them.
+     */
+    public static String standbys(String systemId) {
+        return of(systemId) + "standbys/";
     }
 
     private static String of(String systemId) {
