@@ -1,15 +1,20 @@
 package io.qonnect.it.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.cli.Main;
 import io.qonnect.it.testbed.NeedsTools;
 import io.qonnect.kb.record.Json;
+import io.qonnect.testbed.process.Http;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,14 +34,13 @@ class DemoIT {
         runOnNineClusters("sim");
     }
 
-    /** Run by hand, because only the member clusters differ from the test above. */
+    /** Among the slow tests, because only the member clusters differ from the test above. */
     @Test
     @Tag("slow")
     void runsOnRealControlPlanes() throws Exception {
         runOnNineClusters("kube");
     }
 
-    /** Run by hand, because it needs root. */
     @Test
     @Tag("slow")
     void reportsUserRequestsOnRealNodes() throws Exception {
@@ -45,6 +49,26 @@ class DemoIT {
         for (int moved : List.of(1, 2, 4, 5)) {
             assertThat(steps.get(moved).at("/users/requests").asInt()).isPositive();
             assertThat(steps.get(moved).at("/users/failed").asInt()).isZero();
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void servesMetricsWhileItIsKept() throws Exception {
+        Thread demo = new Thread(
+                () -> Main.run(new PrintWriter(out), new PrintWriter(err), "demo", "--clusters", "sim", "--keep"));
+        demo.start();
+        try {
+            await().atMost(Duration.ofMinutes(5))
+                    .until(() -> !demo.isAlive() || err.toString().contains("until you interrupt"));
+            Matcher addresses = Pattern.compile("Metrics for Prometheus: (.+)").matcher(err.toString());
+
+            assertThat(addresses.find()).as(err.toString()).isTrue();
+            assertThat(addresses.group(1).split(" "))
+                    .anyMatch(address -> Http.answers("http://" + address + "/metrics", "qonnect_lead_leader 1"));
+        } finally {
+            demo.interrupt();
+            demo.join();
         }
     }
 
