@@ -26,11 +26,11 @@ import org.awaitility.core.ThrowingRunnable;
 import org.jspecify.annotations.Nullable;
 
 /** Runs commands against one Kafka, and looks into the clusters of a federation. */
-record Operator(String bootstrapServers) {
+public record Operator(String bootstrapServers) {
     static final Duration PATIENCE = Duration.ofMinutes(3);
 
     /** The exit code and the two outputs of a command. */
-    record Result(int code, String out, String err) {}
+    public record Result(int code, String out, String err) {}
 
     /** Returns options for simulated clusters, with time limits that hold on a busy machine. */
     static FederationOptions simulated(Path folder, int members) {
@@ -42,7 +42,7 @@ record Operator(String bootstrapServers) {
                 .withStreams(1);
     }
 
-    Result attempt(String... command) {
+    public Result attempt(String... command) {
         List<String> line = new ArrayList<>(List.of(command));
         line.addAll(List.of("--bootstrap-servers", bootstrapServers));
         StringWriter out = new StringWriter();
@@ -52,7 +52,7 @@ record Operator(String bootstrapServers) {
     }
 
     /** Runs a command, which must succeed, and returns its output. */
-    String run(String... command) {
+    public String run(String... command) {
         Result result = attempt(command);
         assertThat(result.code())
                 .as("%s%n%s%n%s", List.of(command), result.out(), result.err())
@@ -84,7 +84,7 @@ record Operator(String bootstrapServers) {
     }
 
     /** Returns cluster and uid of the pods of a namespace; null = all namespaces. */
-    static List<String> pods(Federation federation, @Nullable String namespace) {
+    public static List<String> pods(Federation federation, @Nullable String namespace) {
         return federation.clusters().stream()
                 .flatMap(cluster ->
                         federation.member(cluster.name()).view().list(Resource.PODS, namespace, null).stream()

@@ -22,10 +22,10 @@ import java.util.stream.Stream;
  *
  * @param folder the folder with its data
  */
-record Release(Path folder) {
+public record Release(Path folder) {
     private static final Duration BUILD_TIME = Duration.ofMinutes(20);
 
-    static List<Release> all() throws IOException {
+    public static List<Release> all() throws IOException {
         try (Stream<Path> folders = Files.list(Path.of("../cli/src/test/released"))) {
             return folders.sorted().map(Release::new).toList();
         }
@@ -47,12 +47,12 @@ record Release(Path folder) {
     }
 
     /** Builds its processes from the history of the repository, unless they are in the cache. */
-    Distribution build() throws IOException {
+    public Distribution build() throws IOException {
         Path home =
                 Files.createDirectories(Tools.userCache().resolve("released").resolve(toString()));
         if (!Files.exists(home.resolve("built"))) {
             String script = "git -C .. archive \"$1\" | tar -x -C \"$2\" && cd \"$2\""
-                    + " && mvn -B -q -DskipTests -pl routes,streams,agent-sidecar -am package && touch built";
+                    + " && mvn -B -q -DskipTests -pl routes,streams,agent-sidecar,cli -am package && touch built";
             Path log = home.resolve("build.log");
             try (Proc build = Proc.start(new ProcSpec(
                     "build", List.of("sh", "-c", script, "sh", toString(), home.toString()), Map.of(), log, false))) {

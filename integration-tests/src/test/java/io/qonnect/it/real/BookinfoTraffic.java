@@ -11,7 +11,7 @@ import java.util.List;
 
 /** Two Bookinfos on clusters with real nodes, and simulated users who constantly request their pages. */
 final class BookinfoTraffic implements AutoCloseable {
-    private static final String APPLICATION = "../examples/bookinfo/application-anywhere.yaml";
+    static final String APPLICATION = "../examples/bookinfo/application-anywhere.yaml";
     private static final Duration PATIENCE = RealFederation.PATIENCE;
     private static final int PER_SECOND = 20;
 
@@ -28,9 +28,15 @@ final class BookinfoTraffic implements AutoCloseable {
         real.run("publish", "-f", connected.file("fog", "fog"));
         real.run("publish", "-f", APPLICATION, "--wait", "--timeout", PATIENCE.toSeconds() + "s");
         connected.startUsers(federation, PATIENCE);
-        this.users = Traffic.start(
-                federation.real().dns(), "productpage.bookinfo.svc.clusterset.local", 9080, "/productpage", PER_SECOND);
+        this.users = startUsers(federation, PER_SECOND);
+    }
+
+    /** Starts to request the page of {@link #APPLICATION}; returns after the first good response. */
+    static Traffic startUsers(Federation federation, int perSecond) {
+        Traffic users = Traffic.start(
+                federation.real().dns(), "productpage.bookinfo.svc.clusterset.local", 9080, "/productpage", perSecond);
         users.awaitAnswer(PATIENCE);
+        return users;
     }
 
     /** Returns the second Bookinfo, whose components call each other by name. */

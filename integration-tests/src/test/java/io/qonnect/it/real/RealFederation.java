@@ -1,22 +1,17 @@
 package io.qonnect.it.real;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.qonnect.cli.Main;
+import io.qonnect.it.operations.Operator;
 import io.qonnect.testbed.federation.ClusterKind;
 import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.federation.Federation;
 import io.qonnect.testbed.federation.FederationOptions;
 import io.qonnect.testbed.process.Folders;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
 
 /** A federation of three clusters with real nodes, and its command line. */
@@ -32,14 +27,18 @@ final class RealFederation implements AutoCloseable {
     }
 
     static RealFederation start(int leads) throws IOException {
+        return start(Distribution.find(), options -> options.withLeads(leads));
+    }
+
+    static RealFederation start(Distribution version, UnaryOperator<FederationOptions> changes) throws IOException {
         Path folder = Files.createTempDirectory("qonnect-real");
         FederationOptions options = FederationOptions.paper(folder)
                 .withMembers(3)
-                .withLeads(leads)
                 .withProfile("default")
                 .withClusterKind(ClusterKind.real);
         return new RealFederation(
-                folder, Federation.start(options, Distribution.find(), line -> System.out.println("[real] " + line)));
+                folder,
+                Federation.start(changes.apply(options), version, line -> System.out.println("[real] " + line)));
     }
 
     Path folder() {
@@ -62,13 +61,7 @@ final class RealFederation implements AutoCloseable {
 
     /** Runs a command, which must succeed, and returns its output. */
     String run(String... command) {
-        List<String> line = new ArrayList<>(List.of(command));
-        line.addAll(List.of("--bootstrap-servers", federation.bootstrapServers()));
-        StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
-        int code = Main.run(new PrintWriter(out), new PrintWriter(err), line.toArray(new String[0]));
-        assertThat(code).as("%s%n%s%n%s", line, out, err).isZero();
-        return out.toString();
+        return new Operator(federation.bootstrapServers()).run(command);
     }
 
     void await(String what, Callable<Boolean> condition) {

@@ -113,7 +113,7 @@ public final class Federation implements AutoCloseable {
         KnowledgeBase.prepare(
                 kafkaAccess(),
                 clusters.stream()
-                        .map(cluster -> real == null ? cluster.registration() : cluster.realRegistration(true))
+                        .map(real == null ? PaperCluster::registration : real::registration)
                         .toList());
         if (real != null) {
             closeAtEnd(real.followPlacements(bootstrapServers()));

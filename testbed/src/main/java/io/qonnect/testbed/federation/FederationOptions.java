@@ -15,6 +15,7 @@ import java.nio.file.Path;
  * @param kube settings of real control planes; simulated clusters use only the pod behaviour and the audit setting
  * @param clusterKind kind of the member clusters
  * @param metrics whether every process serves its metrics
+ * @param links whether clusters with real nodes are connected by the driver {@code service}
  */
 public record FederationOptions(
         Path folder,
@@ -25,7 +26,8 @@ public record FederationOptions(
         String profile,
         KubeOptions kube,
         ClusterKind clusterKind,
-        boolean metrics) {
+        boolean metrics,
+        boolean links) {
     public FederationOptions {
         if (members < 1 || leads < 0 || streams < 0) {
             throw new IllegalArgumentException("a federation needs a member, and no number may be negative");
@@ -35,34 +37,41 @@ public record FederationOptions(
 
     /** Returns the default federation: nine clusters, three leads and two Streams instances, in the fast profile. */
     public static FederationOptions paper(Path folder) {
-        return new FederationOptions(folder, 9, 3, 2, true, "fast", KubeOptions.TEST, ClusterKind.kube, false);
+        return new FederationOptions(folder, 9, 3, 2, true, "fast", KubeOptions.TEST, ClusterKind.kube, false, true);
     }
 
     public FederationOptions withMembers(int n) {
-        return new FederationOptions(folder, n, leads, streams, agents, profile, kube, clusterKind, metrics);
+        return new FederationOptions(folder, n, leads, streams, agents, profile, kube, clusterKind, metrics, links);
     }
 
     public FederationOptions withLeads(int n) {
-        return new FederationOptions(folder, members, n, streams, agents, profile, kube, clusterKind, metrics);
+        return new FederationOptions(folder, members, n, streams, agents, profile, kube, clusterKind, metrics, links);
     }
 
     public FederationOptions withStreams(int n) {
-        return new FederationOptions(folder, members, leads, n, agents, profile, kube, clusterKind, metrics);
+        return new FederationOptions(folder, members, leads, n, agents, profile, kube, clusterKind, metrics, links);
     }
 
     public FederationOptions withProfile(String name) {
-        return new FederationOptions(folder, members, leads, streams, agents, name, kube, clusterKind, metrics);
+        return new FederationOptions(folder, members, leads, streams, agents, name, kube, clusterKind, metrics, links);
     }
 
     public FederationOptions withKube(KubeOptions options) {
-        return new FederationOptions(folder, members, leads, streams, agents, profile, options, clusterKind, metrics);
+        return new FederationOptions(
+                folder, members, leads, streams, agents, profile, options, clusterKind, metrics, links);
     }
 
     public FederationOptions withClusterKind(ClusterKind other) {
-        return new FederationOptions(folder, members, leads, streams, agents, profile, kube, other, metrics);
+        return new FederationOptions(folder, members, leads, streams, agents, profile, kube, other, metrics, links);
     }
 
     public FederationOptions withMetrics(boolean served) {
-        return new FederationOptions(folder, members, leads, streams, agents, profile, kube, clusterKind, served);
+        return new FederationOptions(
+                folder, members, leads, streams, agents, profile, kube, clusterKind, served, links);
+    }
+
+    public FederationOptions withoutLinks() {
+        return new FederationOptions(
+                folder, members, leads, streams, agents, profile, kube, clusterKind, metrics, false);
     }
 }

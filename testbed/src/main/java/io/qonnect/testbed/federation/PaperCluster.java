@@ -125,14 +125,19 @@ public record PaperCluster(String name, Tier tier, Profile profile) {
                         tier.name()));
     }
 
+    /** Returns the registration of a cluster with real nodes, which has no gateway. */
+    ClusterRegistration unlinkedRegistration() {
+        ClusterRegistration with = registration();
+        return ClusterRegistration.open(name, tier, with.region(), null, with.labels(), with.facts());
+    }
+
     /**
-     * Returns the registration of a cluster with real nodes. It has no gateway, and offers node ports.
+     * Returns the registration of a cluster with real nodes that offers node ports.
      *
      * @param flat whether it declares that its pods are in one network with those of the others
      */
     public ClusterRegistration realRegistration(boolean flat) {
-        ClusterRegistration with = registration();
-        return ClusterRegistration.open(name, tier, with.region(), null, with.labels(), with.facts())
+        return unlinkedRegistration()
                 .withConnectivity(new Connectivity(null, flat ? "testbed" : null, Exposure.NODES, Map.of()));
     }
 

@@ -1,5 +1,6 @@
 package io.qonnect.testbed.federation;
 
+import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.link.Driver;
 import io.qonnect.kb.link.Exposure;
@@ -123,6 +124,10 @@ public final class RealMembers implements AutoCloseable {
         return starts;
     }
 
+    ClusterRegistration registration(PaperCluster cluster) {
+        return options.links() ? cluster.realRegistration(true) : cluster.unlinkedRegistration();
+    }
+
     /** Installs the charts; returns when all pods are ready. */
     void install(List<PaperCluster> wanted, String bootstrapServers, String etcdEndpoints, Progress progress) {
         long begun = System.nanoTime();
@@ -209,8 +214,10 @@ public final class RealMembers implements AutoCloseable {
     private Map<String, Object> agentValues(String cluster, String bootstrapServers) {
         Map<String, Object> values = values(bootstrapServers, Images.AGENT, images.agent());
         values.put("cluster", cluster);
-        values.put("connectivity.driver", Driver.SERVICE.id());
-        values.put("connectivity.expose", Exposure.NODES.id());
+        if (options.links()) {
+            values.put("connectivity.driver", Driver.SERVICE.id());
+            values.put("connectivity.expose", Exposure.NODES.id());
+        }
         return values;
     }
 

@@ -1,0 +1,134 @@
+package io.qonnect.it.operations;
+
+import static io.qonnect.it.operations.Operator.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.cli.kafka.Follower;
+import io.qonnect.cli.kafka.Sender;
+import io.qonnect.cli.view.View;
+import io.qonnect.kb.event.Event;
+import io.qonnect.kb.topic.Topics;
+import io.qonnect.testbed.federation.Federation;
+import io.qonnect.testbed.kubernetes.Resource;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Publishes 20 wishes per second for 100 applications in turn. */
+public final class WishLoad implements AutoCloseable {
+    private static final int APPLICATIONS = 100;
+    private static final int PER_SECOND = 20;
+    private static final String PREFIX = "load-";
+
+    /** Every wish may move its application, so it has a single objective, in which one cluster is clearly the best. */
+    private static final String APPLICATION = """
+            {apiVersion: qonnect.io/v1alpha1, kind: Application, metadata: {name: %s},
+             spec: {components: [{name: web, tier: cloud, manifests: [%s]}], qos: {weights: {energy: 1}}}}
+            """;
+
+    /** The only object of each application. Every wish gives one of its fields a new value. */
+    public enum Manifest {
+        DEPLOYMENT(Resource.DEPLOYMENTS, "/spec/template/spec/containers/0/image", """
+                {apiVersion: apps/v1, kind: Deployment, metadata: {name: web},
+                 spec: {selector: {matchLabels: {app: web}},
+                        template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: "VALUE"}]}}}}
+                """),
+        CONFIG_MAP(Resource.CONFIG_MAPS, "/data/value", """
+                {apiVersion: v1, kind: ConfigMap, metadata: {name: web}, data: {value: "VALUE"}}
+                """);
+
+        @SuppressWarnings("ImmutableEnumChecker") // a record of two strings
+        private final Resource resource;
+
+        private final String field;
+        private final String text;
+
+        Manifest(Resource resource, String field, String text) {
+            this.resource = resource;
+            this.field = field;
+            this.text = text;
+        }
+    }
+
+    private final Federation federation;
+    private final Manifest manifest;
+    private final Sender sender;
+    private final ScheduledExecutorService publisher = Executors.newSingleThreadScheduledExecutor();
+    private final AtomicInteger published = new AtomicInteger();
+    private final Instant begun = Instant.now();
+    private final ScheduledFuture<?> schedule;
+
+    /** The value of the last acknowledged wish, by application. */
+    private final Map<String, String> wished = new ConcurrentHashMap<>();
+
+    /** Starts to publish. */
+    public WishLoad(Federation federation, Manifest manifest) {
+        this.federation = federation;
+        this.manifest = manifest;
+        this.sender = new Sender(federation.broker().access());
+        this.schedule = publisher.scheduleAtFixedRate(this::publishNext, 0, 1000 / PER_SECOND, TimeUnit.MILLISECONDS);
+    }
+
+    private void publishNext() {
+        int number = published.get();
+        String name = PREFIX + number % APPLICATIONS;
+        String value = name + ":" + number;
+        Operator.publish(sender, name, APPLICATION.formatted(name, manifest.text.replace("VALUE", value)));
+        wished.put(name, value);
+        published.incrementAndGet();
+    }
+
+    /** Stops publishing, and checks that every wish was accepted, the newest ones are applied, and nothing moved. */
+    public void assertNothingLostOrMoved() throws InterruptedException {
+        assertThat(schedule.cancel(false)).as("the publisher has not failed").isTrue();
+        publisher.shutdown();
+        assertThat(publisher.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
+        System.out.println(published + " wishes in "
+                + Duration.between(begun, Instant.now()).toSeconds() + " s");
+
+        eventually(() -> assertThat(applied()).containsExactlyInAnyOrderElementsOf(wished.values()));
+        List<Event> events = events();
+        assertThat(events.stream()
+                        .filter(event -> event.reason().equals("SpecAccepted"))
+                        .map(Event::message)
+                        .filter(message -> message.startsWith(PREFIX))
+                        .distinct()
+                        .count())
+                .as("accepted wishes")
+                .isEqualTo(published.get());
+        assertThat(events.stream().map(Event::reason).distinct())
+                .contains("LeaderChanged")
+                .doesNotContain("MoveStarted", "FailoverStarted", "ClusterLost", "RecordUnreadable", "ReportRefused");
+    }
+
+    private List<String> applied() {
+        return federation.clusters().stream()
+                .flatMap(cluster ->
+                        federation.member(cluster.name()).view().list(manifest.resource, null, null).stream())
+                .map(object -> object.at(manifest.field).asText())
+                .filter(value -> value.startsWith(PREFIX))
+                .toList();
+    }
+
+    /** Returns the events since the load began. Earlier, a cluster whose agent starts late may have counted as lost. */
+    private List<Event> events() {
+        View view = new View();
+        try (Follower follower = new Follower(federation.broker().access(), Topics.EVENTS::equals, view::accept)) {
+            follower.toEnd();
+        }
+        return view.events().stream().filter(event -> event.at().isAfter(begun)).toList();
+    }
+
+    @Override
+    public void close() {
+        publisher.shutdownNow();
+        sender.close();
+    }
+}

@@ -1,0 +1,129 @@
+package io.qonnect.it.real;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.it.operations.Operator;
+import io.qonnect.it.operations.Release;
+import io.qonnect.it.operations.WishLoad;
+import io.qonnect.testbed.Progress;
+import io.qonnect.testbed.federation.Distribution;
+import io.qonnect.testbed.federation.Federation;
+import io.qonnect.testbed.federation.PaperCluster;
+import io.qonnect.testbed.federation.RealImages;
+import io.qonnect.testbed.images.Images.ProductImage;
+import io.qonnect.testbed.process.Proc;
+import io.qonnect.testbed.process.ProcSpec;
+import io.qonnect.testbed.real.RealCluster;
+import io.qonnect.testbed.tools.Tools;
+import io.qonnect.testbed.traffic.Traffic;
+import io.qonnect.testbed.traffic.TrafficSummary;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Upgrades the charts of a release to the present version and back, with the command of docs/upgrading.md, while wishes
+ * arrive and users request Bookinfo's page. The order is random; {@code -Dqonnect.seed=N} repeats one.
+ *
+ * <p>The lead, Streams and the wishes are in the cloud, and Bookinfo is not. On two cores, a node that has both leaves
+ * too little CPU time for Bookinfo.
+ */
+@NeedsRealNodes
+@Tag("slow")
+class HelmUpgradeIT {
+    private static final Duration PATIENCE = RealFederation.PATIENCE;
+    private static final int REQUESTS_PER_SECOND = 50;
+
+    /** A chart that is installed in a cluster. */
+    private record Installation(String cluster, String namespace, String name, boolean isAgent) {}
+
+    @ParameterizedTest
+    @MethodSource("io.qonnect.it.operations.Release#all")
+    void losesNoWishAndFailsNoRequest(Release release) throws Exception {
+        long seed = Long.getLong("qonnect.seed", System.nanoTime());
+        System.out.println("seed " + seed);
+        Random random = new Random(seed);
+        Distribution old = release.build();
+        RealImages present = RealImages.make(Distribution.find(), Progress.SILENT);
+        try (RealFederation real =
+                RealFederation.start(old, options -> options.withLeads(1).withoutLinks())) {
+            Federation federation = real.federation();
+            for (Installation installation : installations(federation)) {
+                federation
+                        .real()
+                        .cluster(installation.cluster())
+                        .importImage(image(installation, present).archive());
+            }
+            real.awaitClusters();
+            real.run("publish", "-f", BookinfoTraffic.APPLICATION, "--wait", "--timeout", PATIENCE.toSeconds() + "s");
+            List<String> pods = Operator.pods(federation, "bookinfo");
+
+            try (Traffic users = BookinfoTraffic.startUsers(federation, REQUESTS_PER_SECOND);
+                    // one machine cannot start 20 pods per second
+                    WishLoad load = new WishLoad(federation, WishLoad.Manifest.CONFIG_MAP)) {
+                upgradeAll(real, Distribution.find(), random);
+                Operator operator = new Operator(federation.bootstrapServers());
+                real.await(
+                        "doctor finds one version",
+                        () -> operator.attempt("doctor").out().contains("have version"));
+                upgradeAll(real, old, random);
+                TrafficSummary seen = users.seen();
+                System.out.println("[users] " + seen.text());
+
+                load.assertNothingLostOrMoved();
+                assertThat(seen.failed()).isEmpty();
+            }
+            assertThat(Operator.pods(federation, "bookinfo")).hasSize(4).isEqualTo(pods);
+        }
+    }
+
+    private static List<Installation> installations(Federation federation) {
+        List<Installation> all = new ArrayList<>();
+        all.add(new Installation(federation.clusters().get(0).name(), "qonnect", "qonnect-1", false));
+        for (PaperCluster cluster : federation.clusters()) {
+            all.add(new Installation(cluster.name(), "qonnect-system", "qonnect-agent", true));
+        }
+        return all;
+    }
+
+    private static ProductImage image(Installation installation, RealImages images) {
+        return installation.isAgent() ? images.agent() : images.control();
+    }
+
+    private static void upgradeAll(RealFederation real, Distribution to, Random random) throws IOException {
+        RealImages images = RealImages.make(to, Progress.SILENT);
+        List<Installation> order = installations(real.federation());
+        Collections.shuffle(order, random);
+        for (Installation installation : order) {
+            RealCluster cluster = real.federation().real().cluster(installation.cluster());
+            String chart = installation.isAgent() ? "charts/qonnect-agent" : "charts/qonnect-control";
+            List<String> command = List.of(
+                    Tools.ofUser().helm().toString(),
+                    "upgrade",
+                    installation.name(),
+                    to.home().resolve(chart).toString(),
+                    "--kubeconfig=" + cluster.kubeconfig(),
+                    "--namespace=" + installation.namespace(),
+                    "--reset-then-reuse-values",
+                    "--set-string=image.tag=" + image(installation, images).tag(),
+                    "--wait");
+            Path log = Files.createTempFile(real.folder(), "helm", ".log");
+            try (Proc helm = Proc.start(new ProcSpec("helm", command, Map.of(), log, false))) {
+                assertThat(helm.waitExit(PATIENCE) && helm.exitCode() == 0)
+                        .as("the upgrade of %s: %s", installation, Files.readString(log))
+                        .isTrue();
+            }
+            System.out.println(Instant.now() + " " + installation + " runs from " + to.home());
+        }
+    }
+}
