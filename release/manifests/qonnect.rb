@@ -13,7 +13,8 @@ class Qonnect < Formula
   def install
     rm_r Dir["libexec/Linux-*"]
     libexec.install Dir["*"]
-    (bin/"qonnect").write_env_script libexec/"bin/qonnect", Language::Java.overridable_java_home_env("21")
+    env = Language::Java.overridable_java_home_env("21").merge(QONNECT_PROGRAM: "qonnect")
+    (bin/"qonnect").write_env_script libexec/"bin/qonnect", env
   end
 
   test do

@@ -110,6 +110,13 @@ class LauncherTest {
     }
 
     @Test
+    void usesProgramNameOfAWrapper() throws Exception {
+        built();
+        environment = Map.of("QONNECT_PROGRAM", "qonnect");
+        assertThat(run(root.resolve("qonnect"), 0, "get", "apps")).contains("-Dqonnect.program=qonnect\n");
+    }
+
+    @Test
     void putsExtraJarsAfterItsOwn() throws Exception {
         built();
         environment = Map.of("QONNECT_KAFKA_JARS", folder.toString());
