@@ -69,7 +69,7 @@ public record Snapshot(
      *
      * @param id such as {@code qonnect-score}
      * @param fault why the group could not be inspected; null = it could
-     * @param members client ids of its active members
+     * @param members instance ids of its active members; empty for a member that has none
      * @param wishes number of records in the inbox that are neither accepted nor refused yet
      * @param records number of all records that wait for the group
      * @param since time at which the oldest waiting record was written, by the broker's clock; null = none waits

@@ -3,7 +3,7 @@ package io.qonnect.cli.doctor;
 import io.qonnect.cli.view.View;
 import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.record.ProductVersion;
-import io.qonnect.kb.topic.StreamsClientId;
+import io.qonnect.kb.topic.StreamsInstanceId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,15 +18,15 @@ final class VersionChecks {
 
     static List<Finding> of(Snapshot snapshot) {
         Map<String, String> versions = new TreeMap<>(snapshot.view().versions());
-        List<StreamsClientId> instances = snapshot.kafka().groups().stream()
-                .flatMap(group -> group.members().stream()
-                        .flatMap(member -> StreamsClientId.ofMember(member, group.id()).stream()))
+        List<StreamsInstanceId> instances = snapshot.kafka().groups().stream()
+                .flatMap(group -> group.members().stream())
+                .flatMap(member -> StreamsInstanceId.ofMember(member).stream())
                 .toList();
         if (!instances.isEmpty()) {
             // the newest record shows only one instance, which may have ended since
             versions.remove(View.STREAMS);
         }
-        instances.forEach(id -> versions.put("the Streams instance " + SafeText.plain(id.instance()), id.version()));
+        instances.forEach(id -> versions.put("the Streams instance " + SafeText.plain(id.name()), id.version()));
         snapshot.etcd()
                 .forEach(member -> member.standbys()
                         .forEach((name, version) -> versions.put("the standby " + SafeText.plain(name), version)));

@@ -47,11 +47,7 @@ class VersionChecksTest {
         fixture.groupsAre(new Snapshot.Group(
                 Topics.SCORE_GROUP,
                 null,
-                List.of(
-                        "streams-1-qonnect-score-StreamThread-1-consumer",
-                        "streams-v2-qonnect-score-v1.1.0-rc.1-StreamThread-1-consumer",
-                        "streams-3-qonnect-score-v1.1.0-StreamThread-2-consumer",
-                        "console-consumer"),
+                List.of("streams-1-1", "streams-v2-v1.1.0-rc.1-1", "streams-3-v1.1.0-2", ""),
                 0,
                 0,
                 null));

@@ -1,8 +1,10 @@
 package io.qonnect.it.operations;
 
+import static io.qonnect.it.operations.Operator.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.it.testbed.NeedsTools;
+import io.qonnect.kb.record.ProductVersion;
 import io.qonnect.testbed.Progress;
 import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.federation.Federation;
@@ -50,17 +52,24 @@ class UpgradeIT {
             }
 
             assertThat(Operator.pods(federation, "hello")).hasSize(1).isEqualTo(untouched);
+
+            replace(federation, "streams-1", Distribution.find());
+            eventually(() -> assertThat(operator.attempt("doctor").out().replaceAll("\\s+", " "))
+                    .contains("Behind version " + ProductVersion.CURRENT, "the Streams instance streams-2")
+                    .doesNotContain("the Streams instance streams-1"));
         }
     }
 
     private static void roll(Federation federation, Distribution to, Random random) {
         List<String> names = new ArrayList<>(federation.productNames());
         Collections.shuffle(names, random);
-        for (String name : names) {
-            ProductProcess before = federation.product(name);
-            federation.startSuccessor(name, to, Map.of()).awaitReady();
-            before.terminate();
-            System.out.println(Instant.now() + " " + name + " runs from " + to.home());
-        }
+        names.forEach(name -> replace(federation, name, to));
+    }
+
+    private static void replace(Federation federation, String name, Distribution to) {
+        ProductProcess before = federation.product(name);
+        federation.startSuccessor(name, to, Map.of()).awaitReady();
+        before.terminate();
+        System.out.println(Instant.now() + " " + name + " runs from " + to.home());
     }
 }

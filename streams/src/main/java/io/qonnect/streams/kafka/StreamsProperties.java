@@ -1,7 +1,7 @@
 package io.qonnect.streams.kafka;
 
 import io.qonnect.kb.record.ProductVersion;
-import io.qonnect.kb.topic.StreamsClientId;
+import io.qonnect.kb.topic.StreamsInstanceId;
 import io.qonnect.kb.topic.kafka.ProducerOrder;
 import java.time.Duration;
 import java.util.Map;
@@ -53,9 +53,7 @@ final class StreamsProperties {
         p.put(StreamsConfig.APPLICATION_ID_CONFIG, applicationId);
         // Kafka Streams passes these settings on to its clients
         p.putAll(settings.kafka().client(Map.of()));
-        p.put(
-                StreamsConfig.CLIENT_ID_CONFIG,
-                new StreamsClientId(settings.name(), applicationId, ProductVersion.CURRENT).text());
+        p.put(StreamsConfig.CLIENT_ID_CONFIG, settings.name() + "-" + applicationId);
         p.put(StreamsConfig.STATE_DIR_CONFIG, settings.stateDir().toString());
         p.put(CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG, CONNECT_MILLIS);
         p.put(CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MAX_MS_CONFIG, CONNECT_MILLIS);
@@ -85,7 +83,9 @@ final class StreamsProperties {
         // also read what was published before the first start
         p.put(StreamsConfig.consumerPrefix(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG), "earliest");
         // a static member returns within a second after a restart, without a rebalance
-        p.put(StreamsConfig.mainConsumerPrefix(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG), settings.name());
+        p.put(
+                StreamsConfig.mainConsumerPrefix(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG),
+                new StreamsInstanceId(settings.name(), ProductVersion.CURRENT).text());
         p.put(
                 StreamsConfig.mainConsumerPrefix(ConsumerConfig.SESSION_TIMEOUT_MS_CONFIG),
                 Math.toIntExact(settings.sessionTimeout(shortestSession).toMillis()));

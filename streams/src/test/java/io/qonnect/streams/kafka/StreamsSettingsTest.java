@@ -2,6 +2,7 @@ package io.qonnect.streams.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.kb.record.ProductVersion;
 import io.qonnect.kb.topic.Topics;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,7 +46,7 @@ class StreamsSettingsTest {
                 .containsEntry("processing.guarantee", "at_least_once")
                 .containsEntry("max.task.idle.ms", -1L)
                 .containsEntry("replication.factor", 3)
-                .containsEntry("main.consumer.group.instance.id", "streams-7")
+                .containsEntry("main.consumer.group.instance.id", "streams-7-v" + ProductVersion.CURRENT)
                 .containsEntry("main.consumer.session.timeout.ms", 1000)
                 .containsEntry("main.consumer.heartbeat.interval.ms", 150)
                 .containsEntry("main.consumer.metadata.max.age.ms", 1000L);

@@ -1,0 +1,29 @@
+package io.qonnect.kb.topic;
+
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The {@code group.instance.id} of a Streams instance, from which {@code doctor} learns the version of every running
+ * one. The client id cannot serve this purpose: Kafka keeps the old one when an instance restarts under the same name.
+ *
+ * @param version empty for a version that did not state it
+ */
+public record StreamsInstanceId(String name, String version) {
+    private static final Pattern MEMBER = Pattern.compile("(.+?)(?:-v(\\d+\\.\\d+\\.\\d+.*))?-\\d+");
+
+    /** Reads the id of a group member, to which Kafka Streams has appended the number of a thread. */
+    public static Optional<StreamsInstanceId> ofMember(String id) {
+        Matcher parts = MEMBER.matcher(id);
+        return parts.matches()
+                ? Optional.of(new StreamsInstanceId(parts.group(1), Objects.requireNonNullElse(parts.group(2), "")))
+                : Optional.empty();
+    }
+
+    /** Returns the value for the configuration of Kafka Streams. */
+    public String text() {
+        return name + "-v" + version;
+    }
+}
