@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.kubernetes.PodBehaviour;
+import java.time.Duration;
 
 /** Builds an application spec step by step. Each component has one Deployment and one Service. */
 final class App {
@@ -111,6 +112,15 @@ final class App {
         components()
                 .forEach(c ->
                         ((ObjectNode) c.at("/manifests/1/spec/template/spec")).put("terminationGracePeriodSeconds", 1));
+        return this;
+    }
+
+    /** Keeps the components in a cluster that counts as lost, for that time. */
+    App tolerating(Duration loss) {
+        ((ObjectNode) root.path("spec"))
+                .withObjectProperty("failover")
+                .putObject("cluster")
+                .put("tolerationSeconds", loss.toSeconds());
         return this;
     }
 

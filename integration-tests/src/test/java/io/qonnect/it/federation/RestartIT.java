@@ -27,8 +27,9 @@ class RestartIT {
 
     @Test
     void agentRestartChangesNothing() {
-        App app = App.named("agent-restarts").component("web", "fog");
-        fleet.publish(app);
+        // in the fast profile, the cluster counts as lost before its agent is back
+        App app = App.named("agent-restarts").component("web", "fog").tolerating(Fleet.PATIENCE);
+        fleet.publishServing(app, 1);
         fleet.awaitPlaced(app.name(), Map.of("web", "fog-energy"));
         Map<String, String> before = specs("fog-energy", app.name());
 

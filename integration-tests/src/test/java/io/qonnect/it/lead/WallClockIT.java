@@ -114,6 +114,8 @@ class WallClockIT {
     }
 
     private void decideForAWhile(int hours) {
+        // libfaketime reads its file once per second
+        await("the clock has changed").atMost(SOON).untilAsserted(() -> decide(hours));
         long end = System.nanoTime() + LONGER_THAN_A_LEASE.toNanos();
         while (System.nanoTime() - end < 0) {
             decide(hours);

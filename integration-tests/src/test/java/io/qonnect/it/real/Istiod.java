@@ -29,7 +29,9 @@ final class Istiod implements AutoCloseable {
     private static final Resource SECRETS = new Resource("v1", "secrets");
     private static final Resource DEFINITIONS = new Resource("apiextensions.k8s.io/v1", "customresourcedefinitions");
 
-    private final int xdsPort = Ports.free();
+    /** All instances use one port, because gRPC reads its bootstrap configuration once per JVM. */
+    private static final int XDS_PORT = Ports.free();
+
     private final Proc process;
 
     /** @param remotes kubeconfigs of the clusters whose exported Services istiod reads, too */
@@ -46,14 +48,14 @@ final class Istiod implements AutoCloseable {
                 PROGRAM.toString(),
                 "discovery",
                 "--kubeconfig=" + kubeconfig,
-                "--grpcAddr=127.0.0.1:" + xdsPort,
+                "--grpcAddr=127.0.0.1:" + XDS_PORT,
                 "--httpAddr=127.0.0.1:" + Ports.free(),
                 "--monitoringAddr=127.0.0.1:" + Ports.free(),
                 "--httpsAddr=",
                 "--secureGRPCAddr=",
                 "--ctrlz_port=0");
         process = Proc.start(new ProcSpec("istiod", command, environment, log, false));
-        Ready.awaitOrKill(process, RealFederation.PATIENCE, () -> Ports.isServed(xdsPort));
+        Ready.awaitOrKill(process, RealFederation.PATIENCE, () -> Ports.isServed(XDS_PORT));
     }
 
     /** Returns the Secret that {@code istioctl create-remote-secret} would write. Istiod refuses paths in it. */
@@ -96,7 +98,7 @@ final class Istiod implements AutoCloseable {
                 {"xds_servers": [
                    {"server_uri": "127.0.0.1:%d", "channel_creds": [{"type": "insecure"}], "server_features": ["xds_v3"]}],
                  "node": {"id": "sidecar~127.0.0.1~caller.default~default.svc.cluster.local",
-                          "metadata": {"GENERATOR": "grpc", "CLUSTER_ID": "Kubernetes", "NAMESPACE": "default"}}}""".formatted(xdsPort);
+                          "metadata": {"GENERATOR": "grpc", "CLUSTER_ID": "Kubernetes", "NAMESPACE": "default"}}}""".formatted(XDS_PORT);
     }
 
     @Override

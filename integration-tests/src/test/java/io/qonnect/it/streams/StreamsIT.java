@@ -98,13 +98,15 @@ class StreamsIT {
         long generation = streams.publish("shop", 1);
         try (var sheets = streams.tail(Topics.SCORE_SHEETS);
                 var letters = streams.tail(Topics.deadLetters(Topics.SPECS));
+                // dead letters have no order, so each one is searched from the beginning
+                var lettersAgain = streams.tail(Topics.deadLetters(Topics.SPECS));
                 var events = streams.tail(Topics.EVENTS);
                 var reports = streams.tail(Topics.deadLetters(Topics.reports("fog-cost")))) {
             sheets.await(
                     ScoreSheet.class, s -> s.generation() == generation && best(s).equals("fog-energy") && full(s));
             DeadLetter letter = letters.await(DeadLetter.class, l -> "huge".equals(l.key()));
             assertThat(letter.length()).isEqualTo(huge.length);
-            letters.await(DeadLetter.class, l -> "gar/bage".equals(l.key()));
+            lettersAgain.await(DeadLetter.class, l -> "gar/bage".equals(l.key()));
             reports.await(DeadLetter.class, l -> "gar/bage".equals(l.key()));
             events.await(Event.class, e -> e.reason().equals("SpecRefused"));
         }
