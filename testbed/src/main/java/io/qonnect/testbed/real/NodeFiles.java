@@ -26,6 +26,15 @@ record NodeFiles(Path folder, String address, Subnet pods, String dns, String gr
 
     static final String SOCKET = "/run/containerd/containerd.sock";
 
+    /**
+     * Sends the pulls for every registry to a closed port of the node itself, so that they fail at once and no name is
+     * looked up. containerd 1.6 ignores a file without a table {@code host}, and then asks the real registry.
+     */
+    private static final String NO_REGISTRY = """
+            server = "http://127.0.0.1:1"
+            [host]
+            """;
+
     Path containerd() {
         return folder.resolve("containerd.toml");
     }
@@ -42,6 +51,7 @@ record NodeFiles(Path folder, String address, Subnet pods, String dns, String gr
         List.of("cni", "plugins", "hardware/node").forEach(part -> Folders.make(folder.resolve(part)));
         ConfigFiles.write(containerd(), containerd(folder));
         ConfigFiles.write(folder.resolve("cni/10-bridge.conflist"), bridgeText());
+        ConfigFiles.write(Folders.make(folder.resolve("registries/_default")).resolve("hosts.toml"), NO_REGISTRY);
         ConfigFiles.write(folder.resolve("resolv.conf"), "nameserver " + dns + "\n");
         ConfigFiles.write(kubelet(), kubeletText());
     }
@@ -72,6 +82,8 @@ record NodeFiles(Path folder, String address, Subnet pods, String dns, String gr
               [plugins."io.containerd.grpc.v1.cri".cni]
                 bin_dir = "%4$s"
                 conf_dir = "%1$s/cni"
+              [plugins."io.containerd.grpc.v1.cri".registry]
+                config_path = "%1$s/registries"
             """.formatted(folder, SOCKET, PAUSE_IMAGE, Requirements.networkPlugins());
     }
 

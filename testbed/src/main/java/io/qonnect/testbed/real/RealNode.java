@@ -28,12 +28,18 @@ public final class RealNode {
     private static final String KUBELET = "kubelet";
     private static final String PROXY = "proxy";
 
-    /** Creates the mounts, then sleeps, as the mount namespace lasts only as long as a process uses it. */
+    /**
+     * Creates the mounts, then sleeps, as the mount namespace lasts only as long as a process uses it. The node resolves
+     * names with its cluster's DNS server, which forwards nothing; the host's file may be a link into {@code /run}.
+     */
     private static final String MAKE_MOUNTS = """
             set -e
             mount --make-rshared /
             mount -t tmpfs -o mode=755 tmpfs /run
             mkdir /run/lock
+            resolver=$(readlink -m /etc/resolv.conf)
+            case "$resolver" in /run/*) install -D /dev/null "$resolver" ;; esac
+            [ ! -e "$resolver" ] || mount --bind "$0/resolv.conf" "$resolver"
             for part in cpu node; do
               [ ! -d /sys/devices/system/$part ] || mount --bind "$0/hardware/$part" /sys/devices/system/$part
             done
