@@ -1,5 +1,6 @@
 package io.qonnect.kb.link;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
@@ -14,8 +15,15 @@ import java.util.List;
  *     may have the same stamp, and the last one counts
  * @param routes the Services that the objects lead somewhere
  * @param objects what to apply, in order. A Service of the same name as one of a component takes that one's place
+ * @param guests the other applications that call these Services from this cluster. The links exist while one of them or
+ *     the application itself runs there
  */
-public record Links(AppKey application, Stamp stamp, List<Route> routes, List<JsonNode> objects) {
+public record Links(
+        AppKey application,
+        Stamp stamp,
+        List<Route> routes,
+        List<JsonNode> objects,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<AppKey> guests) {
     /** The application's key follows. */
     public static final String KEY = "links:";
 
@@ -31,6 +39,12 @@ public record Links(AppKey application, Stamp stamp, List<Route> routes, List<Js
     public Links {
         routes = routes == null ? List.of() : List.copyOf(routes);
         objects = objects == null ? List.of() : List.copyOf(objects);
+        guests = guests == null ? List.of() : List.copyOf(guests);
+    }
+
+    /** Creates links that no other application uses. */
+    public Links(AppKey application, Stamp stamp, List<Route> routes, List<JsonNode> objects) {
+        this(application, stamp, routes, objects, List.of());
     }
 
     /** Returns the links of an application that needs none. */

@@ -5,6 +5,7 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.ReportPosition;
 import io.qonnect.routes.capacity.FreeCapacity;
+import io.qonnect.routes.connectivity.ReportedLinks;
 import io.qonnect.routes.connectivity.driver.ClusterNetwork;
 import io.qonnect.routes.joint.Distance;
 import io.qonnect.routes.liveness.ClusterState;
@@ -69,7 +70,14 @@ public interface ClusterFacts {
     ClusterNetwork network(String cluster);
 
     /** Returns where a cluster says that it sends the calls of an application. */
-    List<Route> routes(String cluster, AppKey application);
+    default List<Route> routes(String cluster, AppKey application) {
+        return links().routes(cluster, application);
+    }
+
+    /** Returns what the clusters report on links. */
+    default ReportedLinks links() {
+        return new ReportedLinks();
+    }
 
     /** Returns the round trip between two different clusters; null = unknown. */
     @Nullable

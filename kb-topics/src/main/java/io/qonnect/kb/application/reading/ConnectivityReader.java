@@ -2,13 +2,17 @@ package io.qonnect.kb.application.reading;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.Edge;
+import io.qonnect.kb.application.ForeignService;
 import io.qonnect.kb.application.Placeholders;
 import io.qonnect.kb.application.Placeholders.Placeholder;
 import io.qonnect.kb.cluster.Metric;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.reader.Checks;
 import io.qonnect.kb.reader.DidYouMean;
 import io.qonnect.kb.reader.LocatedValue;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,6 +28,8 @@ import java.util.TreeSet;
  * are allowed: all components start together, and each is bound once the other has a copy.
  */
 final class ConnectivityReader {
+    private static final String APPLICATION = "application";
+
     private final Checks checks;
     private final Map<String, UnresolvedComponent> components = new LinkedHashMap<>();
 
@@ -37,8 +43,11 @@ final class ConnectivityReader {
         Set<String> targets = new LinkedHashSet<>();
         for (LocatedValue item :
                 consumer.at().field("connectivity").map(checks::items).orElse(List.of())) {
-            if (checks.isObject(item)) {
-                checks.fields(item, List.of("target", "port", "service", "maxLatency", "enforcement"), Vocabulary.EDGE);
+            if (checks.isObject(item) && item.field(APPLICATION).isEmpty()) {
+                checks.fields(
+                        item,
+                        List.of("target", APPLICATION, "port", "service", "maxLatency", "enforcement"),
+                        Vocabulary.EDGE);
                 Edge.Limit limit = maxLatency(item).orElse(null);
                 provider(item, consumer).ifPresent(provider -> {
                     String target = provider.name().orElse("");
@@ -55,6 +64,35 @@ final class ConnectivityReader {
         }
         checkPlaceholders(consumer, targets);
         return List.copyOf(edges.values());
+    }
+
+    /** Returns the Services of other applications that a component names. Those may be published later. */
+    List<ForeignService> foreignServices(UnresolvedComponent consumer) {
+        Set<ForeignService> services = new LinkedHashSet<>();
+        for (LocatedValue item :
+                consumer.at().field("connectivity").map(LocatedValue::items).orElse(List.of())) {
+            item.field(APPLICATION).ifPresent(at -> {
+                checks.fields(item, List.of(APPLICATION, "service"), List.of());
+                Optional<AppKey> application = application(at);
+                checks.required(item, "service", "Name the Service of that application that is called")
+                        .flatMap(checks::dnsLabel)
+                        .flatMap(service -> application.map(key -> new ForeignService(key, service)))
+                        .ifPresent(services::add);
+            });
+        }
+        return List.copyOf(services);
+    }
+
+    private Optional<AppKey> application(LocatedValue at) {
+        Optional<String> text = checks.text(at);
+        if (text.isPresent() && !Arrays.stream(text.get().split("/", 2)).allMatch(DnsLabel::is)) {
+            checks.add(at.wrong(
+                    ApplicationCodes.UNKNOWN_COMPONENT,
+                    "it must be the name of an application, or its namespace and name",
+                    "Write it like shop, or like sales/shop"));
+            return Optional.empty();
+        }
+        return text.map(AppKey::parse);
     }
 
     private Optional<Edge.Limit> maxLatency(LocatedValue edge) {

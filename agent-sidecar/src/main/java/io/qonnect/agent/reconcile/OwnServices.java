@@ -1,0 +1,145 @@
+package io.qonnect.agent.reconcile;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.kb.application.MentionedHosts;
+import io.qonnect.kb.application.SelectedPods;
+import io.qonnect.kb.application.reading.Kind;
+import io.qonnect.kb.command.Command;
+import io.qonnect.kb.link.LinkKind;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.record.Sha256;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Keeps the calls of a new copy to its own Services with that copy. While a component moves to the cluster of a caller,
+ * the name of its Service there must still lead to the old copy. A workload that is created then gets host aliases,
+ * which lead the name to a second Service for the local pods. The workload keeps them, because a change would restart
+ * its pods.
+ */
+final class OwnServices {
+    /** Annotation of a workload with the names of the Services for which it has aliases. */
+    static final String PINNED = "qonnect.io/own-services";
+
+    private static final Set<String> WORKLOADS = Kind.names(Kind::isWorkload);
+    private static final String SUFFIX = "-qonnect-own";
+    private static final int MAX_NAME = 63;
+    private static final int HASH_LENGTH = 8;
+
+    private final MemberApi api;
+    private final ObjectLabels marks;
+    private final LinkedServices linked;
+    private final AppKey application;
+    private final List<JsonNode> objects;
+
+    OwnServices(MemberApi api, ObjectLabels marks, LinkedServices linked, Command command) {
+        this.api = api;
+        this.marks = marks;
+        this.linked = linked;
+        this.application = command.component().application();
+        this.objects = command.objects();
+    }
+
+    /** Adds the aliases to an object that is about to be applied, and applies the Services that they lead to. */
+    void pin(ObjectNode marked, Optional<JsonNode> live) throws ApiFailure {
+        if (!isWorkload(marked)) {
+            return;
+        }
+        List<String> pinned = new ArrayList<>();
+        for (JsonNode service : objects) {
+            ObjectRef ref = ObjectRef.of(service);
+            boolean due = LinkKind.SERVICE.isKindOf(service)
+                    && live.map(there -> pinnedBy(there).contains(ref.name()))
+                            .orElseGet(() -> linked.has(application, ref) && mayCall(marked, service));
+            Optional<String> address = due && leadsToOwnPods(service) ? applySecond(service) : Optional.empty();
+            if (address.isPresent()) {
+                String qualified = ref.name() + "." + ref.namespace();
+                marked.withArray("/spec/template/spec/hostAliases")
+                        .addObject()
+                        .put("ip", address.get())
+                        .putArray("hostnames")
+                        .add(ref.name())
+                        .add(qualified)
+                        .add(qualified + ".svc")
+                        .add(qualified + ".svc.cluster.local");
+                pinned.add(ref.name());
+            }
+        }
+        if (!pinned.isEmpty()) {
+            marked.withObject("/metadata/annotations").put(PINNED, String.join(",", pinned));
+        }
+    }
+
+    private static boolean isWorkload(JsonNode object) {
+        ObjectRef ref = ObjectRef.of(object);
+        return WORKLOADS.contains(ref.kind()) && ObjectLabels.template(ref) != null;
+    }
+
+    private static List<String> pinnedBy(JsonNode live) {
+        return List.of(live.at("/metadata/annotations").path(PINNED).asText().split(",", -1));
+    }
+
+    /** Whether a workload may call a Service. The pods behind a Service seldom do, so they have to mention it. */
+    private boolean mayCall(JsonNode workload, JsonNode service) {
+        if (!SelectedPods.selects(service, workload)) {
+            return true;
+        }
+        List<JsonNode> read = new ArrayList<>(List.of(workload));
+        objects.stream().filter(object -> !isWorkload(object)).forEach(read::add);
+        return new MentionedHosts(read).names(service);
+    }
+
+    /** Whether one address can stand for the pods of this copy. The name of a headless Service has one for each pod. */
+    private boolean leadsToOwnPods(JsonNode service) {
+        return !service.at("/spec/clusterIP").asText().equals("None")
+                && objects.stream().anyMatch(object -> SelectedPods.selects(service, object));
+    }
+
+    /**
+     * Applies the second Service, which Kubernetes deletes with the first one. Returns its address; empty = the first
+     * one does not exist, so no call goes astray.
+     */
+    private Optional<String> applySecond(JsonNode service) throws ApiFailure {
+        ObjectRef first = ObjectRef.of(service);
+        Optional<JsonNode> owner = api.get(first);
+        if (owner.isEmpty()) {
+            return Optional.empty();
+        }
+        ObjectNode second =
+                JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Service");
+        second.putObject("metadata")
+                .put("name", secondName(first.name()))
+                .put("namespace", first.namespace())
+                .putArray("ownerReferences")
+                .addObject()
+                .put("apiVersion", "v1")
+                .put("kind", "Service")
+                .put("name", first.name())
+                .put("uid", owner.get().at("/metadata/uid").asText());
+        ObjectNode spec = service.path("spec").deepCopy();
+        spec.retain("selector", "ports", "sessionAffinity", "sessionAffinityConfig", "publishNotReadyAddresses");
+        spec.path("ports").forEach(port -> ((ObjectNode) port).remove("nodePort"));
+        second.set("spec", spec);
+        ObjectRef ref = ObjectRef.of(second);
+        if (api.get(ref).filter(live -> !marks.isOf(live, application)).isPresent()) {
+            throw new ApiFailure(
+                    422,
+                    Outcome.ALREADY_EXISTS,
+                    ref.text() + " is needed for the copy's own calls, and belongs to others. Remove or rename it");
+        }
+        JsonNode stored = api.apply(marks.markLink(second, application), true);
+        return Optional.of(stored.at("/spec/clusterIP").asText()).filter(address -> !address.isEmpty());
+    }
+
+    private static String secondName(String name) {
+        int room = MAX_NAME - SUFFIX.length();
+        String hash = Sha256.hex(name.getBytes(StandardCharsets.UTF_8)).substring(0, HASH_LENGTH);
+        return (name.length() <= room ? name : name.substring(0, room - HASH_LENGTH) + hash) + SUFFIX;
+    }
+}

@@ -1,0 +1,117 @@
+package io.qonnect.kb.application;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The hosts that manifests mention: in commands, variables, ConfigMaps and Secrets, and as backends of routes. A mention
+ * is good evidence of a call. Its absence proves nothing, because an image may have a name built in.
+ */
+public final class MentionedHosts {
+    /** A name with what stands before and after it. The quantifiers never go back, so any text is read in one pass. */
+    private static final Pattern NAME = Pattern.compile("(://|@)?+(?<![\\w.${-])([a-z0-9][\\w.-]*+)(:\\d{2,5}+)?+");
+
+    private static final Pattern HOST_VARIABLE =
+            Pattern.compile("(host|hostname|server|addr|address|service|endpoint)s?$", Pattern.CASE_INSENSITIVE);
+    private static final Pattern DOMAIN = Pattern.compile("\\.svc(\\.cluster\\.local)?\\.?$");
+    private static final Set<String> RUN_FIELDS = Set.of("command", "args", "env");
+
+    /** Names that stand where only a host can, without the cluster's domain. */
+    private final Set<String> hosts = new HashSet<>();
+    /** Names with the number after their colon. Such a text may also be an image with its tag. */
+    private final Set<String> withPort = new HashSet<>();
+
+    private final Set<String> backends = new HashSet<>();
+
+    public MentionedHosts(Collection<JsonNode> manifests) {
+        for (JsonNode object : manifests) {
+            switch (object.path("kind").asText()) {
+                case "ConfigMap" -> object.path("data").properties().forEach(e -> read(e.getKey(), e.getValue()));
+                case "Secret" -> readSecret(object);
+                case "Ingress" -> object.findValues("service").forEach(this::readBackend);
+                default -> {
+                    object.findValues("backendRefs").forEach(refs -> refs.forEach(this::readBackend));
+                    readContainers(object.path("spec"), false);
+                }
+            }
+        }
+    }
+
+    /** Whether a Service is mentioned by manifests of its own namespace. */
+    public boolean names(JsonNode service) {
+        return has(service.at("/metadata/name").asText(), service) || namesWithNamespace(service);
+    }
+
+    /** Whether a Service is mentioned as manifests of other namespaces have to: {@code NAME.NAMESPACE}. */
+    public boolean namesWithNamespace(JsonNode service) {
+        JsonNode metadata = service.path("metadata");
+        return has(
+                metadata.path("name").asText() + "."
+                        + metadata.path("namespace").asText(),
+                service);
+    }
+
+    /** Whether an Ingress or a route of the Gateway API leads to a Service. */
+    public boolean leadsTo(JsonNode service) {
+        return backends.contains(service.at("/metadata/name").asText());
+    }
+
+    private boolean has(String host, JsonNode service) {
+        return hosts.contains(host)
+                || service.at("/spec/ports").findValuesAsText("port").stream()
+                        .anyMatch(port -> withPort.contains(host + ":" + port));
+    }
+
+    private void readBackend(JsonNode backend) {
+        if (backend.path("kind").asText("Service").equals("Service") && !backend.has("namespace")) {
+            backends.add(backend.path("name").asText());
+        }
+    }
+
+    private void readSecret(JsonNode secret) {
+        secret.path("stringData").properties().forEach(e -> read(e.getKey(), e.getValue()));
+        for (Map.Entry<String, JsonNode> entry : secret.path("data").properties()) {
+            String encoded = entry.getValue().asText();
+            if (encoded.length() % 4 == 0 && encoded.matches("[A-Za-z0-9+/]*+={0,2}")) {
+                read(entry.getKey(), new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8));
+            }
+        }
+    }
+
+    /** @param inside whether the value lies within a field that a container runs with */
+    private void readContainers(JsonNode value, boolean inside) {
+        if (inside && value.has("name")) {
+            read(value.path("name").asText(), value.path("value"));
+        } else if (inside && value.isTextual()) {
+            read("", value);
+        } else if (value.isArray()) {
+            value.forEach(item -> readContainers(item, inside));
+        } else {
+            value.properties().forEach(e -> readContainers(e.getValue(), inside || RUN_FIELDS.contains(e.getKey())));
+        }
+    }
+
+    private void read(String key, JsonNode text) {
+        read(key, text.asText());
+    }
+
+    private void read(String key, String text) {
+        boolean ofHost = HOST_VARIABLE.matcher(key).find();
+        for (Matcher found = NAME.matcher(text); found.find(); ) {
+            String written = found.group(2);
+            String name = written.contains(".svc") ? DOMAIN.matcher(written).replaceFirst("") : written;
+            if (found.group(1) != null || !name.equals(written) || (ofHost && written.equals(text))) {
+                hosts.add(name);
+            } else if (found.group(3) != null) {
+                withPort.add(name + found.group(3));
+            }
+        }
+    }
+}
