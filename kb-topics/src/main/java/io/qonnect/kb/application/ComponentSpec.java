@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * @param manifests its Kubernetes objects in apply form: no status, namespace set to the application's
  * @param startDeadlineSeconds how long a copy of it may take to become Available; at least 1. Null = the wish does not say
  * @param adopt whether existing objects of the same names, created by others, are taken over
+ * @param shared objects that it uses and that other components list, see {@link SharedObjects}
+ * @param foreignServices the Services of other applications that it calls
+ * @param entry what makes it the users' entry; null = it is an ordinary component
  */
 public record ComponentSpec(
         String name,
@@ -36,12 +39,47 @@ public record ComponentSpec(
         List<Edge> connectivity,
         List<JsonNode> manifests,
         @Nullable Integer startDeadlineSeconds,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean adopt) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean adopt,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> shared,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ForeignService> foreignServices,
+        @Nullable Entry entry) {
     public ComponentSpec {
         tiers = List.copyOf(tiers);
         affinity = affinity == null ? ClusterAffinity.ANY : affinity;
         connectivity = connectivity == null ? List.of() : List.copyOf(connectivity);
         manifests = List.copyOf(manifests);
+        shared = shared == null ? List.of() : List.copyOf(shared);
+        foreignServices = foreignServices == null ? List.of() : List.copyOf(foreignServices);
+    }
+
+    /** Creates an ordinary component that uses only its own objects and its own application's Services. */
+    public ComponentSpec(
+            String name,
+            List<Tier> tiers,
+            int replicas,
+            Resources request,
+            @Nullable Resources largestPod,
+            @Nullable Resources requestOnce,
+            ClusterAffinity affinity,
+            List<Edge> connectivity,
+            List<JsonNode> manifests,
+            @Nullable Integer startDeadlineSeconds,
+            boolean adopt) {
+        this(
+                name,
+                tiers,
+                replicas,
+                request,
+                largestPod,
+                requestOnce,
+                affinity,
+                connectivity,
+                manifests,
+                startDeadlineSeconds,
+                adopt,
+                List.of(),
+                List.of(),
+                null);
     }
 
     /** Creates a component without a start deadline that adopts no objects. */
@@ -72,6 +110,31 @@ public record ComponentSpec(
 
     /** Returns a copy with another start deadline; null = none. */
     public ComponentSpec withStartDeadline(@Nullable Integer seconds) {
+        return with(manifests, seconds, shared, foreignServices, entry);
+    }
+
+    public ComponentSpec withManifests(List<JsonNode> others) {
+        return with(others, startDeadlineSeconds, shared, foreignServices, entry);
+    }
+
+    public ComponentSpec withShared(List<String> others) {
+        return with(manifests, startDeadlineSeconds, others, foreignServices, entry);
+    }
+
+    public ComponentSpec withForeignServices(List<ForeignService> others) {
+        return with(manifests, startDeadlineSeconds, shared, others, entry);
+    }
+
+    public ComponentSpec withEntry(@Nullable Entry other) {
+        return with(manifests, startDeadlineSeconds, shared, foreignServices, other);
+    }
+
+    private ComponentSpec with(
+            List<JsonNode> objects,
+            @Nullable Integer deadline,
+            List<String> sharedObjects,
+            List<ForeignService> services,
+            @Nullable Entry usersEntry) {
         return new ComponentSpec(
                 name,
                 tiers,
@@ -81,9 +144,12 @@ public record ComponentSpec(
                 requestOnce,
                 affinity,
                 connectivity,
-                manifests,
-                seconds,
-                adopt);
+                objects,
+                deadline,
+                adopt,
+                sharedObjects,
+                services,
+                usersEntry);
     }
 
     /** Returns what must be free on a single node. The total may be spread over the cluster. */

@@ -1,5 +1,6 @@
 package io.qonnect.kb.application;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.kb.name.AppKey;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -13,13 +14,20 @@ import org.jspecify.annotations.Nullable;
  * @param hash hash of the normal form; two wishes of one hash are the same wish
  * @param deleted true = the user deleted the application. The record is kept for ever, not replaced by a tombstone
  * @param spec null exactly when deleted
+ * @param orphan whether the deletion leaves the objects running
  */
 public record Wish(
         AppKey application,
         long generation,
         String hash,
         boolean deleted,
-        @Nullable ApplicationSpec spec) {
+        @Nullable ApplicationSpec spec,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean orphan) {
+    /** Creates a wish, or a deletion that removes the objects. */
+    public Wish(AppKey application, long generation, String hash, boolean deleted, @Nullable ApplicationSpec spec) {
+        this(application, generation, hash, deleted, spec, false);
+    }
+
     public Wish {
         if (deleted == (spec != null)) {
             throw new IllegalArgumentException("a wish has a spec exactly when it is not deleted");

@@ -11,7 +11,7 @@ public final class WishHash {
     /** The hash of every deleted wish. */
     public static final String DELETED = "deleted";
 
-    private static final List<String> DERIVED = List.of("largestPod", "requestOnce");
+    private static final List<String> DERIVED = List.of("largestPod", "requestOnce", "shared");
 
     private WishHash() {}
 

@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * @param objects what to apply, bindings filled in, in order of application; empty when it stops
  * @param forGood true = the component was removed from the application; false = it moved and may come back
  * @param adopt whether existing objects of the same names, created by others, are taken over
+ * @param shared objects that it uses and that other components list. They have a field of their own, because an older
+ *     agent would wait for ever for an object that another component has
+ * @param keep objects that it no longer lists and that must not be removed yet, as {@link ObjectIds} names them
  */
 public record Command(
         ComponentKey component,
@@ -33,7 +36,23 @@ public record Command(
         @Nullable ReportPosition heard,
         List<JsonNode> objects,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean forGood,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean adopt) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean adopt,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<JsonNode> shared,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> keep) {
+    /** Creates a command that has nothing in common with other components. */
+    public Command(
+            ComponentKey component,
+            Stamp stamp,
+            long generation,
+            Action action,
+            int replicas,
+            @Nullable ReportPosition heard,
+            List<JsonNode> objects,
+            boolean forGood,
+            boolean adopt) {
+        this(component, stamp, generation, action, replicas, heard, objects, forGood, adopt, List.of(), List.of());
+    }
+
     /** Creates a command that adopts no objects. */
     public Command(
             ComponentKey component,
@@ -72,6 +91,8 @@ public record Command(
     public enum Action {
         Run,
         Stop,
+        /** Stop managing the objects, and leave them running. */
+        Release,
         /** Of a newer version: the agent does nothing and reports it. */
         @JsonEnumDefaultValue
         UNKNOWN
@@ -79,5 +100,12 @@ public record Command(
 
     public Command {
         objects = objects == null ? List.of() : List.copyOf(objects);
+        shared = shared == null ? List.of() : List.copyOf(shared);
+        keep = keep == null ? List.of() : List.copyOf(keep);
+    }
+
+    /** Returns the command with other objects. */
+    public Command withObjects(List<JsonNode> own, List<JsonNode> ofOthers, List<String> kept) {
+        return new Command(component, stamp, generation, action, replicas, heard, own, forGood, adopt, ofOthers, kept);
     }
 }

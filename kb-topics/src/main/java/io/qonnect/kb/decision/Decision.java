@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param homes cluster where a component with claims served last, by component; its data exists only there
  * @param failures clusters where a component failed at this generation, with reasons, by component; the next lead does
  *     not try them again
+ * @param objects the objects of the copies and of the claims left behind, ordered by component, then cluster
  */
 public record Decision(
         Kind kind,
@@ -55,7 +56,8 @@ public record Decision(
         List<Choice> choices,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Kept> kept,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> homes,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Map<String, String>> failures) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Map<String, String>> failures,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CopyObjects> objects) {
     /** Kinds of decision records. */
     public enum Kind {
         /** Start of a term, or proof that it can still write. */
@@ -74,6 +76,7 @@ public record Decision(
         pending = pending == null ? List.of() : List.copyOf(pending);
         choices = choices == null ? List.of() : List.copyOf(choices);
         kept = kept == null ? List.of() : List.copyOf(kept);
+        objects = objects == null ? List.of() : List.copyOf(objects);
         homes = homes == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(homes));
         failures = failures == null ? Map.of() : sorted(failures);
         if (kind != Kind.UNKNOWN && (kind == Kind.Barrier) != (application == null)) {
@@ -110,6 +113,7 @@ public record Decision(
                 .kept(kept)
                 .homes(homes)
                 .failures(failures)
+                .objects(objects)
                 .build();
     }
 
@@ -132,6 +136,14 @@ public record Decision(
             }
         }
         return null;
+    }
+
+    /** Returns the objects that a component has in a cluster. */
+    public CopyObjects objectsOf(String component, String cluster) {
+        return objects.stream()
+                .filter(o -> o.component().equals(component) && o.cluster().equals(cluster))
+                .findFirst()
+                .orElseGet(() -> CopyObjects.unknown(component, cluster));
     }
 
     /** The copies of a component, ordered by cluster. */

@@ -26,6 +26,7 @@ public final class DecisionBuilder {
     private List<Kept> kept = List.of();
     private Map<String, String> homes = Map.of();
     private Map<String, Map<String, String>> failures = Map.of();
+    private List<CopyObjects> objects = List.of();
 
     DecisionBuilder(Decision.Kind kind, Stamp stamp, String term, String systemId, Instant at, String lead) {
         this.kind = kind;
@@ -87,6 +88,11 @@ public final class DecisionBuilder {
         return this;
     }
 
+    public DecisionBuilder objects(List<CopyObjects> objects) {
+        this.objects = objects;
+        return this;
+    }
+
     public Decision build() {
         return new Decision(
                 kind,
@@ -106,6 +112,7 @@ public final class DecisionBuilder {
                 choices,
                 kept,
                 homes,
-                failures);
+                failures,
+                objects);
     }
 }

@@ -4,7 +4,9 @@ import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.QosSpec;
+import io.qonnect.kb.application.SharedObjects;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.kubernetes.ManifestValues;
 import io.qonnect.kb.name.AppKey;
@@ -269,7 +271,7 @@ public final class ApplicationReader {
                     draft.startDeadline().orElse(startDeadline),
                     draft.adopt().orElse(adopt)));
         }
-        return components;
+        return SharedObjects.resolve(components);
     }
 
     private void checkUnique(List<UnresolvedComponent> drafts) {
@@ -315,7 +317,9 @@ public final class ApplicationReader {
                             ApplicationCodes.DUPLICATE_OBJECT,
                             "is " + object.id() + ", as is " + first.path() + " on line " + first.line(),
                             "each object may be given once in an application, or once in each of several tiers",
-                            "Remove or rename one of the two"));
+                            ObjectIds.isShareable(ObjectIds.of(object.object()))
+                                    ? "List it once: it goes wherever a component that uses it runs"
+                                    : "Remove or rename one of the two"));
         }
     }
 }

@@ -1,0 +1,77 @@
+package io.qonnect.kb.application;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.application.reading.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Names the objects of an application, independent of the component that lists them and of their API version:
+ * {@code Deployment/web}, {@code HTTPRoute.gateway.networking.k8s.io/shop}. The claims that a StatefulSet creates from
+ * one template have one name together: {@code PersistentVolumeClaim/data-db-*}.
+ */
+public final class ObjectIds {
+    private static final String CLAIM = "PersistentVolumeClaim/";
+
+    /** Kinds that only hold configuration or an identity, so that several components can use one object. */
+    private static final Set<String> SHAREABLE = Set.of("ConfigMap", "Secret", "ServiceAccount", "Role", "RoleBinding");
+
+    private ObjectIds() {}
+
+    public static String of(JsonNode manifest) {
+        return of(
+                manifest.path("apiVersion").asText(),
+                manifest.path("kind").asText(),
+                manifest.path("metadata").path("name").asText());
+    }
+
+    /** Returns the name of an object. Only a custom kind has its group in it, since groups may share a kind's name. */
+    public static String of(String apiVersion, String kind, String name) {
+        String group = apiVersion.substring(0, Math.max(0, apiVersion.indexOf('/')));
+        boolean custom = group.contains(".") && Kind.of(apiVersion, kind).equals(Optional.of(Kind.Custom));
+        return (custom ? kind + "." + group : kind) + "/" + name;
+    }
+
+    /** Returns the objects that a component lists, and the claims that its StatefulSets create. */
+    public static SortedSet<String> listedBy(ComponentSpec component) {
+        SortedSet<String> ids = new TreeSet<>();
+        for (JsonNode manifest : component.manifests()) {
+            ids.add(of(manifest));
+            ids.addAll(claimsOf(manifest));
+        }
+        return ids;
+    }
+
+    /** Returns the claims that an object creates; empty unless the object is a StatefulSet. */
+    public static List<String> claimsOf(JsonNode manifest) {
+        List<String> claims = new ArrayList<>();
+        if (kind(of(manifest)).equals("StatefulSet")) {
+            String set = manifest.path("metadata").path("name").asText();
+            for (JsonNode template : manifest.path("spec").path("volumeClaimTemplates")) {
+                claims.add(CLAIM + template.path("metadata").path("name").asText() + "-" + set + "-*");
+            }
+        }
+        return claims;
+    }
+
+    public static boolean isClaim(String id) {
+        return id.startsWith(CLAIM);
+    }
+
+    /** Whether several components in one cluster may have this object at the same time. */
+    public static boolean isShareable(String id) {
+        return SHAREABLE.contains(kind(id));
+    }
+
+    public static String kind(String id) {
+        return id.substring(0, id.indexOf('/'));
+    }
+
+    public static String name(String id) {
+        return id.substring(id.indexOf('/') + 1);
+    }
+}
