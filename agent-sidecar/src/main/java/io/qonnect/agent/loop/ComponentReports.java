@@ -151,7 +151,8 @@ final class ComponentReports {
                 message,
                 report.completed(),
                 report.kept(),
-                report.deadlinePaused());
+                report.deadlinePaused(),
+                report.work());
     }
 
     /** Returns whether a retry cannot succeed until somebody changes something. */

@@ -83,6 +83,7 @@ public final class ClusterChange {
                         change.cordoned,
                         change.draining,
                         change.forgotten,
+                        old.forced(),
                         limits,
                         null,
                         old.extra())

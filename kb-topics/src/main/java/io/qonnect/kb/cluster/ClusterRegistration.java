@@ -3,6 +3,7 @@ package io.qonnect.kb.cluster;
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.link.Connectivity;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param cordoned whether nothing new may be placed on it
  * @param draining whether running components must move to other clusters; nothing new may be placed on it either
  * @param forgotten whether the cluster is gone for good: its copies count as stopped
+ * @param forced whether the drain ends running Jobs instead of waiting for them
  * @param elastic limits up to which its autoscaler adds nodes for pending pods; null = the cluster does not scale
  * @param connectivity how it is connected with other clusters; null = nothing is declared
  * @param extra fields that this version does not know; kept when the record is written again
@@ -40,6 +42,7 @@ public record ClusterRegistration(
         boolean cordoned,
         boolean draining,
         boolean forgotten,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean forced,
         @Nullable NodeLimits elastic,
         @Nullable Connectivity connectivity,
 
@@ -64,7 +67,20 @@ public record ClusterRegistration(
             boolean draining,
             boolean forgotten,
             Map<String, JsonNode> extra) {
-        this(name, tier, region, gatewayAddress, labels, facts, cordoned, draining, forgotten, null, null, extra);
+        this(
+                name,
+                tier,
+                region,
+                gatewayAddress,
+                labels,
+                facts,
+                cordoned,
+                draining,
+                forgotten,
+                false,
+                null,
+                null,
+                extra);
     }
 
     /** Creates a registration without cordon or drain. */
@@ -87,22 +103,27 @@ public record ClusterRegistration(
 
     /** Returns a cordoned copy: existing components stay, new ones are rejected. */
     public ClusterRegistration asCordoned() {
-        return with(true, draining, forgotten);
+        return with(true, draining, forgotten, forced);
     }
 
     /** Returns a copy without cordon or drain. Components that moved away do not return because of it. */
     public ClusterRegistration asOpen() {
-        return with(false, false, false);
+        return with(false, false, false, false);
     }
 
     /** Returns a draining copy: all components must move away. */
     public ClusterRegistration asDraining() {
-        return with(true, true, forgotten);
+        return with(true, true, forgotten, forced);
+    }
+
+    /** Returns a draining copy whose running Jobs are not waited for. */
+    public ClusterRegistration asForced() {
+        return with(true, true, forgotten, true);
     }
 
     /** Returns a copy marked as gone for good. */
     public ClusterRegistration asForgotten() {
-        return with(true, true, true);
+        return with(true, true, true, forced);
     }
 
     /** Returns a copy with other limits of its nodes; null = it keeps the nodes it has. */
@@ -117,6 +138,7 @@ public record ClusterRegistration(
                 cordoned,
                 draining,
                 forgotten,
+                forced,
                 limits,
                 connectivity,
                 extra);
@@ -134,6 +156,7 @@ public record ClusterRegistration(
                 cordoned,
                 draining,
                 forgotten,
+                forced,
                 elastic,
                 declared.equals(Connectivity.NONE) ? null : declared,
                 extra);
@@ -144,9 +167,21 @@ public record ClusterRegistration(
         return connectivity == null ? Connectivity.NONE : connectivity;
     }
 
-    private ClusterRegistration with(boolean cordon, boolean drain, boolean forget) {
+    private ClusterRegistration with(boolean cordon, boolean drain, boolean forget, boolean force) {
         return new ClusterRegistration(
-                name, tier, region, gatewayAddress, labels, facts, cordon, drain, forget, elastic, connectivity, extra);
+                name,
+                tier,
+                region,
+                gatewayAddress,
+                labels,
+                facts,
+                cordon,
+                drain,
+                forget,
+                force,
+                elastic,
+                connectivity,
+                extra);
     }
 
     @JsonAnyGetter

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param claims whether it claims volumes, by the wish of its generation
  * @param stray whether the cluster ran it although the component does not exist any more: it is only stopped, and its
  *     data stays
+ * @param schedules what the copy does with its CronJobs; null = they run as their manifests say
  */
 public record Copy(
         String component,
@@ -48,7 +49,8 @@ public record Copy(
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean forGood,
         @Nullable Extent had,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean claims,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean stray) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean stray,
+        @Nullable Schedules schedules) {
     public Copy {
         bindings = bindings == null ? List.of() : List.copyOf(bindings);
         request = request == null ? Resources.ZERO : request;
@@ -61,5 +63,10 @@ public record Copy(
     /** Returns replicas and request of the copy. */
     public Extent extent() {
         return new Extent(replicas, request);
+    }
+
+    /** Returns the names of the CronJobs that must start no run in this copy. */
+    public List<String> suspended() {
+        return schedules == null ? List.of() : schedules.suspended();
     }
 }

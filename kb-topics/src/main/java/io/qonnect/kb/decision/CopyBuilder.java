@@ -24,6 +24,7 @@ public final class CopyBuilder {
     private @Nullable Extent had;
     private boolean claims;
     private boolean stray;
+    private @Nullable Schedules schedules;
 
     CopyBuilder(String component, String cluster, CopyState state, Stamp stamp) {
         this.component = component;
@@ -84,6 +85,11 @@ public final class CopyBuilder {
         return this;
     }
 
+    public CopyBuilder schedules(@Nullable Schedules schedules) {
+        this.schedules = schedules;
+        return this;
+    }
+
     public Copy build() {
         return new Copy(
                 component,
@@ -101,6 +107,7 @@ public final class CopyBuilder {
                 forGood,
                 had,
                 claims,
-                stray);
+                stray,
+                schedules);
     }
 }

@@ -21,6 +21,9 @@ public record Pending(String component, Map<String, Integer> reasons, String mes
     /** Reason code: the component stays with its data or results, although it should move or cannot run there. */
     public static final String DATA_KEPT = "DataKept";
 
+    /** Reason code: the component should move, and waits until its Job has finished. */
+    public static final String JOB_RUNS = "JobRuns";
+
     /** Reason code: a cluster is too far from that of a connected component, or its distance is unknown. */
     public static final String TOO_FAR = "TooFar";
 

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param kept the claims that stay with their data though it is gone, for people: {@code data-db-0, data-db-1}; null = none
  * @param deadlinePaused whether the time until it must be Available does not run now: an image is pulled, an integration is
  *     built, a node is being added, or a person has paused the roll-out. Another cluster would not be faster
+ * @param work its CronJobs and unfinished Jobs; null = it has none, or its agent is too old to say
  */
 public record ComponentReport(
         ComponentKey component,
@@ -34,7 +35,8 @@ public record ComponentReport(
         @Nullable String message,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean completed,
         @Nullable String kept,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean deadlinePaused) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean deadlinePaused,
+        @Nullable Work work) {
     /** Creates the report of a component that has work to do. */
     public ComponentReport(
             ComponentKey component,
@@ -58,7 +60,8 @@ public record ComponentReport(
                 message,
                 false,
                 null,
-                false);
+                false,
+                null);
     }
 
     /** Returns a copy for a component that has done all its work. */
@@ -75,7 +78,8 @@ public record ComponentReport(
                 message,
                 true,
                 kept,
-                deadlinePaused);
+                deadlinePaused,
+                work);
     }
 
     /** Returns a copy for a component that left claims. */
@@ -92,7 +96,8 @@ public record ComponentReport(
                 message,
                 completed,
                 claims,
-                deadlinePaused);
+                deadlinePaused,
+                work);
     }
 
     /** Returns a copy for a component whose deadline does not run. */
@@ -109,6 +114,30 @@ public record ComponentReport(
                 message,
                 completed,
                 kept,
-                true);
+                true,
+                work);
+    }
+
+    /** Returns a copy with these CronJobs and unfinished Jobs. */
+    public ComponentReport withWork(Work seen) {
+        return new ComponentReport(
+                component,
+                stamp,
+                generation,
+                condition,
+                podsScheduled,
+                readyReplicas,
+                wantedReplicas,
+                reason,
+                message,
+                completed,
+                kept,
+                deadlinePaused,
+                seen.equals(Work.NONE) ? null : seen);
+    }
+
+    /** Returns the CronJobs and unfinished Jobs, or {@link Work#NONE}. */
+    public Work workOrNone() {
+        return work == null ? Work.NONE : work;
     }
 }

@@ -2,6 +2,7 @@ package io.qonnect.routes.copies;
 
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.report.Work;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param wanted number of pods that the workloads want; 0 = none, or unknown
  * @param completed whether the copy completed its work, as Jobs do
  * @param kept claims that stay on the cluster although the copy is gone, for display; null = none
+ * @param work CronJobs and unfinished Jobs of the copy
  * @param history history of the copy at that stamp
  */
 public record ObservedCopy(
@@ -29,4 +31,5 @@ public record ObservedCopy(
         int wanted,
         boolean completed,
         @Nullable String kept,
+        Work work,
         CopyHistory history) {}

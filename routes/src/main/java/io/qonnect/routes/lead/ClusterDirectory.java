@@ -30,6 +30,7 @@ final class ClusterDirectory {
                 || registration == null
                 || old.cordoned() != registration.cordoned()
                 || old.draining() != registration.draining()
+                || old.forced() != registration.forced()
                 || old.forgotten() != registration.forgotten();
     }
 
@@ -83,5 +84,10 @@ final class ClusterDirectory {
     boolean forgotten(String cluster) {
         ClusterRegistration registration = registrations.get(cluster);
         return registration != null && registration.forgotten();
+    }
+
+    boolean forced(String cluster) {
+        ClusterRegistration registration = registrations.get(cluster);
+        return registration != null && registration.draining() && registration.forced();
     }
 }

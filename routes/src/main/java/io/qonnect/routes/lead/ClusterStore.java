@@ -309,6 +309,10 @@ final class ClusterStore implements ClusterFacts {
         return directory.leaving(cluster);
     }
 
+    public boolean forced(String cluster) {
+        return directory.forced(cluster);
+    }
+
     boolean isLeft(String cluster) {
         return leaving(cluster) != null;
     }
@@ -347,6 +351,7 @@ final class ClusterStore implements ClusterFacts {
                 report.wantedReplicas(),
                 report.completed(),
                 report.kept(),
+                report.workOrNone(),
                 entry.history());
     }
 

@@ -43,6 +43,7 @@ public final class ClusterReader {
             "cordoned",
             "draining",
             "forgotten",
+            "forced",
             "elastic",
             "connectivity");
     private static final List<String> METRICS =
@@ -93,6 +94,7 @@ public final class ClusterReader {
         boolean cordoned = flag(at, "cordoned");
         boolean draining = flag(at, "draining");
         boolean forgotten = flag(at, "forgotten");
+        boolean forced = flag(at, "forced");
         Optional<NodeLimits> elastic = at.field("elastic").flatMap(new NodeLimitsReader(checks)::read);
         Optional<Connectivity> connectivity =
                 at.field("connectivity").flatMap(new ClusterConnectivityReader(checks)::read);
@@ -109,6 +111,7 @@ public final class ClusterReader {
                 cordoned,
                 draining,
                 forgotten,
+                forced,
                 elastic.orElse(null),
                 connectivity.orElse(null),
                 extra(at)));

@@ -1,0 +1,36 @@
+package io.qonnect.kb.decision;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.qonnect.kb.name.Stamp;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a copy does with its CronJobs, which a move passes from one copy to the next.
+ *
+ * @param suspended names of the CronJobs that must start no run in this copy, in alphabetical order
+ * @param lastRuns for CronJobs that this copy took over, the time up to which other copies have started the runs; a
+ *     CronJob is missing if that time is unknown
+ * @param amends stamp of the command from which the copy's present command differs only in its CronJobs; null = the
+ *     present stamp has another cause
+ */
+public record Schedules(
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> suspended,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Instant> lastRuns,
+        @Nullable Stamp amends) {
+    /** Annotation of a CronJob that QONNECT has suspended, as opposed to its user. */
+    public static final String HELD = "qonnect.io/held";
+
+    /** Annotation of a CronJob that was taken over, with its entry in {@code lastRuns}. */
+    public static final String LAST_RUN = "qonnect.io/last-run";
+
+    public Schedules {
+        suspended = suspended == null ? List.of() : List.copyOf(new TreeSet<>(suspended));
+        lastRuns = lastRuns == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(lastRuns));
+    }
+}
