@@ -4,12 +4,14 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.Stamp;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * @param goneSince when a stopped component was first seen to be gone, by the agent's clock; null = not gone
  * @param jobs Jobs created since the component was last gone from this cluster, by name
  * @param claimed name prefixes of the claims that its StatefulSets create: template, dash, StatefulSet
+ * @param givenUp objects that it had, and that another component has taken over or that were left running. Their pods
+ *     may still carry its labels
+ * @param orphaned whether it was stopped by a deletion that leaves everything running
  */
 public record ComponentEntry(
         Stamp stamp,
@@ -31,11 +36,28 @@ public record ComponentEntry(
         List<ObjectRef> objects,
         @Nullable Instant goneSince,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, CreatedJob> jobs,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Set<String> claimed) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Set<String> claimed,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ObjectRef> givenUp,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean orphaned) {
     public ComponentEntry {
         objects = objects.stream().sorted().distinct().toList();
         jobs = jobs == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(jobs));
         claimed = claimed == null ? Set.of() : Collections.unmodifiableSet(new TreeSet<>(claimed));
+        givenUp = givenUp == null
+                ? List.of()
+                : givenUp.stream().sorted().distinct().toList();
+    }
+
+    /** Creates an entry that has given up nothing. */
+    public ComponentEntry(
+            Stamp stamp,
+            long generation,
+            Command.Action action,
+            List<ObjectRef> objects,
+            @Nullable Instant goneSince,
+            Map<String, CreatedJob> jobs,
+            Set<String> claimed) {
+        this(stamp, generation, action, objects, goneSince, jobs, claimed, List.of(), false);
     }
 
     /** Creates an entry without Jobs and claims. */
@@ -51,12 +73,46 @@ public record ComponentEntry(
 
     /** Returns the entry with other Jobs. */
     public ComponentEntry withJobs(Map<String, CreatedJob> others) {
-        return new ComponentEntry(stamp, generation, action, objects, goneSince, others, claimed);
+        return new ComponentEntry(stamp, generation, action, objects, goneSince, others, claimed, givenUp, orphaned);
     }
 
     /** Returns the entry with other objects. */
     public ComponentEntry withObjects(List<ObjectRef> others) {
-        return new ComponentEntry(stamp, generation, action, others, goneSince, jobs, claimed);
+        return new ComponentEntry(stamp, generation, action, others, goneSince, jobs, claimed, givenUp, orphaned);
+    }
+
+    /** Returns the entry with other prefixes of claims. */
+    public ComponentEntry withClaimed(Set<String> others) {
+        return new ComponentEntry(stamp, generation, action, objects, goneSince, jobs, others, givenUp, orphaned);
+    }
+
+    /** Returns whether the entry has an object, in any API version. */
+    public boolean has(ObjectRef ref) {
+        return objects.stream().anyMatch(ref::isSameObjectAs);
+    }
+
+    /** Returns the entry without objects that stay in the cluster and are no longer the component's. */
+    public ComponentEntry givingUp(Collection<ObjectRef> refs) {
+        List<ObjectRef> left = objects.stream()
+                .filter(ref -> refs.stream().noneMatch(ref::isSameObjectAs))
+                .toList();
+        Map<String, CreatedJob> leftJobs = new TreeMap<>(jobs);
+        refs.stream().filter(this::hasMade).forEach(job -> leftJobs.remove(job.name()));
+        return new ComponentEntry(
+                stamp,
+                generation,
+                action,
+                left,
+                goneSince,
+                leftJobs,
+                claimed,
+                Stream.concat(givenUp.stream(), refs.stream()).toList(),
+                orphaned);
+    }
+
+    /** Returns whether a workload is no longer the component's, so that its pods do not keep the component from being gone. */
+    public boolean gaveUp(ObjectRef workload) {
+        return orphaned || givenUp.stream().anyMatch(workload::isOrIsRunOf);
     }
 
     /** Returns the entry of the component when it is gone except for these claims. */
@@ -68,7 +124,9 @@ public record ComponentEntry(
                 claims,
                 goneSince == null ? since : goneSince,
                 Map.of(),
-                claims.isEmpty() ? Set.of() : claimed);
+                claims.isEmpty() ? Set.of() : claimed,
+                givenUp,
+                orphaned);
     }
 
     /** Returns the claims that were kept when the component was removed. */

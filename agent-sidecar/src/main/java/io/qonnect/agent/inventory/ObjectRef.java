@@ -1,7 +1,9 @@
 package io.qonnect.agent.inventory;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.application.ObjectIds;
 import java.util.Comparator;
+import java.util.regex.Pattern;
 
 /**
  * Identifies an object in the member cluster. Ordered by namespace, kind, name, then version.
@@ -46,6 +48,19 @@ public record ObjectRef(String apiVersion, String kind, String namespace, String
                 && name.equals(other.name)
                 && namespace.equals(other.namespace)
                 && group().equals(other.group());
+    }
+
+    /** Returns whether this is the other object, or a Job that the other object, a CronJob, has started. */
+    public boolean isOrIsRunOf(ObjectRef other) {
+        return isSameObjectAs(other)
+                || (kind.equals("Job")
+                        && other.kind.equals("CronJob")
+                        && name.matches(Pattern.quote(other.name) + "-[0-9]+"));
+    }
+
+    /** Returns the name by which decisions and commands refer to the object. */
+    public String id() {
+        return ObjectIds.of(apiVersion, kind, name);
     }
 
     /** Returns {@code Kind namespace/name}, for messages. */

@@ -14,6 +14,8 @@ import io.qonnect.agent.reconcile.UpdateApi;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.record.Json;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -165,6 +167,38 @@ public final class KubeMemberApi implements MemberApi {
                         new QueryParameter("limit", "1"))
                 .path("items")
                 .isEmpty();
+    }
+
+    @Override
+    public List<JsonNode> list(String apiVersion, String kind, String namespace, String labelSelector)
+            throws ApiFailure {
+        String all = kinds.collection(apiVersion, kind);
+        int plural = all.lastIndexOf('/');
+        String path = (namespace.isEmpty()
+                        ? all
+                        : all.substring(0, plural) + "/namespaces/" + namespace + all.substring(plural))
+                + "?labelSelector=" + URLEncoder.encode(labelSelector, StandardCharsets.UTF_8);
+        List<JsonNode> items = new ArrayList<>();
+        String next = "";
+        do {
+            next = http.page(path, next, items::add).path("continue").asText();
+        } while (!next.isEmpty());
+        return items;
+    }
+
+    @Override
+    public boolean serves(String apiVersion, String kind) throws ApiFailure {
+        return kinds.serves(apiVersion, kind);
+    }
+
+    @Override
+    public void patchMetadata(ObjectRef ref, JsonNode read, ObjectNode metadata) throws ApiFailure {
+        ObjectNode patch = Json.mapper().createObjectNode();
+        patch.set("metadata", metadata.deepCopy().set("resourceVersion", read.at("/metadata/resourceVersion")));
+        // the object was found in whichever version of its group is served now
+        ObjectRef served = new ObjectRef(
+                read.path("apiVersion").asText(ref.apiVersion()), ref.kind(), ref.namespace(), ref.name());
+        http.send("PATCH", kinds.path(served), patch, "application/merge-patch+json");
     }
 
     /** Adds the kind, which items of a list do not have. */

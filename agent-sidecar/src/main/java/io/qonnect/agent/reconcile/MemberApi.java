@@ -49,6 +49,24 @@ public interface MemberApi {
     /** Returns whether a component has any pod, including terminating ones. */
     boolean hasPods(ComponentKey component) throws ApiFailure;
 
+    /**
+     * Returns the objects of a kind; items may lack their own kind.
+     *
+     * @param namespace empty = all namespaces
+     * @param labelSelector empty = all objects
+     */
+    List<JsonNode> list(String apiVersion, String kind, String namespace, String labelSelector) throws ApiFailure;
+
+    /** Returns whether the cluster serves a kind now. */
+    boolean serves(String apiVersion, String kind) throws ApiFailure;
+
+    /**
+     * Changes labels and annotations of exactly the object that was read, and nothing else.
+     *
+     * @param metadata a JSON merge patch of the metadata, in which null removes a key
+     */
+    void patchMetadata(ObjectRef ref, JsonNode read, ObjectNode metadata) throws ApiFailure;
+
     /** Returns all persistent volume claims of a namespace, with their kind set. */
     List<JsonNode> claims(String namespace) throws ApiFailure;
 

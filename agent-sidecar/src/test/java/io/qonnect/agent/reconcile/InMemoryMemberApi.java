@@ -11,6 +11,7 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.record.Json;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -381,6 +382,8 @@ public final class InMemoryMemberApi implements MemberApi {
         patch.properties().forEach(field -> {
             if (field.getValue().isObject()) {
                 merge(into.withObjectProperty(field.getKey()), field.getValue());
+            } else if (field.getValue().isNull()) {
+                into.remove(field.getKey());
             } else {
                 into.set(field.getKey(), field.getValue());
             }
@@ -432,6 +435,41 @@ public final class InMemoryMemberApi implements MemberApi {
                 || objects.entrySet().stream()
                         .anyMatch(e -> e.getKey().kind().equals("Pod")
                                 && ObjectLabels.ownerOf(e.getValue()).equals(ObjectLabels.owner(component)));
+    }
+
+    /** API versions that the cluster does not serve. */
+    public final Set<String> unservedVersions = new TreeSet<>(Set.of(UNSERVED));
+
+    @Override
+    public boolean serves(String apiVersion, String kind) {
+        return !unservedVersions.contains(apiVersion) && !removed.contains(kind);
+    }
+
+    @Override
+    public List<JsonNode> list(String apiVersion, String kind, String namespace, String labelSelector) {
+        return objects.entrySet().stream()
+                .filter(e -> e.getKey().kind().equals(kind)
+                        && (namespace.isEmpty() || e.getKey().namespace().equals(namespace)))
+                .<JsonNode>map(e -> e.getValue().deepCopy())
+                .filter(object -> labelSelector.isEmpty()
+                        || Arrays.stream(labelSelector.split(",", -1))
+                                .map(term -> term.split("=", -1))
+                                .allMatch(term -> object.at("/metadata/labels")
+                                        .path(term[0])
+                                        .asText()
+                                        .equals(term[1])))
+                .toList();
+    }
+
+    @Override
+    public void patchMetadata(ObjectRef ref, JsonNode read, ObjectNode metadata) throws ApiFailure {
+        ObjectNode live = objects.get(ref);
+        if (!isAsExpected(live, read.path("metadata")) || live == null) {
+            throw new ApiFailure(409, "Conflict", ref.text() + " has changed");
+        }
+        write("patch " + ref.text());
+        merge(live.withObject("/metadata").put("resourceVersion", Long.toString(++version)), metadata);
+        done();
     }
 
     @Override
