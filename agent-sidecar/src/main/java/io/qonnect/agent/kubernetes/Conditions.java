@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.health.HealthRule;
 import io.qonnect.agent.health.HealthRules;
 import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.observe.CronJobView;
 import io.qonnect.agent.observe.ObjectView;
 import io.qonnect.agent.observe.ObjectView.Health;
 import io.qonnect.agent.reconcile.ObjectLabels;
@@ -33,7 +34,18 @@ final class Conditions {
                         : 0,
                 deleting
                         ? Finalizers.holding(object, ref)
-                        : health == Health.Current ? null : rule.trouble(object, ref, health == Health.Failed));
+                        : health == Health.Current ? null : rule.trouble(object, ref, health == Health.Failed),
+                EntryAddresses.of(object, kind),
+                ObjectView.isCronJob(ref) ? cronJob(object) : null);
+    }
+
+    private static CronJobView cronJob(JsonNode object) {
+        JsonNode lastRun = object.at("/status/lastScheduleTime");
+        return new CronJobView(
+                object.at("/spec/suspend").asBoolean(),
+                ContainerExits.time(object.at("/metadata/creationTimestamp")),
+                lastRun.isTextual() ? ContainerExits.time(lastRun) : null,
+                object.at("/status/active").findValuesAsText("name"));
     }
 
     /**

@@ -85,9 +85,12 @@ public final class MemberWatch implements AutoCloseable {
                 object -> new Marked<>(Views.workload(object, apiVersion, kind), ObjectFingerprint.of(object)),
                 seen -> id(seen.view().ref()),
                 seen -> {
-                    loop.watched().workload(seen.view());
+                    Workload before = loop.watched().workload(seen.view());
                     loop.sighted(seen.view().ref(), seen.mark());
                     loop.changed(seen.view().owner());
+                    if (before != null && !before.owner().equals(seen.view().owner())) {
+                        loop.changed(before.owner());
+                    }
                 },
                 (id, version) -> workloadGone(ref(apiVersion, kind, id), version));
     }
@@ -162,7 +165,8 @@ public final class MemberWatch implements AutoCloseable {
     }
 
     private void pod(PodView pod) {
-        podChanged(loop.watched().pod(pod), pod);
+        PodView before = loop.watched().pod(pod);
+        podChanged(before, loop.watched().pod(pod.id()));
     }
 
     private void podGone(String id) {

@@ -5,9 +5,12 @@ import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.ComponentEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.CompletedJobs;
+import io.qonnect.agent.observe.Entries;
 import io.qonnect.agent.observe.NodeView;
+import io.qonnect.agent.observe.ObjectView;
 import io.qonnect.agent.observe.ObservedCluster;
 import io.qonnect.agent.observe.Owner;
+import io.qonnect.agent.observe.PodView;
 import io.qonnect.agent.reconcile.ApiFailure;
 import io.qonnect.agent.reconcile.ObjectLabels;
 import io.qonnect.agent.reconcile.Outcome;
@@ -28,6 +31,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.locks.Lock;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -276,7 +280,14 @@ public final class AgentLoop {
 
     /** Called when an object with this owner has changed. */
     public void changed(Owner owner) {
-        if (!listed || owner.application().isEmpty() || owner.component().isEmpty()) {
+        if (!listed || owner.isNobody()) {
+            return;
+        }
+        if (owner.application().isEmpty() || owner.component().isEmpty()) {
+            // the labels of links and of Camel K's pods name no component
+            List.copyOf(components.keySet()).stream()
+                    .filter(key -> mayOwn(key, owner))
+                    .forEach(this::reportIfChanged);
             return;
         }
         try {
@@ -284,6 +295,20 @@ public final class AgentLoop {
         } catch (IllegalArgumentException foreign) {
             LOG.debug("labels name no valid component owner={}", owner);
         }
+    }
+
+    private boolean mayOwn(ComponentKey key, Owner owner) {
+        if (!key.application().namespace().equals(owner.namespace())) {
+            return false;
+        }
+        if (!owner.application().isEmpty()) {
+            return key.application().name().equals(owner.application());
+        }
+        ComponentEntry entry = inventory(key.application()).components().get(key.component());
+        return entry != null
+                && entry.objects().stream()
+                        .anyMatch(ref ->
+                                ObjectView.isIntegration(ref) && ref.name().equals(owner.component()));
     }
 
     /** Reports the state of a component, if the state has changed. */
@@ -318,7 +343,8 @@ public final class AgentLoop {
                     ComponentReports.running(key, state.command, outcome, there, watched, drift.note(key));
             jobResults.note(key, entry, there.objects());
             blockingPods.replace(key, there.objects());
-            return CompletedJobs.noted(seen, entry.objects(), there.objects(), watched);
+            return CompletedJobs.noted(seen, entry.objects(), there.objects(), watched)
+                    .withEntries(Entries.of(there.objects(), state.command, watched));
         }
         if (entry.goneSince() == null && isGone(key, outcome)) {
             noteGone(key, state);
@@ -331,10 +357,13 @@ public final class AgentLoop {
     }
 
     private boolean isGone(ComponentKey key, @Nullable Outcome outcome) {
-        return outcome != null
-                && outcome.phase() == Phase.ObjectsGone
-                && watched.podsOf(ObjectLabels.owner(key)).isEmpty()
-                && watched.workloadsOf(ObjectLabels.owner(key)).isEmpty();
+        if (outcome == null || outcome.phase() != Phase.ObjectsGone) {
+            return false;
+        }
+        ComponentEntry entry = outcome.inventory().components().get(key.component());
+        Owner owner = ObjectLabels.owner(key);
+        return Stream.concat(watched.podsOf(owner).stream().map(PodView::workload), watched.workloadsOf(owner).stream())
+                .allMatch(workload -> entry != null && entry.gaveUp(workload));
     }
 
     private void noteGone(ComponentKey key, ComponentState state) {
@@ -367,6 +396,10 @@ public final class AgentLoop {
         reportIfChanged(key);
         listener.worked(key.application());
         namespaces.left(key.application().namespace(), state.command != null && state.command.forGood());
+        ComponentEntry entry = inventory.components().get(key.component());
+        if (entry != null && !entry.givenUp().isEmpty()) {
+            runAgain(key.application()); // another component takes over the objects that they shared
+        }
         workAgain(key);
     }
 

@@ -152,7 +152,8 @@ final class ComponentReports {
                 report.completed(),
                 report.kept(),
                 report.deadlinePaused(),
-                report.work());
+                report.work(),
+                report.entries());
     }
 
     /** Returns whether a retry cannot succeed until somebody changes something. */

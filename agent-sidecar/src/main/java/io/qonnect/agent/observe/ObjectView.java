@@ -2,6 +2,7 @@ package io.qonnect.agent.observe;
 
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.kb.application.reading.Kind;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param health health of the object
  * @param pods number of pods that it reports; 0 unless Camel K runs it
  * @param trouble why it is not Current; null = unknown
+ * @param addresses addresses at which users reach it; null = it is no load balancer, Ingress or Gateway
+ * @param cronJob state of a CronJob; null = it is none
  */
 public record ObjectView(
         ObjectRef ref,
@@ -23,7 +26,9 @@ public record ObjectView(
         boolean deleting,
         Health health,
         int pods,
-        @Nullable HealthIssue trouble) {
+        @Nullable HealthIssue trouble,
+        @Nullable List<String> addresses,
+        @Nullable CronJobView cronJob) {
     /** Built-in kinds that are healthy as soon as they exist. */
     private static final Set<String> CURRENT_BY_BEING = Kind.names(Kind::isWellOnceThere);
 
@@ -39,6 +44,10 @@ public record ObjectView(
         String group = ref.group();
         boolean foreign = group.contains(".") && !group.endsWith(".k8s.io");
         return foreign || !(CURRENT_BY_BEING.contains(ref.kind()) || Judge.WORKLOADS.contains(ref.kind()));
+    }
+
+    public static boolean isCronJob(ObjectRef ref) {
+        return ref.group().equals("batch") && ref.kind().equals("CronJob");
     }
 
     /** Returns whether Camel K runs the object, in pods without QONNECT's labels. */

@@ -73,15 +73,25 @@ public final class ObservedCluster {
         events.keySet().retainAll(refs);
     }
 
-    public void workload(Workload seen) {
-        boolean first = workloads.put(seen.ref(), seen) == null;
+    /** Stores a workload and returns its previous state. */
+    public @Nullable Workload workload(Workload seen) {
+        Workload before = workloads.put(seen.ref(), seen);
         finished.remove(seen.ref());
-        if (first) {
-            Owner nobody = new Owner(seen.ref().namespace(), "", "");
-            List.copyOf(podsOf(nobody)).stream()
+        if (before == null || !before.owner().equals(seen.owner())) {
+            podsByOwner.entrySet().stream()
+                    .filter(group -> !group.getKey().equals(seen.owner()) && mayPass(group.getKey(), seen.owner()))
+                    .flatMap(group -> group.getValue().values().stream())
                     .filter(pod -> pod.workload().equals(seen.ref()))
+                    .toList()
                     .forEach(this::pod);
         }
+        return before;
+    }
+
+    /** Returns whether pods with these labels can belong to a workload of that owner. */
+    private static boolean mayPass(Owner labelled, Owner owner) {
+        return labelled.namespace().equals(owner.namespace())
+                && (labelled.isNobody() || labelled.application().equals(owner.application()));
     }
 
     /**
@@ -175,7 +185,7 @@ public final class ObservedCluster {
     public @Nullable PodView pod(PodView told) {
         Instant readySince = readySince(told, pods.get(told.id()));
         PodView before = podGone(told.id());
-        PodView seen = told.owner().isNobody() ? told.of(ownerOf(told, before)) : told;
+        PodView seen = told.of(ownerOf(told, before));
         if (readySince != null) {
             readySeen.put(told.id(), readySince);
             seen = seen.wellSince(readySince);
@@ -187,12 +197,17 @@ public final class ObservedCluster {
     }
 
     /**
-     * Returns the owner of a pod. Pods of an adopted workload have no labels that name the owner, so it is taken from
-     * the workload.
+     * Returns the owner of a pod. Pods of an adopted workload have no labels that name the owner, and those of a workload
+     * that another component took over name the earlier one, so the owner is taken from the workload.
      */
     private Owner ownerOf(PodView pod, @Nullable PodView before) {
         Workload workload = workloads.get(pod.workload());
-        return workload != null ? workload.owner() : before != null ? before.owner() : pod.owner();
+        if (workload != null && mayPass(pod.owner(), workload.owner())) {
+            return workload.owner();
+        }
+        return before != null && !before.owner().isNobody() && mayPass(pod.owner(), before.owner())
+                ? before.owner()
+                : pod.owner();
     }
 
     /**
@@ -219,6 +234,11 @@ public final class ObservedCluster {
             count(before, -1);
         }
         return before;
+    }
+
+    /** Returns the pod with this namespace and name; null = there is none. */
+    public @Nullable PodView pod(String id) {
+        return pods.get(id);
     }
 
     /** Returns the pods of an owner, including those being deleted. */

@@ -17,7 +17,7 @@ public record Owner(String namespace, String application, String component) {
     }
 
     /** Returns whether no owner is known. */
-    boolean isNobody() {
+    public boolean isNobody() {
         return application.isEmpty() && component.isEmpty();
     }
 

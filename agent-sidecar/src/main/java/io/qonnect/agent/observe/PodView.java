@@ -111,7 +111,7 @@ public record PodView(
     }
 
     /** Returns the workload that controls the pod, derived from the naming rules for pods and their revisions. */
-    ObjectRef workload() {
+    public ObjectRef workload() {
         String namespace = owner.namespace();
         if (revision.isEmpty()) {
             return new ObjectRef("batch/v1", "Job", namespace, controller);

@@ -211,6 +211,8 @@ class DriftCorrectorTest {
                         false,
                         ObjectView.Health.Current,
                         0,
+                        null,
+                        null,
                         null));
         loop.changed(ObjectLabels.owner(WEB));
         threads.pass(1_000);

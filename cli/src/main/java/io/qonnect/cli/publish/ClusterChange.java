@@ -143,7 +143,8 @@ public final class ClusterChange {
         Optional<Metric> metric = Metric.named(field);
         if (metric.isEmpty()) {
             problems.add("Field is \"" + field + "\"; it must be tier, region, gateway, cordoned, label.NAME, "
-                    + String.join(", ", ELASTIC) + ", " + String.join(", ", CONNECTIVITY) + ", distance.CLUSTER, "
+                    + String.join(", ", ELASTIC) + ", " + String.join(", ", CONNECTIVITY)
+                    + ", distance.CLUSTER, load-balancer.class, load-balancer.source-ranges, load-balancer.annotation.KEY, "
                     + Arrays.stream(Metric.values())
                             .flatMap(known -> known.shortNames().stream())
                             .sorted()

@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param stray whether the cluster ran it although the component does not exist any more: it is only stopped, and its
  *     data stays
  * @param schedules what the copy does with its CronJobs; null = they run as their manifests say
+ * @param unannounced whether external-dns is told to ignore this copy of an entry, because another copy has the name
  */
 public record Copy(
         String component,
@@ -50,7 +51,8 @@ public record Copy(
         @Nullable Extent had,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean claims,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean stray,
-        @Nullable Schedules schedules) {
+        @Nullable Schedules schedules,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean unannounced) {
     public Copy {
         bindings = bindings == null ? List.of() : List.copyOf(bindings);
         request = request == null ? Resources.ZERO : request;

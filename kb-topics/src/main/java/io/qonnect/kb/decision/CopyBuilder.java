@@ -24,6 +24,7 @@ public final class CopyBuilder {
     private @Nullable Extent had;
     private boolean claims;
     private boolean stray;
+    private boolean unannounced;
     private @Nullable Schedules schedules;
 
     CopyBuilder(String component, String cluster, CopyState state, Stamp stamp) {
@@ -90,6 +91,11 @@ public final class CopyBuilder {
         return this;
     }
 
+    public CopyBuilder unannounced(boolean unannounced) {
+        this.unannounced = unannounced;
+        return this;
+    }
+
     public Copy build() {
         return new Copy(
                 component,
@@ -108,6 +114,7 @@ public final class CopyBuilder {
                 had,
                 claims,
                 stray,
-                schedules);
+                schedules,
+                unannounced);
     }
 }

@@ -3,6 +3,10 @@ package io.qonnect.kb.report;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param deadlinePaused whether the time until it must be Available does not run now: an image is pulled, an integration is
  *     built, a node is being added, or a person has paused the roll-out. Another cluster would not be faster
  * @param work its CronJobs and unfinished Jobs; null = it has none, or its agent is too old to say
+ * @param entries addresses at which users reach the copy, by object such as {@code Service/web}; an empty list = the
+ *     object has none yet
  */
 public record ComponentReport(
         ComponentKey component,
@@ -36,7 +42,12 @@ public record ComponentReport(
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean completed,
         @Nullable String kept,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean deadlinePaused,
-        @Nullable Work work) {
+        @Nullable Work work,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<String>> entries) {
+    public ComponentReport {
+        entries = entries == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(entries));
+    }
+
     /** Creates the report of a component that has work to do. */
     public ComponentReport(
             ComponentKey component,
@@ -61,7 +72,8 @@ public record ComponentReport(
                 false,
                 null,
                 false,
-                null);
+                null,
+                Map.of());
     }
 
     /** Returns a copy for a component that has done all its work. */
@@ -79,7 +91,8 @@ public record ComponentReport(
                 true,
                 kept,
                 deadlinePaused,
-                work);
+                work,
+                entries);
     }
 
     /** Returns a copy for a component that left claims. */
@@ -97,7 +110,8 @@ public record ComponentReport(
                 completed,
                 claims,
                 deadlinePaused,
-                work);
+                work,
+                entries);
     }
 
     /** Returns a copy for a component whose deadline does not run. */
@@ -115,7 +129,8 @@ public record ComponentReport(
                 completed,
                 kept,
                 true,
-                work);
+                work,
+                entries);
     }
 
     /** Returns a copy with these CronJobs and unfinished Jobs. */
@@ -133,11 +148,31 @@ public record ComponentReport(
                 completed,
                 kept,
                 deadlinePaused,
-                seen.equals(Work.NONE) ? null : seen);
+                seen.equals(Work.NONE) ? null : seen,
+                entries);
     }
 
     /** Returns the CronJobs and unfinished Jobs, or {@link Work#NONE}. */
     public Work workOrNone() {
         return work == null ? Work.NONE : work;
+    }
+
+    /** Returns a copy with these addresses of its entries. */
+    public ComponentReport withEntries(Map<String, List<String>> addresses) {
+        return new ComponentReport(
+                component,
+                stamp,
+                generation,
+                condition,
+                podsScheduled,
+                readyReplicas,
+                wantedReplicas,
+                reason,
+                message,
+                completed,
+                kept,
+                deadlinePaused,
+                work,
+                addresses);
     }
 }

@@ -7,9 +7,16 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Extent;
 import io.qonnect.kb.decision.Kept;
+import io.qonnect.kb.decision.Schedules;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.ReportPosition;
+import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The mutable state of one copy during a planning step. */
@@ -33,6 +40,15 @@ final class CopyDraft {
     /** See {@link Copy#heard()}. */
     @Nullable
     ReportPosition heard;
+
+    /** See {@link Copy#unannounced()}. */
+    boolean unannounced;
+
+    /** See {@link Schedules#suspended()}. */
+    private final Set<String> suspended = new TreeSet<>();
+
+    /** See {@link Schedules#lastRuns()}. */
+    private final Map<String, Instant> lastRuns = new TreeMap<>();
 
     /** See {@link Copy#forGood()}. */
     private boolean forGood;
@@ -60,6 +76,11 @@ final class CopyDraft {
         forGood = copy.forGood();
         claims = copy.claims();
         stray = copy.stray();
+        unannounced = copy.unannounced();
+        suspended.addAll(copy.suspended());
+        if (copy.schedules() != null) {
+            lastRuns.putAll(copy.schedules().lastRuns());
+        }
     }
 
     /** Creates a Preparing copy with the given number of replicas. */
@@ -131,6 +152,27 @@ final class CopyDraft {
         restarted = true;
     }
 
+    /** Gives the copy a new stamp, because its command changes although its generation does not. */
+    void restamp() {
+        restarted = true;
+    }
+
+    /** Returns the CronJobs that must start no run in this copy. */
+    Set<String> suspended() {
+        return Collections.unmodifiableSet(suspended);
+    }
+
+    void suspend(String cronJob) {
+        suspended.add(cronJob);
+        lastRuns.remove(cronJob);
+    }
+
+    /** @param lastRun time up to which other copies have started the runs; null = unknown */
+    void resume(String cronJob, @Nullable Instant lastRun) {
+        suspended.remove(cronJob);
+        lastRuns.compute(cronJob, (name, earlier) -> lastRun);
+    }
+
     /** Updates the copy to the newest wish. */
     void updateTo(ComponentSpec spec, long newest) {
         generation = newest;
@@ -148,15 +190,20 @@ final class CopyDraft {
         return state == wanted;
     }
 
-    /**
-     * Whether the copy gets a new stamp: its generation, replicas, bindings or run/stop state changed, or it restarts.
-     */
+    /** Whether the copy gets a new stamp, because its command changes or it restarts. */
     boolean changed() {
+        return before == null
+                || changesMoreThanSchedules()
+                || !before.suspended().equals(List.copyOf(suspended));
+    }
+
+    private boolean changesMoreThanSchedules() {
         return before == null
                 || restarted
                 || before.state().runs() != state.runs()
                 || before.generation() != generation
                 || before.replicas() != replicas
+                || before.unannounced() != unannounced
                 || !before.bindings().equals(bindings);
     }
 
@@ -183,6 +230,20 @@ final class CopyDraft {
                 .had((before == null || fresh) ? had : before.had())
                 .claims(claims)
                 .stray(stray && state == CopyState.Retired)
+                .schedules((before == null || fresh) ? schedules() : before.schedules())
+                .unannounced(unannounced)
                 .build();
+    }
+
+    /** Returns what a copy that gets a new stamp does with its CronJobs. */
+    private @Nullable Schedules schedules() {
+        Stamp amends = null;
+        if (before != null && !changesMoreThanSchedules()) {
+            Schedules earlier = before.schedules();
+            amends = earlier == null || earlier.amends() == null ? before.stamp() : earlier.amends();
+        }
+        return suspended.isEmpty() && lastRuns.isEmpty() && amends == null
+                ? null
+                : new Schedules(List.copyOf(suspended), lastRuns, amends);
     }
 }

@@ -3,6 +3,8 @@ package io.qonnect.routes.copies;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.Work;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param completed whether the copy completed its work, as Jobs do
  * @param kept claims that stay on the cluster although the copy is gone, for display; null = none
  * @param work CronJobs and unfinished Jobs of the copy
+ * @param entries addresses at which users reach the copy, by object; an empty list = none yet
  * @param history history of the copy at that stamp
  */
 public record ObservedCopy(
@@ -32,4 +35,5 @@ public record ObservedCopy(
         boolean completed,
         @Nullable String kept,
         Work work,
+        Map<String, List<String>> entries,
         CopyHistory history) {}

@@ -2,18 +2,17 @@ package io.qonnect.routes.lead;
 
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
-import io.qonnect.kb.link.Route;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
-import io.qonnect.kb.report.LinkReport;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.report.ReportPosition;
 import io.qonnect.qos.filter.Codes;
 import io.qonnect.routes.capacity.CapacityLedger;
 import io.qonnect.routes.capacity.FreeCapacity;
+import io.qonnect.routes.connectivity.ReportedLinks;
 import io.qonnect.routes.connectivity.driver.ClusterNetwork;
 import io.qonnect.routes.copies.ClusterFacts;
 import io.qonnect.routes.copies.ClusterSilence;
@@ -33,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /** State of all clusters: registrations, gateways, liveness, capacity, and the last report of every copy. */
 final class ClusterStore implements ClusterFacts {
+    private final ReportedLinks links = new ReportedLinks();
     private final ClusterDirectory directory = new ClusterDirectory();
     private final Map<String, ClusterReports> reports = new TreeMap<>();
     private final TreeSet<String> caughtUp = new TreeSet<>();
@@ -116,16 +116,11 @@ final class ClusterStore implements ClusterFacts {
             ledger.component(cluster, report.incarnation(), report.sequence(), component);
             return Change.Copy;
         }
-        LinkReport links = report.links();
-        if (links != null) {
-            return links.routes().equals(of.routes.put(links.application(), links.routes()))
-                    ? Change.Nothing
-                    : Change.Routes;
+        if (report.links() != null) {
+            return links.put(cluster, report.links()) ? Change.Routes : Change.Nothing;
         }
         if (report.heartbeat() != null) {
-            if (!report.heartbeat().takesLinks()) {
-                of.routes.clear(); // an agent of an earlier version would never take them back
-            }
+            links.heartbeat(cluster, report.heartbeat().takesLinks());
             boolean kinds = of.kinds(report.heartbeat(), nanos);
             boolean room = ledger.heartbeat(cluster, report.incarnation()) || kinds;
             boolean present = !read.old() && of.beat(report.heartbeat());
@@ -146,16 +141,12 @@ final class ClusterStore implements ClusterFacts {
     }
 
     void forgetRoutes(String cluster, AppKey application) {
-        ClusterReports of = reports.get(cluster);
-        if (of != null) {
-            of.routes.remove(application);
-        }
+        links.remove(cluster, application);
     }
 
     @Override
-    public List<Route> routes(String cluster, AppKey application) {
-        ClusterReports of = reports.get(cluster);
-        return of == null ? List.of() : of.routes.getOrDefault(application, List.of());
+    public ReportedLinks links() {
+        return links;
     }
 
     /** Returns the components that a cluster reports and that are not gone. */
@@ -352,6 +343,7 @@ final class ClusterStore implements ClusterFacts {
                 report.completed(),
                 report.kept(),
                 report.workOrNone(),
+                report.entries(),
                 entry.history());
     }
 
