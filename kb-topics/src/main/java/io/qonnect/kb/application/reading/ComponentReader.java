@@ -23,7 +23,8 @@ final class ComponentReader {
             "connectivity",
             "placement",
             "startDeadline",
-            "adopt");
+            "adopt",
+            "entry");
 
     private final Checks checks;
     private final HelmHooks hooks;

@@ -40,8 +40,16 @@ final class FailoverReader {
                 .orElse(Fencing.None);
         if (fencing == Fencing.Strict) {
             components.forEach(c -> c.manifests().forEach(this::checkStops));
+            components.forEach(c -> EntryReader.follows(c).ifPresent(this::refuseFollowing));
         }
         return fencing;
+    }
+
+    private void refuseFollowing(LocatedValue policy) {
+        checks.add(policy.wrong(
+                ApplicationCodes.CANNOT_BE_FENCED,
+                "with failover.fencing: Strict, nothing is in two clusters, so no old entry could pass calls on",
+                "Write entry: Stays"));
     }
 
     private void checkStops(Manifest object) {

@@ -1,0 +1,63 @@
+package io.qonnect.kb.application;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.cluster.Resources;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Splits the entry off a component, and finds it again. */
+public final class EntrySplit {
+    private EntrySplit() {}
+
+    /**
+     * Returns the component without its entry, followed by the entry as a component. The entry does not inherit tiers
+     * and affinity, because a change of those is how users move the pods.
+     *
+     * @param affinity the clusters in which the entry may be
+     */
+    public static List<ComponentSpec> of(ComponentSpec whole, Entry entry, ClusterAffinity affinity) {
+        List<JsonNode> taken = entryObjects(whole.manifests());
+        ComponentSpec split = new ComponentSpec(
+                Entry.nameFor(whole.name()),
+                List.of(),
+                1,
+                Resources.ZERO,
+                null,
+                null,
+                affinity,
+                List.of(),
+                whole.manifests().stream().filter(taken::contains).toList(),
+                whole.startDeadlineSeconds(),
+                whole.adopt());
+        List<JsonNode> rest = whole.manifests().stream()
+                .filter(Predicate.not(taken::contains))
+                .toList();
+        return List.of(whole.withManifests(rest), split.withEntry(entry));
+    }
+
+    /** Returns the entry objects, with all that they need directly or through each other. */
+    public static List<JsonNode> entryObjects(List<JsonNode> manifests) {
+        List<JsonNode> taken =
+                new ArrayList<>(manifests.stream().filter(EntryObjects::isEntry).toList());
+        for (int i = 0; i < taken.size(); i++) {
+            for (JsonNode object : manifests) {
+                if (EntryObjects.isNeededBy(object, taken.get(i)) && !taken.contains(object)) {
+                    taken.add(object);
+                }
+            }
+        }
+        return taken;
+    }
+
+    /** Whether the reader made the component, so that no document names it. */
+    public static boolean isSplitOff(ComponentSpec component) {
+        return component.entry() != null && component.entry().of() != null;
+    }
+
+    /** Returns the entry that was split off a component; empty = none was. */
+    public static Optional<ComponentSpec> entryOf(ApplicationSpec spec, String component) {
+        return spec.component(Entry.nameFor(component)).filter(EntrySplit::isSplitOff);
+    }
+}

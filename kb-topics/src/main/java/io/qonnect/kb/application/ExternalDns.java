@@ -1,0 +1,47 @@
+package io.qonnect.kb.application;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.quantity.Span;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads and writes the annotations by which external-dns gives an entry its name. */
+public final class ExternalDns {
+    /** external-dns reads the first prefix up to version 0.21, and the second since 0.22. */
+    private static final List<String> PREFIXES =
+            List.of("external-dns.alpha.kubernetes.io/", "external-dns.kubernetes.io/");
+
+    /** Most providers give a record this time-to-live if its object names none. */
+    private static final Duration USUAL_TTL = Duration.ofMinutes(5);
+
+    /** external-dns looks at its cluster once a minute. One instance may have to release a name before another takes it. */
+    private static final Duration TWO_INTERVALS = Duration.ofMinutes(2);
+
+    private ExternalDns() {}
+
+    /** Makes external-dns ignore an entry object. It skips every object that names another controller than itself. */
+    public static void hide(ObjectNode object) {
+        if (EntryObjects.isEntry(object)) {
+            PREFIXES.forEach(
+                    prefix -> object.withObject("/metadata/annotations").put(prefix + "controller", "qonnect"));
+        }
+    }
+
+    /** Returns how long users may still be led to the entry objects among these manifests after they were hidden. */
+    public static Duration remembered(List<JsonNode> manifests) {
+        return manifests.stream()
+                .filter(EntryObjects::isEntry)
+                .flatMap(object -> PREFIXES.stream()
+                        .map(prefix -> object.at("/metadata/annotations").path(prefix + "ttl")))
+                .map(ttl ->
+                        Span.parse(ttl.asText().replaceFirst("^[0-9]+$", "$0s")).value())
+                .flatMap(Optional::stream)
+                .filter(ttl -> !ttl.isZero())
+                .max(Comparator.naturalOrder())
+                .orElse(USUAL_TTL)
+                .plus(TWO_INTERVALS);
+    }
+}

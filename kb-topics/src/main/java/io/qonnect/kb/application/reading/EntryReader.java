@@ -1,0 +1,172 @@
+package io.qonnect.kb.application.reading;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.application.ClusterAffinity;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Edge;
+import io.qonnect.kb.application.Entry;
+import io.qonnect.kb.application.EntryObjects;
+import io.qonnect.kb.application.EntrySplit;
+import io.qonnect.kb.application.Placeholders;
+import io.qonnect.kb.name.DnsLabel;
+import io.qonnect.kb.reader.Checks;
+import io.qonnect.kb.reader.LocatedValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Reads the field {@code entry} of components, and makes a component of each entry. */
+final class EntryReader {
+    private static final Map<String, Entry.Policy> POLICIES =
+            new TreeMap<>(Map.of("Stays", Entry.Policy.Stays, "Follows", Entry.Policy.Follows));
+
+    private final Checks checks;
+
+    EntryReader(Checks checks) {
+        this.checks = checks;
+    }
+
+    /** Returns the components with their entries split off. Both lists have the same order. */
+    List<ComponentSpec> split(List<UnresolvedComponent> drafts, List<ComponentSpec> components) {
+        List<ComponentSpec> all = new ArrayList<>();
+        for (int i = 0; i < drafts.size(); i++) {
+            UnresolvedComponent draft = drafts.get(i);
+            ComponentSpec component = components.get(i);
+            all.addAll(draft.at()
+                    .field("entry")
+                    .flatMap(at -> read(at, draft, component, drafts))
+                    .orElse(List.of(component)));
+        }
+        return all;
+    }
+
+    /** Returns where a component says that its entry follows; empty = it does not. */
+    static Optional<LocatedValue> follows(UnresolvedComponent component) {
+        return component
+                .at()
+                .field("entry")
+                .flatMap(at -> at.value().isObject() ? at.field("policy") : Optional.of(at))
+                .filter(policy -> POLICIES.get(policy.value().asText()) == Entry.Policy.Follows);
+    }
+
+    private Optional<List<ComponentSpec>> read(
+            LocatedValue at, UnresolvedComponent draft, ComponentSpec component, List<UnresolvedComponent> drafts) {
+        Optional<Entry.Policy> policy = policy(at);
+        Optional<String> cluster = at.field("cluster").flatMap(checks::dnsLabel);
+        Integer overlap = at.field("overlap")
+                .map(span -> Math.toIntExact(new TimeSpans(checks).seconds(span)))
+                .orElse(null);
+        if (policy.isEmpty() || !hasEntry(at, component)) {
+            return Optional.empty();
+        }
+        checkBackends(at, component, drafts);
+        if (draft.manifests().stream().noneMatch(EntryReader::hasPods)) {
+            checkWithoutPods(at, policy.get());
+            return Optional.of(List.of(component.withEntry(new Entry(policy.get(), null, overlap))));
+        }
+        if (policy.get() == Entry.Policy.Follows) {
+            at.field("cluster")
+                    .ifPresent(named -> checks.add(named.wrong(
+                            Checks.VALUE,
+                            "an entry that follows is in the cluster of its component",
+                            "Remove it, or write policy: Stays")));
+        }
+        checkName(at, component.name(), drafts);
+        checkPlaceholders(at, component);
+        ClusterAffinity affinity = new ClusterAffinity(cluster.stream().toList(), Map.of(), List.of());
+        return Optional.of(EntrySplit.of(component, new Entry(policy.get(), component.name(), overlap), affinity));
+    }
+
+    private Optional<Entry.Policy> policy(LocatedValue at) {
+        if (!at.value().isObject()) {
+            return checks.oneOf(at, POLICIES);
+        }
+        checks.fields(at, List.of("policy", "cluster", "overlap"), List.of());
+        return checks.required(at, "policy", "Write policy: Stays or policy: Follows")
+                .flatMap(policy -> checks.oneOf(policy, POLICIES));
+    }
+
+    private static boolean hasPods(Manifest object) {
+        return object.kind().hasTemplate() || object.kind().isIntegration();
+    }
+
+    private boolean hasEntry(LocatedValue at, ComponentSpec component) {
+        List<JsonNode> manifests = component.manifests();
+        boolean has = manifests.stream().anyMatch(EntryObjects::isEntry);
+        if (!has && !manifests.isEmpty()) {
+            checks.add(at.problem(
+                    Checks.VALUE,
+                    "is given, but " + component.name() + " has no entry",
+                    "an entry is an Ingress, a Gateway, a route, or a Service of the type LoadBalancer or NodePort",
+                    "Write it in the component that has one, or remove it"));
+        }
+        return has;
+    }
+
+    /** Refuses an entry that leads to the Service of an integration, which exists only where Camel K creates it. */
+    private void checkBackends(LocatedValue at, ComponentSpec component, List<UnresolvedComponent> drafts) {
+        Set<String> backends = EntryObjects.backends(component.manifests());
+        List<Manifest> objects =
+                drafts.stream().flatMap(draft -> draft.manifests().stream()).toList();
+        objects.stream().filter(object -> object.kind() == Kind.Service).forEach(s -> backends.remove(s.name()));
+        objects.stream()
+                .filter(object -> object.kind().isIntegration() && backends.contains(object.name()))
+                .forEach(integration -> checks.add(at.problem(
+                        ApplicationCodes.NO_SERVICE,
+                        "leads to the Service that Camel K creates for " + integration.name(),
+                        "only Services of the application can be reached from another cluster",
+                        "Lead it to a Service of another name that selects camel.apache.org/integration: "
+                                + integration.name())));
+    }
+
+    /** Checks a component that is an entry as a whole. */
+    private void checkWithoutPods(LocatedValue at, Entry.Policy policy) {
+        if (policy == Entry.Policy.Follows) {
+            checks.add(at.problem(
+                    Checks.VALUE,
+                    "is Follows in a component without pods",
+                    "an entry follows the pods of its own component",
+                    "Move its objects into the component that it is to follow, or write entry: Stays"));
+        }
+        at.field("cluster")
+                .ifPresent(named -> checks.add(named.wrong(
+                        Checks.VALUE,
+                        "a component without pods is an entry as a whole, and is placed as it says itself",
+                        "Name the cluster under placement.clusterAffinity.clusterNames")));
+    }
+
+    /** Refuses placeholders in the entry, which consumes no component and so has no values for them. */
+    private void checkPlaceholders(LocatedValue at, ComponentSpec component) {
+        List<String> targets =
+                component.connectivity().stream().map(Edge::target).toList();
+        for (JsonNode object : EntrySplit.entryObjects(component.manifests())) {
+            if (Placeholders.in(object.toString()).stream().anyMatch(one -> targets.contains(one.component()))) {
+                checks.add(at.problem(
+                        ApplicationCodes.PLACEHOLDER,
+                        "takes " + EntryObjects.title(object) + " along, which has a placeholder",
+                        "an entry calls Services by their names",
+                        "Write the name of the Service instead"));
+            }
+        }
+    }
+
+    private void checkName(LocatedValue at, String component, List<UnresolvedComponent> drafts) {
+        String name = Entry.nameFor(component);
+        if (drafts.stream().anyMatch(other -> other.name().equals(Optional.of(name)))) {
+            checks.add(at.problem(
+                    ApplicationCodes.DUPLICATE_COMPONENT,
+                    "makes a component " + name + ", which the application has already",
+                    "each component has a name of its own",
+                    "Rename " + name));
+        } else if (!component.isEmpty() && !DnsLabel.is(name)) {
+            checks.add(at.problem(
+                    Checks.NAME,
+                    "makes a component " + name,
+                    "a name has at most 63 characters",
+                    "Give " + component + " a shorter name"));
+        }
+    }
+}
