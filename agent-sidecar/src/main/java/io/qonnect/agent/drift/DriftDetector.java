@@ -107,9 +107,11 @@ public final class DriftDetector {
         return !left.isEmpty() && !left.containsKey(ref);
     }
 
-    /** Returns whether another component owns the object, or has begun with a command that lists it. */
+    /** Returns whether another application owns the object, or has begun with a command that lists it. */
     public boolean isOfAnother(ComponentKey component, ObjectRef ref) {
-        return !component.equals(owners.getOrDefault(ref, component));
+        return !component
+                .application()
+                .equals(owners.getOrDefault(ref, component).application());
     }
 
     /** Returns whether an object that is not observed is gone, rather than not observed yet. */

@@ -159,8 +159,7 @@ public final class KubeMemberApi implements MemberApi {
     @Override
     public boolean hasPods(ComponentKey component) throws ApiFailure {
         AppKey application = component.application();
-        String labels = ObjectLabels.APPLICATION + "=" + application.name() + "," + ObjectLabels.COMPONENT + "="
-                + component.component();
+        String labels = ObjectLabels.selector(component);
         return !http.get(
                         NAMESPACES + application.namespace() + "/pods",
                         new QueryParameter("labelSelector", labels),

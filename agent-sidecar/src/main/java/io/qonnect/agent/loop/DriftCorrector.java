@@ -8,6 +8,7 @@ import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.ObservedCluster;
 import io.qonnect.agent.reconcile.ObjectLabels;
 import io.qonnect.agent.reconcile.Outcome;
+import io.qonnect.agent.reconcile.Reconciler;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
@@ -40,6 +41,9 @@ final class DriftCorrector {
 
     /** Time for which a correction is shown in the reports. */
     private static final long NOTE_MILLIS = 60_000;
+
+    /** Time for which a note on a start is shown: the default start deadline, so that `publish --wait` sees the note. */
+    private static final long START_MILLIS = 600_000;
 
     private final DriftDetector detector = new DriftDetector();
     private final Map<ComponentKey, PutBackLimiter> putBacks = new TreeMap<>();
@@ -111,16 +115,14 @@ final class DriftCorrector {
                 .toList());
     }
 
-    /** Returns whether another component has this object, or waits for it. */
+    /** Returns whether another application has this object, or waits for it. */
     boolean isOfAnother(ComponentKey component, ObjectRef ref) {
         return detector.isOfAnother(component, ref);
     }
 
     /** Called when the execution of a command begins. */
     void begins(Command command) {
-        detector.begins(
-                command.component(),
-                command.objects().stream().map(ObjectRef::of).toList());
+        detector.begins(command.component(), Reconciler.refs(command));
     }
 
     /** Called when a command has succeeded. From now on the resulting objects are the expected state. */
@@ -142,6 +144,11 @@ final class DriftCorrector {
             stamps.remove(component);
         } else if (!found.isEmpty()) {
             noteCorrected(component, String.join("; ", found));
+        }
+        if (Command.NOTHING_ADOPTED.equals(outcome.reason())) {
+            Note note = new Note(Command.NOTHING_ADOPTED, String.valueOf(outcome.message()), clock.millis());
+            notes.put(component, note);
+            threads.later(START_MILLIS, () -> forget(component, note));
         }
         noteNotPutBack(component, String.join("; ", outcome.kept()));
         drifted(detector.drifted(component) ? component : null);

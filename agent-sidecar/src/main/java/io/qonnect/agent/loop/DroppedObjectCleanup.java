@@ -95,7 +95,7 @@ final class DroppedObjectCleanup {
     }
 
     /**
-     * Checks the component regularly: neither the passing of time nor a claim by another component causes an event for
+     * Checks the component regularly: neither the passing of time nor a claim by another application causes an event for
      * this one.
      */
     private void lookAgain(ComponentState state, Command command) {

@@ -29,9 +29,17 @@ final class AdoptedTemplate {
     static void keep(ObjectNode marked, JsonNode live) {
         String template = ObjectLabels.template(ObjectRef.of(marked));
         String noted = live.at("/metadata/annotations").path(ANNOTATION).asText();
-        if (template != null && !noted.isEmpty() && noted.equals(hash(marked, template))) {
+        if (template == null || noted.isEmpty()) {
+            return;
+        }
+        // the hash covers the label of the component that had the workload, which may have been another one
+        ObjectNode asBefore = marked.deepCopy();
+        asBefore.withObject(template + "/metadata/labels")
+                .put(ObjectLabels.COMPONENT, ObjectLabels.ownerOf(live).component());
+        String wanted = hash(marked, template);
+        if (noted.equals(wanted) || noted.equals(hash(asBefore, template))) {
             leaveOut(marked, template);
-            marked.withObject("/metadata/annotations").put(ANNOTATION, noted);
+            marked.withObject("/metadata/annotations").put(ANNOTATION, wanted);
         }
     }
 

@@ -3,6 +3,7 @@ package io.qonnect.agent.reconcile;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.ComponentEntry;
 import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.kb.application.ResourcePolicy;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import java.util.ArrayList;
@@ -66,7 +67,8 @@ final class Claims {
         for (ObjectRef ref : entry.objects()) {
             if (isClaim(ref)) {
                 Optional<JsonNode> live = api.find(ref);
-                live.filter(l -> marks.isOf(l, component)).ifPresent(l -> left.add(ref));
+                live.filter(l -> marks.isOfAComponent(l, component.application()))
+                        .ifPresent(l -> left.add(ref));
             }
         }
         createdBy(component, entry).forEach(live -> left.add(ObjectRef.of(live)));
@@ -76,13 +78,13 @@ final class Claims {
     /**
      * Deletes the claims that the component's StatefulSets created.
      *
-     * @param forGood whether to delete also claims that hold data
+     * @param forGood whether to delete also claims that hold data, unless their resource policy keeps them
      * @return the claims that still existed
      */
     List<ObjectRef> removeCreated(ComponentKey component, ComponentEntry entry, boolean forGood) throws ApiFailure {
         List<ObjectRef> left = new ArrayList<>();
         for (JsonNode live : createdBy(component, entry)) {
-            if (forGood || !holdsData(live)) {
+            if (forGood ? !ResourcePolicy.keeps(live) : !holdsData(live)) {
                 ObjectRef ref = ObjectRef.of(live);
                 left.add(ref);
                 if (!Reconciler.isDeleted(live)) {
@@ -107,7 +109,8 @@ final class Claims {
         List<JsonNode> all = api.claims(namespace);
         for (String begin : entry.claimed()) {
             List<JsonNode> these = all.stream()
-                    .filter(live -> !ObjectLabels.isOurs(live) && isCreatedFrom(live, begin))
+                    .filter(live -> !ObjectLabels.isOurs(live)
+                            && isCreatedFrom(live.at("/metadata/name").asText(), begin))
                     .toList();
             if (!these.isEmpty() && !isUsed(namespace, begin)) {
                 made.addAll(these);
@@ -116,8 +119,13 @@ final class Claims {
         return made;
     }
 
-    private static boolean isCreatedFrom(JsonNode live, String begin) {
-        String name = live.path("metadata").path("name").asText();
+    /** Returns whether an object is a claim with a prefix that is in both sets. */
+    static boolean isCreatedFrom(ObjectRef ref, Set<String> some, Set<String> others) {
+        return isClaim(ref)
+                && some.stream().anyMatch(begin -> others.contains(begin) && isCreatedFrom(ref.name(), begin));
+    }
+
+    private static boolean isCreatedFrom(String name, String begin) {
         return name.startsWith(begin)
                 && ORDINAL.matcher(name.substring(begin.length())).matches();
     }

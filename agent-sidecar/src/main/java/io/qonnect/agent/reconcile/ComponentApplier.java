@@ -45,7 +45,9 @@ final class ComponentApplier {
             return false;
         }
         for (ObjectRef ref : before.objects()) {
-            if (api.find(ref).filter(live -> marks.isOf(live, component)).isPresent()) {
+            if (api.find(ref)
+                    .filter(live -> marks.isOfAComponent(live, component.application()))
+                    .isPresent()) {
                 return true;
             }
         }
@@ -66,6 +68,7 @@ final class ComponentApplier {
         private final Adoption adoption;
         private final UpdatePreparation preparation;
         private AppInventory inventory;
+        private boolean foundNothing;
 
         private Attempt(Command command, Written written) {
             this.command = command;
@@ -108,6 +111,8 @@ final class ComponentApplier {
          */
         Optional<Outcome> apply() throws ApiFailure {
             Map<ObjectRef, Optional<JsonNode>> live = readObjects();
+            leaveShared(live);
+            foundNothing = live.values().stream().allMatch(Optional::isEmpty);
             Optional<Outcome> held = obstacles.first(command, inventory, live).or(() -> fenceObstacle(live));
             if (held.isEmpty()) {
                 adoption.prepare(live);
@@ -124,6 +129,40 @@ final class ComponentApplier {
                 }
             }
             return held;
+        }
+
+        /** Returns whether none of the objects existed when the attempt began. */
+        boolean foundNothing() {
+            return foundNothing;
+        }
+
+        /**
+         * Leaves out the shared objects that need no write: another component here has written them by a command that is
+         * at least as new, or the cluster's operators provide an object of that name.
+         */
+        private void leaveShared(Map<ObjectRef, Optional<JsonNode>> live) throws ApiFailure {
+            for (ObjectRef ref : List.copyOf(live.keySet())) {
+                JsonNode there = live.getOrDefault(ref, Optional.empty()).orElse(null);
+                if (there != null
+                        && ObjectHandover.isShareable(ref)
+                        && (isWrittenByAnother(there) || isProvided(ref, there))) {
+                    live.remove(ref);
+                }
+            }
+        }
+
+        private boolean isWrittenByAnother(JsonNode live) {
+            return marks.isOfAComponent(live, command.component().application())
+                    && ObjectHandover.isOfAnother(live, command.component(), inventory)
+                    && !marks.stampOf(live).isBelow(command.stamp());
+        }
+
+        private boolean isProvided(ObjectRef ref, JsonNode live) throws ApiFailure {
+            return command.shared().stream().map(ObjectRef::of).anyMatch(ref::equals)
+                    && obstacles
+                            .first(command, inventory, Map.of(ref, Optional.of(live)))
+                            .filter(obstacle -> obstacle.phase() == Outcome.Phase.Blocked)
+                            .isPresent();
         }
 
         /** Returns the Jobs and claims that this command creates, or creates again. */
@@ -252,6 +291,10 @@ final class ComponentApplier {
                 return Optional.empty();
             }
             live.ifPresent(there -> expect(marked, there));
+            new OwnServices(api, marks, linked, command).pin(marked, live);
+            if (live.isPresent() && command.heard() == null) {
+                InheritedTemplate.keep(marked, live.get(), api.changes());
+            }
             if (FenceMark.isExclusive(object)) {
                 Optional<Outcome> held = exclusive.obstacle(command, inventory, ref, live);
                 if (held.isPresent()) {

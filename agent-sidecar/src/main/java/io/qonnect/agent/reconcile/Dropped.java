@@ -11,12 +11,13 @@ public final class Dropped {
     private Dropped() {}
 
     /**
-     * Returns all such objects that may exist. An object that is now listed in another API version is the same object.
+     * Returns all such objects that may exist. An object that is now listed in another API version is the same object. Objects that the command keeps for another component are not among them.
      */
     public static List<ObjectRef> of(Command command, ComponentEntry entry) {
         List<ObjectRef> wanted = Reconciler.refs(command);
         return entry.objects().stream()
-                .filter(ref -> wanted.stream().noneMatch(ref::isSameObjectAs))
+                .filter(ref -> wanted.stream().noneMatch(ref::isSameObjectAs)
+                        && !command.keep().contains(ref.id()))
                 .toList();
     }
 

@@ -40,32 +40,42 @@ final class InventoryWriter {
         }
         boolean stays = before != null && !runs && before.stamp().equals(command.stamp());
         boolean goesOn = before != null && runs && before.action() == Command.Action.Run;
+        List<ObjectRef> refs = Reconciler.refs(command);
         ComponentEntry entry = new ComponentEntry(
                 command.stamp(),
                 command.generation(),
-                command.action(),
+                // an older agent must be able to read the entry
+                runs ? Command.Action.Run : Command.Action.Stop,
                 List.copyOf(mayExist),
                 stays && before != null ? before.goneSince() : null,
                 goesOn && before != null ? before.jobs() : Map.of(),
-                claimed);
-        boolean created = known.namespaceCreated() || namespaceMissing;
-        if (entry.equals(before) && created == known.namespaceCreated()) {
-            return new Written(known, Map.of());
-        }
-        return api.write(with(known, command.component(), entry, created), runs ? Reconciler.refs(command) : List.of());
+                claimed,
+                before == null
+                        ? List.of()
+                        : before.givenUp().stream()
+                                .filter(ref -> refs.stream().noneMatch(ref::isSameObjectAs))
+                                .toList(),
+                command.action() == Command.Action.Release);
+        AppInventory next = new AppInventory(
+                known.application(),
+                known.resourceVersion(),
+                known.namespaceCreated() || namespaceMissing,
+                ObjectHandover.take(command, entry, known),
+                null);
+        return next.equals(known) ? new Written(known, Map.of()) : api.write(next, refs);
     }
 
     /** Writes the entry of a component, unless it is stored already. */
     AppInventory write(ComponentKey component, AppInventory current, ComponentEntry entry) throws ApiFailure {
         return entry.equals(current.components().get(component.component()))
                 ? current
-                : api.write(with(current, component, entry, current.namespaceCreated()));
+                : api.write(with(current, component, entry));
     }
 
-    private static AppInventory with(
-            AppInventory known, ComponentKey component, ComponentEntry entry, boolean namespaceCreated) {
+    private static AppInventory with(AppInventory known, ComponentKey component, ComponentEntry entry) {
         Map<String, ComponentEntry> components = new TreeMap<>(known.components());
         components.put(component.component(), entry);
-        return new AppInventory(known.application(), known.resourceVersion(), namespaceCreated, components, null);
+        return new AppInventory(
+                known.application(), known.resourceVersion(), known.namespaceCreated(), components, null);
     }
 }

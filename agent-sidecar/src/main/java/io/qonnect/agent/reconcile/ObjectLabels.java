@@ -8,6 +8,7 @@ import io.qonnect.kb.link.Links;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.record.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
@@ -21,6 +22,9 @@ public final class ObjectLabels {
     public static final String COMPONENT = "qonnect.io/component";
     public static final String SYSTEM = "qonnect.io/system";
     public static final String STAMP = "qonnect.io/stamp";
+
+    /** Annotation of an object that was left running, with the installation and the application that had it. */
+    private static final String RELEASED_BY = "qonnect.io/released-by";
 
     /**
      * Labels of the namespaces that the agent creates. They mark the owner, and make the cluster's own admission reject
@@ -79,6 +83,32 @@ public final class ObjectLabels {
     /** Returns whether a live object belongs to this application and to this installation. */
     boolean isOf(JsonNode live, AppKey application) {
         return ownerOf(live).application().equals(application.name()) && isOfSystem(live);
+    }
+
+    /** Returns whether a live object was last applied for any component of this application. */
+    boolean isOfAComponent(JsonNode live, AppKey application) {
+        return isOf(live, application) && !ownerOf(live).component().isEmpty();
+    }
+
+    /** Returns the patch of an object's metadata after which no agent or watchdog counts the object as its own. */
+    ObjectNode releasing(JsonNode live, AppKey application) {
+        ObjectNode metadata = Json.mapper().createObjectNode();
+        ObjectNode labels = metadata.putObject("labels").putNull(MANAGED_BY);
+        live.at("/metadata/labels").properties().stream()
+                .map(Map.Entry::getKey)
+                .filter(key -> key.startsWith("qonnect.io/"))
+                .forEach(labels::putNull);
+        metadata.putObject("annotations").putNull(STAMP).put(RELEASED_BY, systemId + "/" + application.name());
+        return metadata;
+    }
+
+    /** Returns whether this application left a live object running, so that it may take the object back. */
+    boolean isReleasedBy(JsonNode live, AppKey application) {
+        return !live.at("/metadata/labels").has(SYSTEM)
+                && live.at("/metadata/annotations")
+                        .path(RELEASED_BY)
+                        .asText()
+                        .equals(systemId + "/" + application.name());
     }
 
     /** Returns whether a live object belongs to the links of this application. */
@@ -150,6 +180,11 @@ public final class ObjectLabels {
                 metadata.path("namespace").asText(),
                 managed ? labels.path(APPLICATION).asText() : "",
                 managed ? labels.path(COMPONENT).asText() : "");
+    }
+
+    /** Returns the label selector for the pods of a component. */
+    public static String selector(ComponentKey component) {
+        return APPLICATION + "=" + component.application().name() + "," + COMPONENT + "=" + component.component();
     }
 
     /** Returns the owner that the objects of a component name. */

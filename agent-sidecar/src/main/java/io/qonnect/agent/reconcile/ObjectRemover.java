@@ -1,51 +1,66 @@
 package io.qonnect.agent.reconcile;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.ComponentEntry;
 import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.kb.application.ResourcePolicy;
 import io.qonnect.kb.command.Command;
+import io.qonnect.kb.name.AppKey;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes objects that commands created, if they still belong to the component and no newer command has changed them.
+ * Removes objects for one command, if they still belong to its component and no newer command has changed them. An
+ * object is deleted, unless another component uses it, or it is to be left running: then it only loses QONNECT's labels.
  */
 final class ObjectRemover {
     private final MemberApi api;
     private final ObjectLabels marks;
     private final Claims claims;
+    private final Command command;
+    private final AppInventory inventory;
+    private final List<ObjectRef> givenUp = new ArrayList<>();
 
-    ObjectRemover(MemberApi api, ObjectLabels marks, Claims claims) {
+    ObjectRemover(MemberApi api, ObjectLabels marks, Claims claims, Command command, AppInventory inventory) {
         this.api = api;
         this.marks = marks;
         this.claims = claims;
+        this.command = command;
+        this.inventory = inventory;
+    }
+
+    /** Returns the objects that stay in the cluster and are no longer the component's. */
+    List<ObjectRef> givenUp() {
+        return givenUp;
     }
 
     /**
-     * Deletes all objects of a component that should no longer run here. Claims that hold data are kept unless no wish
+     * Removes all objects of a component that should no longer run here. Claims that hold data are kept unless no wish
      * names the component any more.
      *
-     * @return the objects that still existed
+     * @return the objects that are still being deleted
      */
-    List<ObjectRef> removeAll(ComponentEntry entry, Command command) throws ApiFailure {
-        List<ObjectRef> left = remove(entry.objects(), command);
+    List<ObjectRef> removeAll(ComponentEntry entry) throws ApiFailure {
+        List<ObjectRef> left = remove(entry.objects());
         // claims come last, as existing StatefulSets would create them again
-        return left.isEmpty() ? claims.removeCreated(command.component(), entry, command.forGood()) : left;
+        return left.isEmpty() && !entry.orphaned()
+                ? claims.removeCreated(command.component(), entry, command.forGood())
+                : left;
     }
 
     /**
-     * Deletes objects. If one cannot be deleted, the others are deleted first, and the failure is thrown afterwards.
+     * Removes objects. If one cannot be removed, the others are removed first, and the failure is thrown afterwards.
      *
-     * @return the component's objects that still existed
+     * @return the objects that are still being deleted
      */
-    List<ObjectRef> remove(List<ObjectRef> refs, Command command) throws ApiFailure {
+    List<ObjectRef> remove(List<ObjectRef> refs) throws ApiFailure {
         List<ObjectRef> left = new ArrayList<>();
         ApiFailure refused = null;
         for (ObjectRef ref : refs) {
             try {
-                if (remove(ref, command)) {
+                if (remove(ref)) {
                     left.add(ref);
                 }
             } catch (ApiFailure failure) {
@@ -66,33 +81,46 @@ final class ObjectRemover {
         return one == null || (other.mayPass() && !one.mayPass()) ? other : one;
     }
 
-    private boolean remove(ObjectRef ref, Command command) throws ApiFailure {
-        Optional<JsonNode> live = api.find(ref);
-        if (live.isEmpty()
-                || !marks.isOf(live.get(), command.component())
-                || command.stamp().isBelow(marks.stampOf(live.get()))
-                || isKept(live.get(), command)) {
+    private boolean remove(ObjectRef ref) throws ApiFailure {
+        AppKey application = command.component().application();
+        JsonNode live = api.find(ref).orElse(null);
+        if (live == null) {
             return false;
         }
-        if (Reconciler.isDeleted(live.get())) {
+        if (marks.isReleasedBy(live, application)
+                || ObjectHandover.isUsedByAnother(ref, command.component(), inventory)) {
+            givenUp.add(ref);
+            return false;
+        }
+        if (!marks.isOfAComponent(live, application) || isOfNewerCommand(live)) {
+            return false;
+        }
+        if (Reconciler.isDeleted(live)) {
             return true;
         }
-        if (DefaultServiceAccount.is(ref)) {
-            api.apply(DefaultServiceAccount.givenBack(live.get()), true);
+        if (command.action() == Command.Action.Release || (!movesAway() && ResourcePolicy.keeps(live))) {
+            api.patchMetadata(ref, live, marks.releasing(live, application));
+            givenUp.add(ref);
             return false;
         }
-        api.delete(ref, live.get());
+        if (movesAway() && Claims.holdsData(live)) {
+            return false;
+        }
+        if (DefaultServiceAccount.is(ref)) {
+            api.apply(DefaultServiceAccount.givenBack(live), true);
+            return false;
+        }
+        api.delete(ref, live);
         return true;
     }
 
-    /**
-     * Returns whether an object is kept because it holds data and its component only stops in this cluster. Objects
-     * that a wish no longer lists are not kept.
-     */
-    private static boolean isKept(JsonNode live, Command command) {
-        return command.action() == Command.Action.Stop
-                && !command.forGood()
-                && !Reconciler.isDeleted(live)
-                && Claims.holdsData(live);
+    /** The stamps of different components are not compared: the last user of a shared object need not be its writer. */
+    private boolean isOfNewerCommand(JsonNode live) {
+        return marks.isOf(live, command.component()) && command.stamp().isBelow(marks.stampOf(live));
+    }
+
+    /** Returns whether the component only stops in this cluster, while the wish still lists its objects. */
+    private boolean movesAway() {
+        return command.action() == Command.Action.Stop && !command.forGood();
     }
 }

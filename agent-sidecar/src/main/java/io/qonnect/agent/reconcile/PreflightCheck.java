@@ -5,6 +5,7 @@ import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.Outcome.Phase;
 import io.qonnect.kb.command.Command;
+import io.qonnect.kb.name.AppKey;
 import java.util.Map;
 import java.util.Optional;
 
@@ -42,11 +43,12 @@ final class PreflightCheck {
         if (Reconciler.isDeleted(live)) {
             throw ApiFailure.ending(ref.text());
         }
-        boolean taken = marks.isLinkOf(live, command.component().application())
+        AppKey application = command.component().application();
+        boolean taken = marks.isOf(live, application)
+                || marks.isReleasedBy(live, application)
                 || new Adoption(api.changes(), marks, command).takes(live);
-        if (!marks.isOf(live, command.component()) && !isAvailable(ref, live) && !taken) {
-            // wait if the object belongs to another component: after a rename or a transfer, that component's own
-            // command releases it
+        if (!taken && !isAvailable(ref, live)) {
+            // wait if the object belongs to another application, whose deletion may be on its way
             boolean ours = marks.isOfSystem(live);
             return Optional.of(new Outcome(
                     ours ? Phase.Waiting : Phase.Blocked,
@@ -57,7 +59,7 @@ final class PreflightCheck {
                             + "; it was not touched. Remove or rename one of the two"
                             + (ours ? "." : orTakeOver(live))));
         }
-        if (command.stamp().isBelow(marks.stampOf(live))) {
+        if (marks.isOf(live, command.component()) && command.stamp().isBelow(marks.stampOf(live))) {
             return Optional.of(new Outcome(
                     Phase.Stale,
                     inventory,

@@ -3,6 +3,7 @@ package io.qonnect.agent.reconcile;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.ComponentEntry;
+import io.qonnect.agent.inventory.CreatedJob;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.ApplicationNamespaces.Standing;
 import io.qonnect.agent.reconcile.MemberApi.Written;
@@ -13,8 +14,12 @@ import io.qonnect.kb.name.ComponentKey;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +33,7 @@ public final class Reconciler {
     private final MemberApi api;
     private final ApplicationNamespaces namespaces;
     private final InventoryWriter notes;
-    private final ObjectRemover removal;
+    private final ObjectLabels marks;
     private final Claims claims;
     private final ComponentApplier components;
     private final LinkedServices linked = new LinkedServices();
@@ -43,7 +48,7 @@ public final class Reconciler {
         this.namespaces = new ApplicationNamespaces(api);
         this.notes = new InventoryWriter(api);
         this.claims = new Claims(api, marks);
-        this.removal = new ObjectRemover(api, marks, claims);
+        this.marks = marks;
         this.components = new ComponentApplier(api, marks, permit, linked);
     }
 
@@ -93,10 +98,11 @@ public final class Reconciler {
                         Phase.Blocked, known, "NamespaceNotAllowed", ApplicationNamespaces.closedText(namespace));
             }
             boolean namespaceMissing = standing == Standing.Missing;
-            Written written = notes.writeAhead(command, known, before, namespaceMissing);
+            Command effective = ObjectHandover.effective(command, known);
+            Written written = notes.writeAhead(effective, known, before, namespaceMissing);
             current = written.inventory();
             return command.action() == Command.Action.Run
-                    ? run(command, written, namespaceMissing, alone)
+                    ? run(effective, written, namespaceMissing, alone)
                     : stop(command, current);
         } catch (ApiFailure | RuntimeException failure) {
             return failed(ApiFailure.of(failure), current, command);
@@ -150,8 +156,12 @@ public final class Reconciler {
         return object.path("metadata").has("deletionTimestamp");
     }
 
-    static List<ObjectRef> refs(Command command) {
-        return command.objects().stream().map(ObjectRef::of).toList();
+    /** Returns the command's own and shared objects. */
+    public static List<ObjectRef> refs(Command command) {
+        return Stream.concat(command.objects().stream(), command.shared().stream())
+                .map(ObjectRef::of)
+                .distinct()
+                .toList();
     }
 
     private Outcome run(Command command, Written written, boolean namespaceMissing, boolean alone) throws ApiFailure {
@@ -168,7 +178,13 @@ public final class Reconciler {
             // wait for
             boolean all = alone || command.heard() != null || attempt.left().isEmpty();
             AppInventory pruned = prune(command, attempt.inventory(), all);
-            return Outcome.applied(pruned, attempt.left(), attempt.found(), attempt.kept());
+            Outcome applied = Outcome.applied(pruned, attempt.left(), attempt.found(), attempt.kept());
+            return command.adopt() && attempt.foundNothing() && !attempt.left().isEmpty()
+                    ? applied.as(
+                            Phase.Applied,
+                            Command.NOTHING_ADOPTED,
+                            "nothing was taken over, because none of its objects existed in this cluster; they were created")
+                    : applied;
         } catch (ApiFailure | RuntimeException failure) {
             return failed(ApiFailure.of(failure), attempt.inventory(), command);
         }
@@ -186,18 +202,34 @@ public final class Reconciler {
             return current;
         }
         List<ObjectRef> there = new ArrayList<>(refs(command));
+        entry.objects().stream()
+                .filter(ref -> command.keep().contains(ref.id()))
+                .forEach(there::add);
         List<ObjectRef> going = new ArrayList<>();
         Dropped.of(command, entry).forEach(ref -> (all || !Dropped.mayServeOn(ref, entry) ? going : there).add(ref));
-        removal.remove(going, command);
+        ObjectRemover remover = new ObjectRemover(api, marks, claims, command, current);
+        remover.remove(going);
+        Map<String, CreatedJob> jobs = new TreeMap<>(entry.jobs());
+        jobs.keySet().removeIf(name -> !command.keep().contains("Job/" + name));
+        jobs.putAll(JobRuns.made(command, entry));
         return notes.write(
-                command.component(), current, entry.withObjects(there).withJobs(JobRuns.made(command, entry)));
+                command.component(),
+                current,
+                entry.withObjects(there).withJobs(jobs).givingUp(remover.givenUp()));
     }
 
     private Outcome stop(Command command, AppInventory current) throws ApiFailure {
         ComponentEntry entry = current.components().get(command.component().component());
-        List<ObjectRef> left = entry == null ? List.of() : removal.removeAll(entry, command);
+        if (entry == null) {
+            return Outcome.of(Phase.ObjectsGone, current);
+        }
+        ObjectRemover remover = new ObjectRemover(api, marks, claims, command, current);
+        List<ObjectRef> left = remover.removeAll(entry);
+        // claims that outlive a final stop belong to whoever runs the cluster
+        boolean last = command.forGood() || entry.orphaned();
+        ComponentEntry rest = entry.givingUp(remover.givenUp()).withClaimed(last ? Set.of() : entry.claimed());
         return left.isEmpty()
-                ? Outcome.of(Phase.ObjectsGone, current)
+                ? Outcome.of(Phase.ObjectsGone, notes.write(command.component(), current, rest))
                 : new Outcome(
                         Phase.Stopping,
                         current,
@@ -215,10 +247,21 @@ public final class Reconciler {
         if (entry == null || entry.goneSince() != null) {
             return current;
         }
-        if (api.hasPods(component)) {
+        if (hasPods(component, current)) {
             throw ApiFailure.ending("a pod of " + component);
         }
         return notes.write(component, current, entry.gone(since, claims.remaining(component, entry)));
+    }
+
+    /** Returns whether a component has pods, not counting those of workloads that it gave up. */
+    private boolean hasPods(ComponentKey component, AppInventory inventory) throws ApiFailure {
+        if (!api.hasPods(component)) {
+            return false;
+        }
+        AppKey application = component.application();
+        List<JsonNode> pods = api.list("v1", "Pod", application.namespace(), ObjectLabels.selector(component));
+        // a pod that ended between the two requests is confirmed by the next attempt
+        return pods.isEmpty() || !pods.stream().allMatch(pod -> ObjectHandover.isGivenUp(pod, component, inventory));
     }
 
     /**

@@ -367,28 +367,17 @@ class AgentLoopTest {
         assertThat(api.refused()).isBetween(3, 10);
     }
 
-    /** If it were reported as Blocked, it would be moved away from its best cluster. */
-    @Test
-    void waitsForTheOldNameOfARenamedComponent() {
-        ComponentKey renamed = ComponentKey.parse("shared/first/frontend");
-        loop.command(command(FIRST, 1, Command.Action.Run));
-        reports.clear();
-
-        loop.command(command(renamed, 2, Command.Action.Run));
-        threads.pass(3_000);
-        loop.command(command(FIRST, 3, Command.Action.Stop));
-        threads.pass(3_000);
-
-        assertThat(reports).extracting(ComponentReport::condition).doesNotContain(CopyCondition.Blocked);
-        assertThat(reports.get(reports.size() - 1).component()).isEqualTo(renamed);
-        assertThat(reports.get(reports.size() - 1).condition()).isEqualTo(CopyCondition.Available);
-        assertThat(api.namespace("shared")).isPresent();
-    }
-
     @Test
     void blocksASecondOwnerOfAnObjectAfterAMinute() {
         loop.command(command(FIRST, 1, Command.Action.Run));
-        loop.command(command(ComponentKey.parse("shared/first/frontend"), 2, Command.Action.Run));
+        Command first = command(FIRST, 2, Command.Action.Run);
+        loop.command(new Command(
+                ComponentKey.parse("shared/other/frontend"),
+                first.stamp(),
+                first.generation(),
+                Command.Action.Run,
+                1,
+                first.objects()));
         threads.pass(65_000);
 
         ComponentReport last = reports.get(reports.size() - 1);
@@ -396,7 +385,7 @@ class AgentLoopTest {
         assertThat(last.reason()).isEqualTo("AlreadyExists");
         assertThat(last.message())
                 .isEqualTo(
-                        "ConfigMap shared/first exists and is not of shared/first/frontend but of shared/first/web; it"
+                        "ConfigMap shared/first exists and is not of shared/other/frontend but of shared/first/web; it"
                                 + " was not touched. Remove or rename one of the two.");
     }
 

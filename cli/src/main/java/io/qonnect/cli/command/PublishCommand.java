@@ -2,6 +2,7 @@ package io.qonnect.cli.command;
 
 import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.ExitCode;
+import io.qonnect.cli.publish.EntryRemarks;
 import io.qonnect.cli.publish.SpecFile.Published;
 import io.qonnect.cli.render.Texts;
 import io.qonnect.cli.view.AppExplanation;
@@ -78,6 +79,7 @@ final class PublishCommand extends BaseCommand {
         output.check(dryRun != null);
         Published published = input.read(console());
         published.remarks().forEach(console()::say);
+        EntryRemarks.of(published.application().spec()).forEach(console()::say);
         Conversion converted = published.application().spec().converted();
         if (converted != null) {
             AppExplanation.lines(converted).forEach(console()::say);

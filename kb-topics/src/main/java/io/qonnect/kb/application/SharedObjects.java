@@ -18,18 +18,20 @@ import java.util.TreeSet;
  * Neither is one with placeholders, which only the component that lists it can fill.
  */
 public final class SharedObjects {
-    /** Fields that name an object, by the kind that they name. Pods, volumes, accounts and Ingresses have them. */
-    private static final Map<String, String> REFERENCES = Map.of(
-            "configMap", "ConfigMap",
-            "configMapRef", "ConfigMap",
-            "configMapKeyRef", "ConfigMap",
-            "secret", "Secret",
-            "secretName", "Secret",
-            "secretRef", "Secret",
-            "secretKeyRef", "Secret",
-            "nodePublishSecretRef", "Secret",
-            "imagePullSecrets", "Secret",
-            "serviceAccountName", "ServiceAccount");
+    /** Fields that name an object, by the kind that they name. Pods, volumes, Ingresses and Gateways have them. */
+    private static final Map<String, String> REFERENCES = Map.ofEntries(
+            Map.entry("configMap", "ConfigMap"),
+            Map.entry("configMapRef", "ConfigMap"),
+            Map.entry("configMapKeyRef", "ConfigMap"),
+            Map.entry("secret", "Secret"),
+            Map.entry("secretName", "Secret"),
+            Map.entry("secretRef", "Secret"),
+            Map.entry("secretKeyRef", "Secret"),
+            Map.entry("nodePublishSecretRef", "Secret"),
+            Map.entry("imagePullSecrets", "Secret"),
+            Map.entry("certificateRefs", "Secret"),
+            Map.entry("credentialName", "Secret"),
+            Map.entry("serviceAccountName", "ServiceAccount"));
 
     private final Map<String, JsonNode> listedOnce = new TreeMap<>();
     private final Set<String> componentNames = new HashSet<>();

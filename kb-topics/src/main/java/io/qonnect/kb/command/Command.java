@@ -87,6 +87,9 @@ public record Command(
     /** Annotation of an autoscaled workload with its initial replicas, when they differ from those of the command. */
     public static final String REPLICAS = "qonnect.io/replicas";
 
+    /** Reason in the reports of a copy that was to adopt objects, and found none in its cluster. */
+    public static final String NOTHING_ADOPTED = "NothingAdopted";
+
     /** The action that a command asks for. */
     public enum Action {
         Run,

@@ -6,6 +6,7 @@ import io.qonnect.kb.name.AppKey;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * All inputs of a score sheet.
@@ -28,6 +29,15 @@ public record ScoreRequest(
         Map<String, Set<String>> full) {
     Set<String> presentOf(String component) {
         return present.getOrDefault(component, Set.of());
+    }
+
+    /**
+     * Returns the clusters that the sheet must list for a component. One that has no copy may take over the objects of
+     * another component, so the lead needs to know whether their clusters are allowed.
+     */
+    Set<String> listedFor(String component) {
+        Set<String> own = presentOf(component);
+        return own.isEmpty() ? present.values().stream().flatMap(Set::stream).collect(Collectors.toSet()) : own;
     }
 
     Set<String> fullOf(String component) {

@@ -44,7 +44,7 @@ public final class Scorer {
                 component.name(),
                 ranked,
                 selection.rejected(),
-                request.presentOf(component.name()),
+                request.listedFor(component.name()),
                 request.fullOf(component.name()));
     }
 }

@@ -56,6 +56,7 @@ final class ClaimRule {
      */
     private static boolean wantsClaims(DecisionDraft draft, String component) {
         return draft.input.waitsForSheet()
+                || draft.undividedData.contains(component)
                 || draft.input
                         .spec()
                         .component(component)
@@ -88,7 +89,7 @@ final class ClaimRule {
      * Whether the wish allows the cluster by name. Labels and tiers are ignored: they may change with a node or a
      * registration, without any intention to abandon the data.
      */
-    private static boolean allows(ClusterAffinity affinity, String cluster) {
+    static boolean allows(ClusterAffinity affinity, String cluster) {
         return !affinity.exclude().contains(cluster)
                 && (affinity.clusterNames().isEmpty() || affinity.clusterNames().contains(cluster));
     }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,8 +41,16 @@ final class DecisionDraft {
     /** Clusters that hold the data of components with claims, by component. */
     final Map<String, String> homes = new TreeMap<>();
 
-    /** Components that were found running, and that stay where they are in this decision. */
+    /** Components that were found running or take objects over, and that stay where they are in this decision. */
     final Set<String> adopted = new TreeSet<>();
+
+    /** Components whose homes stay as they are, because the newest wish would unite claims of several clusters. */
+    final Set<String> undividedData = new TreeSet<>();
+
+    final ObjectLedger objects;
+
+    /** Copies of this step that take over the pods of a copy that was Available. */
+    private final Set<CopyDraft> availableHeirs = new HashSet<>();
 
     private final Map<String, Map<String, CopyDraft>> copies = new TreeMap<>();
     private final Map<String, Kept> kept = new TreeMap<>();
@@ -59,6 +68,7 @@ final class DecisionDraft {
 
     DecisionDraft(PlanningInput input) {
         this.input = input;
+        objects = new ObjectLedger(input);
         boolean exclusive = !input.wish().deleted() && input.spec().isExclusive();
         room = new RemainingCapacity(new ApplicationClusters(input.application(), exclusive, input.facts()));
         Decision current = input.current();
@@ -317,11 +327,18 @@ final class DecisionDraft {
         return wake;
     }
 
+    /** Lets a new copy count as having been Available if the copy whose pods it takes over was. */
+    void inheritAvailability(CopyDraft heir, CopyDraft donor) {
+        if (donor.before != null && (input.lastAvailable(donor.before) || donor.before.wasAvailable())) {
+            availableHeirs.add(heir);
+        }
+    }
+
     /** Whether the copy was Available before it got its present stamp, or the one it gets in this step. */
     boolean wasAvailable(CopyDraft copy) {
         Copy before = copy.before;
         if (before == null) {
-            return false;
+            return availableHeirs.contains(copy);
         }
         return copy.changed()
                 ? input.lastAvailable(before) || (before.wasAvailable() && input.failing(before) == null)

@@ -31,7 +31,20 @@ final class ExclusiveRule {
         for (ComponentSpec component : draft.input.spec().components()) {
             String target = draft.target(component.name());
             retire(draft, component.name(), target);
-            if (target != null) {
+            if (target != null && !draft.pending.containsKey(component.name())) {
+                HandoverRule.donorsOfWorkloads(draft, component.name(), target).stream()
+                        .filter(donor -> donor.state.runs())
+                        .forEach(donor -> donor.become(
+                                CopyState.Retired,
+                                "it is exclusive, and stops here before " + component.name()
+                                        + " starts its workloads in " + target));
+            }
+        }
+        for (ComponentSpec component : draft.input.spec().components()) {
+            String target = draft.target(component.name());
+            if (target != null
+                    && HandoverRule.donorsOfWorkloads(draft, component.name(), target).stream()
+                            .noneMatch(donor -> mayRun(draft, donor))) {
                 start(draft, component, target);
             }
         }
@@ -184,6 +197,9 @@ final class ExclusiveRule {
      * returns first, the copy gets its earlier state back.
      */
     static void stranded(DecisionDraft draft, CopyDraft copy) {
+        if (EntryRule.isKept(draft, copy)) {
+            return; // an entry has no pods to fence, and would lose its address
+        }
         if (draft.input.facts().forgotten(copy.cluster)) {
             draft.forget(copy);
             draft.addCause(Cause.ClusterLost, copy.cluster + " is gone for good");
@@ -237,9 +253,9 @@ final class ExclusiveRule {
      */
     private static void grace(DecisionDraft draft, CopyDraft copy) {
         ComponentSpec component = draft.input.spec().component(copy.component).orElse(null);
-        if (!draft.input.spec().isExclusive() || component == null) {
+        if (!draft.input.spec().isExclusive()) {
             copy.graceSeconds = null;
-        } else if (copy.generation == draft.input.wish().generation()) {
+        } else if (component != null && copy.generation == draft.input.wish().generation()) {
             int grace = PodGrace.seconds(component);
             boolean inEffect = copy.before == null || draft.confirmed(copy);
             Integer old = copy.graceSeconds;

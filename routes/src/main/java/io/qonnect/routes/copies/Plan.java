@@ -3,6 +3,7 @@ package io.qonnect.routes.copies;
 import io.qonnect.kb.decision.Choice;
 import io.qonnect.kb.decision.Citation;
 import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.Kept;
 import io.qonnect.kb.decision.Pending;
 import io.qonnect.kb.decision.Trigger;
@@ -41,6 +42,7 @@ public record Plan(
      * @param kept claims left on clusters without a copy
      * @param homes clusters that hold the data, by component
      * @param failures clusters on which that generation failed, with the reason, by component
+     * @param objects the objects of the copies and of the claims left behind
      * @param trigger cause of the decision
      * @param cited versions of the inputs used
      */
@@ -53,6 +55,7 @@ public record Plan(
             List<Kept> kept,
             Map<String, String> homes,
             Map<String, Map<String, String>> failures,
+            List<CopyObjects> objects,
             Trigger trigger,
             Citation cited) {}
 }

@@ -3,6 +3,7 @@ package io.qonnect.routes.copies;
 import io.qonnect.kb.decision.Choice;
 import io.qonnect.kb.decision.Citation;
 import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.Pending;
 import io.qonnect.kb.decision.Trigger;
@@ -43,7 +44,11 @@ public final class Planner {
     }
 
     private static void live(DecisionDraft draft) {
-        if (draft.input.usableSheet() != null) {
+        HandoverRule.learn(draft);
+        ScoreSheet sheet = draft.input.usableSheet();
+        if (sheet != null) {
+            HandoverRule.forgetTaken(draft);
+            InheritanceRule.apply(draft, sheet);
             RetirementRule.components(draft);
         }
         ObservationRule.apply(draft);
@@ -54,6 +59,7 @@ public final class Planner {
         DeadlineRule.apply(draft);
         BrokenCopyRule.apply(draft);
         PlaceRule.apply(draft);
+        EntryRule.apply(draft);
         if (draft.input.spec().isExclusive()) {
             ExclusiveRule.apply(draft);
         } else {
@@ -61,7 +67,9 @@ public final class Planner {
         }
         BindingRule.apply(draft);
         SuccessionRule.apply(draft);
+        EntryOverlap.apply(draft);
         GraceRule.apply(draft);
+        HandoverRule.apply(draft);
         ExclusiveRule.recordGrace(draft);
     }
 
@@ -75,6 +83,7 @@ public final class Planner {
         List<Copy> copies = draft.finish(stamp);
         List<Pending> pending = List.copyOf(draft.pending.values());
         List<Choice> choices = List.copyOf(draft.choices.values());
+        List<CopyObjects> objects = draft.objects.finish(copies, draft.kept());
         boolean waits = input.waitsForSheet();
         long generation = waits
                 ? (current == null ? 0 : current.generation())
@@ -87,6 +96,7 @@ public final class Planner {
                         && current.pending().equals(pending)
                         && current.choices().equals(choices)
                         && current.kept().equals(draft.kept())
+                        && current.objects().equals(objects)
                         && current.homes().equals(draft.homes)
                         && (waits || current.failures().equals(draft.failures));
         Plan.Body body = same
@@ -100,7 +110,8 @@ public final class Planner {
                         draft.kept(),
                         draft.homes,
                         waits && current != null ? current.failures() : draft.failures,
-                        trigger(draft),
+                        objects,
+                        trigger(withoutCause(draft, objects), draft),
                         citation(input, generation, copies));
         return new Plan(
                 body,
@@ -112,7 +123,7 @@ public final class Planner {
                 draft.wake());
     }
 
-    private static Trigger trigger(DecisionDraft draft) {
+    private static Trigger trigger(Trigger otherwise, DecisionDraft draft) {
         if (draft.input.newGeneration() && !draft.input.wish().deleted()) {
             draft.addCause(
                     Cause.WishChanged,
@@ -121,12 +132,15 @@ public final class Planner {
         return draft.causes().entrySet().stream()
                 .findFirst()
                 .map(e -> new Trigger(e.getKey().name(), e.getValue()))
-                .orElseGet(() -> withoutCause(draft));
+                .orElse(otherwise);
     }
 
-    /** Returns the trigger of a decision that changes only explanations or failures. */
-    private static Trigger withoutCause(DecisionDraft draft) {
+    /** Returns the trigger of a decision that changes only explanations, failures or the record of objects. */
+    private static Trigger withoutCause(DecisionDraft draft, List<CopyObjects> objects) {
         Decision current = draft.input.current();
+        if (current != null && !current.objects().equals(objects)) {
+            return new Trigger(Cause.CopyReported.name(), "the objects of its copies are recorded");
+        }
         if (current == null || current.failures().equals(draft.failures)) {
             return new Trigger(Cause.CapacityFreed.name(), "the reasons of what is pending changed");
         }

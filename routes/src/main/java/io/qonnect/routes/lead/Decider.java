@@ -260,6 +260,7 @@ final class Decider {
                 .kept(body.kept())
                 .homes(body.homes())
                 .failures(body.failures())
+                .objects(body.objects())
                 .build();
     }
 

@@ -256,22 +256,23 @@ public final class ApplicationReader {
             needs.check(draft.manifests(), affinity);
             var edges = connectivity.edges(draft);
             components.add(new ComponentSpec(
-                    draft.name().orElse(""),
-                    draft.tiers(),
-                    draft.replicas(),
-                    draft.requested().replica(),
-                    draft.requested().largestPod(),
-                    draft.requested().once(),
-                    affinity,
-                    edges,
-                    draft.manifests().stream()
-                            .sorted(Comparator.comparing(Manifest::kind))
-                            .map(m -> (com.fasterxml.jackson.databind.JsonNode) m.object())
-                            .toList(),
-                    draft.startDeadline().orElse(startDeadline),
-                    draft.adopt().orElse(adopt)));
+                            draft.name().orElse(""),
+                            draft.tiers(),
+                            draft.replicas(),
+                            draft.requested().replica(),
+                            draft.requested().largestPod(),
+                            draft.requested().once(),
+                            affinity,
+                            edges,
+                            draft.manifests().stream()
+                                    .sorted(Comparator.comparing(Manifest::kind))
+                                    .map(m -> (com.fasterxml.jackson.databind.JsonNode) m.object())
+                                    .toList(),
+                            draft.startDeadline().orElse(startDeadline),
+                            draft.adopt().orElse(adopt))
+                    .withForeignServices(connectivity.foreignServices(draft)));
         }
-        return SharedObjects.resolve(components);
+        return SharedObjects.resolve(new EntryReader(checks).split(drafts, components));
     }
 
     private void checkUnique(List<UnresolvedComponent> drafts) {

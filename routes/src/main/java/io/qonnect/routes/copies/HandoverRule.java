@@ -1,0 +1,206 @@
+package io.qonnect.routes.copies;
+
+import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.application.reading.Kind;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyObjects;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.report.CopyCondition;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps objects running while they pass from one component to another. The copy that has them, the donor, is not
+ * retired, and does not remove them at its next generation, until each component that lists them now has taken them
+ * over in the same cluster, or serves with them in another one. Claims are never given up for a copy in another
+ * cluster, because that copy has other data.
+ */
+final class HandoverRule {
+    private HandoverRule() {}
+
+    /** Records the objects of copies that an older lead decided, while their generation is still the newest. */
+    static void learn(DecisionDraft draft) {
+        for (CopyDraft copy : draft.all()) {
+            if (isOfNewestWish(draft, copy) && draft.objects.of(copy).listed().isEmpty()) {
+                draft.objects.put(new CopyObjects(
+                        copy.component, copy.cluster, draft.objects.wantedBy(copy.component), List.of(), false));
+            }
+        }
+    }
+
+    /** Runs after all other rules: takes back the retirement of donors, and updates the objects of every copy. */
+    static void apply(DecisionDraft draft) {
+        Map<CopyDraft, List<String>> held = new HashMap<>();
+        // what a copy holds follows from its objects before this step, and from the other copies after it
+        for (CopyDraft copy : draft.all()) {
+            held.put(copy, draft.objects.passedOn(draft.objects.of(copy)));
+            if (isOfNewestWish(draft, copy)) {
+                draft.objects.put(new CopyObjects(
+                        copy.component,
+                        copy.cluster,
+                        draft.objects.wantedBy(copy.component),
+                        draft.objects.of(copy).held(),
+                        false));
+            }
+        }
+        for (CopyDraft copy : draft.all()) {
+            keepDonor(draft, copy);
+        }
+        for (CopyDraft copy : draft.all()) {
+            if (isOfNewestWish(draft, copy)) {
+                hold(draft, copy, held.getOrDefault(copy, List.of()));
+            }
+        }
+    }
+
+    private static boolean isOfNewestWish(DecisionDraft draft, CopyDraft copy) {
+        return copy.state.runs() && copy.generation == draft.input.wish().generation();
+    }
+
+    /** Removes from the entries of older generations, and of claims left behind, what others have taken over. */
+    static void forgetTaken(DecisionDraft draft) {
+        for (CopyObjects entry : draft.objects.all()) {
+            CopyDraft copy = draft.copy(entry.component(), entry.cluster());
+            List<String> taken = copy != null && isOfNewestWish(draft, copy)
+                    ? List.of()
+                    : draft.objects.passedOn(entry).stream()
+                            .filter(id -> isTaken(draft, entry, id))
+                            .toList();
+            if (!taken.isEmpty()) {
+                draft.objects.put(new CopyObjects(
+                        entry.component(),
+                        entry.cluster(),
+                        without(entry.listed(), taken),
+                        without(entry.held(), taken),
+                        entry.orphaned()));
+                draft.addCause(Cause.CopyReported, handedOver(entry));
+            }
+        }
+    }
+
+    private static List<String> without(List<String> ids, List<String> others) {
+        return ids.stream().filter(id -> !others.contains(id)).toList();
+    }
+
+    private static String handedOver(CopyObjects donor) {
+        return donor.component() + " has handed over objects in " + donor.cluster();
+    }
+
+    private static void keepDonor(DecisionDraft draft, CopyDraft copy) {
+        Copy before = copy.before;
+        if (before == null || !before.state().runs() || !copy.is(CopyState.Retired)) {
+            return;
+        }
+        boolean lostAtStart = before.state() == CopyState.Preparing && !draft.reachable(copy);
+        boolean stays = draft.input.spec().isExclusive() ? isBeingTakenOver(draft, copy) : isNeeded(draft, copy);
+        if (stays && !lostAtStart) {
+            copy.become(before.state(), before.reason());
+        }
+    }
+
+    private static void hold(DecisionDraft draft, CopyDraft copy, List<String> passedOn) {
+        CopyObjects entry = draft.objects.of(copy);
+        List<String> held = passedOn.stream()
+                .filter(id -> ObjectIds.isClaim(id) ? !isTaken(draft, entry, id) : isAwaited(draft, entry, id))
+                .sorted()
+                .toList();
+        if (!held.equals(entry.held())) {
+            draft.objects.put(new CopyObjects(copy.component, copy.cluster, entry.listed(), held, false));
+            copy.restamp();
+            draft.addCause(Cause.CopyReported, handedOver(entry));
+        }
+    }
+
+    /** Whether a copy has objects that another component still waits for. */
+    static boolean isNeeded(DecisionDraft draft, CopyDraft donor) {
+        CopyObjects entry = draft.objects.of(donor);
+        return !draft.input.facts().forgotten(donor.cluster)
+                && draft.objects.passedOn(entry).stream().anyMatch(id -> isAwaited(draft, entry, id));
+    }
+
+    /** Whether a copy in the same cluster is about to take over objects of a copy. */
+    private static boolean isBeingTakenOver(DecisionDraft draft, CopyDraft donor) {
+        CopyObjects entry = draft.objects.of(donor);
+        return draft.reachable(donor)
+                && draft.objects.passedOn(entry).stream()
+                        .anyMatch(id -> draft.objects.takers(donor.component, id).stream()
+                                .map(taker -> copyWith(draft, taker, donor.cluster, id))
+                                .anyMatch(copy -> copy != null && !hasBegun(draft, copy)));
+    }
+
+    private static boolean isTaken(DecisionDraft draft, CopyObjects donor, String id) {
+        return draft.objects.takers(donor.component(), id).stream()
+                .map(taker -> copyWith(draft, taker, donor.cluster(), id))
+                .anyMatch(copy -> copy != null && draft.confirmed(copy));
+    }
+
+    private static boolean isAwaited(DecisionDraft draft, CopyObjects donor, String id) {
+        return !isTaken(draft, donor, id)
+                && draft.objects.takers(donor.component(), id).stream()
+                        .anyMatch(taker -> awaits(draft, donor, taker, id));
+    }
+
+    /**
+     * Whether a component still needs the donor for an object. A donor with claims does not wait until the taker is
+     * Available: its remaining pods may hold a volume that the taker's pods need.
+     */
+    private static boolean awaits(DecisionDraft draft, CopyObjects donor, String taker, String id) {
+        CopyDraft beside = copyWith(draft, taker, donor.cluster(), id);
+        if (beside != null) {
+            return !(donor.all().stream().anyMatch(ObjectIds::isClaim) && hasBegun(draft, beside));
+        }
+        if (donor.cluster().equals(draft.target(taker)) && !draft.isDone(taker)) {
+            return true;
+        }
+        return !draft.isDone(taker) && (!servesElsewhere(draft, taker, id) || isCalled(draft, donor, id));
+    }
+
+    private static boolean servesElsewhere(DecisionDraft draft, String taker, String id) {
+        long steady = draft.input.limits().steadyFor() + draft.input.limits().drainGrace();
+        return draft.copiesOf(taker).stream()
+                .anyMatch(copy -> copy.is(CopyState.Serving)
+                        && draft.objects.of(copy).listed().contains(id)
+                        && draft.hasLasted(copy, steady));
+    }
+
+    /** Whether a cluster still reports that it sends the calls for a Service to the donor. */
+    private static boolean isCalled(DecisionDraft draft, CopyObjects donor, String id) {
+        return ObjectIds.kind(id).equals("Service")
+                && draft.all().stream()
+                        .filter(caller -> caller.state.runs() && draft.reachable(caller))
+                        .flatMap(caller ->
+                                draft.input.facts().routes(caller.cluster, draft.input.application()).stream())
+                        .anyMatch(route -> route.service().equals(ObjectIds.name(id))
+                                && route.cluster().equals(donor.cluster()));
+    }
+
+    /** Returns the running copy of a component in a cluster, if its generation lists the object; else null. */
+    private static @Nullable CopyDraft copyWith(DecisionDraft draft, String component, String cluster, String id) {
+        CopyDraft copy = draft.copy(component, cluster);
+        boolean lists = copy != null
+                && copy.state.runs()
+                && (isOfNewestWish(draft, copy)
+                        || draft.objects.of(copy).listed().contains(id));
+        return lists ? copy : null;
+    }
+
+    /** Whether the agent has begun with a copy's command. An older agent takes nothing over, and says AlreadyExists. */
+    private static boolean hasBegun(DecisionDraft draft, CopyDraft copy) {
+        ObservedCopy seen = copy.before == null || copy.changed() ? null : draft.input.seen(copy.before);
+        return seen != null
+                && (seen.condition() == CopyCondition.Available || seen.condition() == CopyCondition.Progressing)
+                && !"AlreadyExists".equals(seen.reason());
+    }
+
+    /** Returns the copies in other clusters that have workloads which the newest wish gives to a component. */
+    static List<CopyDraft> donorsOfWorkloads(DecisionDraft draft, String component, String cluster) {
+        return draft.all().stream()
+                .filter(copy -> !copy.cluster.equals(cluster))
+                .filter(copy -> draft.objects.of(copy).all().stream()
+                        .anyMatch(id -> Kind.names(Kind::hasReplicas).contains(ObjectIds.kind(id))
+                                && draft.objects.takers(copy.component, id).contains(component)))
+                .toList();
+    }
+}
