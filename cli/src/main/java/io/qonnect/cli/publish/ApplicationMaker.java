@@ -30,15 +30,48 @@ import org.jspecify.annotations.Nullable;
  * @param weights weights of the objectives; empty = the defaults
  * @param without kinds of objects to leave out
  * @param hooks what to do with Helm's hooks; null = refuse those that depend on Helm's order
+ * @param clusters the only clusters that it may run in; empty = all
+ * @param entry what its entry does in a move; null = not said
  */
 public record ApplicationMaker(
         AppKey key,
         List<String> tiers,
         Map<Objective, Double> weights,
         List<String> without,
-        HookRule.@Nullable Choice hooks) {
+        HookRule.@Nullable Choice hooks,
+        List<String> clusters,
+        @Nullable String entry) {
+
+    /** The options by the paths of the generated document that they fill. */
+    private static final Map<String, String> OPTIONS = Map.of(
+            "metadata.*",
+            "--name",
+            ".*\\.tier(\\[.*)?",
+            "--tier",
+            ".*\\.clusterNames(\\[.*)?",
+            "--cluster",
+            ".*\\.entry",
+            "--entry");
 
     private static final Pattern OBJECT = Pattern.compile("^spec\\.components\\[0]\\.manifests\\[\\d+]\\.?");
+
+    /** Creates a maker of an application that may run in any cluster, and says nothing of its entry. */
+    public ApplicationMaker(
+            AppKey key,
+            List<String> tiers,
+            Map<Objective, Double> weights,
+            List<String> without,
+            HookRule.@Nullable Choice hooks) {
+        this(key, tiers, weights, without, hooks, List.of(), null);
+    }
+
+    public ApplicationMaker in(List<String> names) {
+        return new ApplicationMaker(key, tiers, weights, without, hooks, names, entry);
+    }
+
+    public ApplicationMaker withEntry(@Nullable String policy) {
+        return new ApplicationMaker(key, tiers, weights, without, hooks, clusters, policy);
+    }
 
     /** Returns the application, or all of its problems. */
     public ReadResult<Published> make(ManifestBundle bundle) {
@@ -86,6 +119,12 @@ public record ApplicationMaker(
             ArrayNode list = component.putArray("tier");
             tiers.forEach(list::add);
         }
+        if (!clusters.isEmpty()) {
+            clusters.forEach(component.withObject("/placement/clusterAffinity").putArray("clusterNames")::add);
+        }
+        if (entry != null) {
+            component.put("entry", entry);
+        }
         files.forEach(component.putArray("manifestFiles")::add);
         return document;
     }
@@ -111,9 +150,12 @@ public record ApplicationMaker(
         if (problem.file() != null) {
             return at(problem, OBJECT.matcher(problem.path()).replaceFirst(""), problem.line(), problem.column());
         }
-        boolean tier = problem.path().matches(".*\\.tier(\\[.*)?");
-        String option = problem.path().startsWith("metadata") ? "--name" : "the application";
-        return at(problem, tier ? "--tier" : option, 0, 0);
+        String option = OPTIONS.entrySet().stream()
+                .filter(each -> problem.path().matches(each.getKey()))
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .orElse("the application");
+        return at(problem, option, 0, 0);
     }
 
     private static Problem at(Problem problem, String path, int line, int column) {

@@ -5,6 +5,7 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.application.WishHash;
 import io.qonnect.kb.application.reading.ApplicationReader;
+import io.qonnect.kb.application.reading.DeleteOptions;
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.InspectedDocument;
@@ -93,9 +94,12 @@ public final class IntakeCore {
     public List<Effect> spec(IncomingRecord record) {
         byte[] value = record.value();
         if (value == null) {
-            return delete(record);
+            return delete(record, false);
         }
         InspectedDocument inspected = StrictReader.inspect(value);
+        if (DeleteOptions.isOrphan(inspected)) {
+            return delete(record, true);
+        }
         ReadResult<Application> read = ApplicationReader.read(inspected);
         List<Problem> problems = new ArrayList<>(read.problems());
         AppKey key = read.value().map(Application::key).orElse(null);
@@ -122,7 +126,7 @@ public final class IntakeCore {
         return accept(record, read.orElseThrow().wish(record.offset()));
     }
 
-    private List<Effect> delete(IncomingRecord record) {
+    private List<Effect> delete(IncomingRecord record, boolean orphan) {
         String text = record.keyText();
         AppKey key;
         try {
@@ -136,8 +140,9 @@ public final class IntakeCore {
                     "",
                     0,
                     0,
-                    "is null under " + (text == null ? "no key" : "the key " + SafeText.quoted(text)),
-                    "a null value deletes the application that the key names",
+                    (orphan ? "asks for a deletion under " : "is null under ")
+                            + (text == null ? "no key" : "the key " + SafeText.quoted(text)),
+                    (orphan ? "it" : "a null value") + " deletes the application that the key names",
                     "Write the application's name, or namespace/name, as the key");
             return refuse(record, null, List.of(problem));
         }
@@ -148,7 +153,7 @@ public final class IntakeCore {
             return List.of(tell(
                     Severity.Warning, "SpecUnchanged", key, key + " is not there, so there is nothing to delete."));
         }
-        return accept(record, new Wish(key, record.offset(), WishHash.DELETED, true, null));
+        return accept(record, new Wish(key, record.offset(), WishHash.DELETED, true, null, orphan));
     }
 
     private List<Effect> accept(IncomingRecord record, Wish wish) {
@@ -197,7 +202,9 @@ public final class IntakeCore {
 
     private static String accepted(Wish wish) {
         ApplicationSpec spec = wish.spec();
-        String what = spec == null ? "to be deleted" : spec.components().size() + " components";
+        String what = spec == null
+                ? "to be deleted" + (wish.orphan() ? ", with its objects left running" : "")
+                : spec.components().size() + " components";
         return wish.application() + " is accepted as generation " + wish.generation() + ": " + what + ".";
     }
 
