@@ -2,9 +2,11 @@ package io.qonnect.cli.command;
 
 import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.ExitCode;
+import io.qonnect.cli.doctor.DriverAdvice;
 import io.qonnect.cli.kafka.Sender;
 import io.qonnect.cli.kafka.TopicMaker;
 import io.qonnect.cli.publish.ClusterChange;
+import io.qonnect.cli.publish.ConnectivityChange;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.name.DnsLabel;
@@ -64,6 +66,23 @@ final class JoinCommand extends BaseCommand {
             description = "How clusters of other networks reach its pods: nodes or load-balancer.")
     @Nullable
     String expose;
+
+    @Option(
+            names = "--load-balancer-source-ranges",
+            paramLabel = "CIDR",
+            split = ",",
+            description = "The addresses that may connect to those load balancers. Default: anybody.")
+    List<String> sourceRanges = new ArrayList<>();
+
+    @Option(names = "--load-balancer-class", paramLabel = "CLASS", description = "Their loadBalancerClass.")
+    @Nullable
+    String balancerClass;
+
+    @Option(
+            names = "--load-balancer-annotation",
+            paramLabel = "KEY=VALUE",
+            description = "An annotation of theirs, such as the one for an internal address; repeatable.")
+    Map<String, String> balancerAnnotations = new LinkedHashMap<>();
 
     @Option(
             names = "--connectivity",
@@ -144,6 +163,8 @@ final class JoinCommand extends BaseCommand {
                         connection.profile(),
                         registration.connectivityOrNone().effectiveDriver())
                 .forEach(console()::say);
+        DriverAdvice.definitions(registration.connectivityOrNone()).ifPresent(console()::say);
+        DriverAdvice.warning(registration, console().commands()).ifPresent(console()::say);
         console().next("get clusters " + name + " -w");
         return ExitCode.OK;
     }
@@ -176,6 +197,11 @@ final class JoinCommand extends BaseCommand {
         changes.put("tier", tier);
         putGiven(changes, ClusterChange.ELASTIC, Arrays.asList(maxCpu, maxMemory, nodeCpu, nodeMemory));
         putGiven(changes, ClusterChange.CONNECTIVITY, Arrays.asList(connectivity, network, expose));
+        putGiven(
+                changes,
+                List.of(ConnectivityChange.BALANCER_CLASS, ConnectivityChange.SOURCE_RANGES),
+                Arrays.asList(balancerClass, String.join(",", sourceRanges)));
+        balancerAnnotations.forEach((key, value) -> changes.put(ConnectivityChange.ANNOTATION + key, value));
         labels.forEach((key, value) -> changes.put("label." + key, value));
         changes.putAll(facts);
         List<String> reserved = new ArrayList<>(List.of("tier", "region", "gateway", "gatewayAddress", "cordoned"));

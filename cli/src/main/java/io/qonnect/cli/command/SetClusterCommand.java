@@ -1,9 +1,13 @@
 package io.qonnect.cli.command;
 
 import io.qonnect.cli.ExitCode;
+import io.qonnect.cli.doctor.DriverAdvice;
 import io.qonnect.cli.publish.ClusterChange;
+import io.qonnect.kb.cluster.ClusterRegistration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,7 +21,9 @@ import picocli.CommandLine.Parameters;
                     + " or label.NAME; an empty value takes the declaration back.",
             "max-cpu and max-memory declare a cluster elastic: its autoscaler may add nodes until they have so much for"
                     + " pods. node-cpu and node-memory say how large a pod such a node can take.",
-            "connectivity, network and expose are as for join. distance.CLUSTER is the round trip to another cluster."
+            "connectivity, network and expose are as for join. distance.CLUSTER is the round trip to another cluster.",
+            "load-balancer.source-ranges (with commas), load-balancer.class and load-balancer.annotation.KEY are the"
+                    + " fields of the load balancers that expose=load-balancer creates."
         },
         footer = {
             "",
@@ -45,8 +51,18 @@ final class SetClusterCommand extends BaseCommand {
 
     @Override
     public Integer call() {
-        RecordMetadata at = new Registrations(connection).change(name, old -> ClusterChange.apply(old, changes));
+        AtomicReference<ClusterRegistration> declared = new AtomicReference<>();
+        RecordMetadata at = new Registrations(connection).change(name, old -> {
+            ClusterRegistration changed = ClusterChange.apply(old, changes);
+            if (!changed.connectivityOrNone().equals(old.connectivityOrNone())) {
+                declared.set(changed);
+            }
+            return changed;
+        });
         console().data(name + " declared: " + Registrations.position(at));
+        Optional.ofNullable(declared.get())
+                .flatMap(changed -> DriverAdvice.warning(changed, console().commands()))
+                .ifPresent(console()::say);
         console().next("get clusters " + name + " -o wide");
         return ExitCode.OK;
     }

@@ -5,6 +5,8 @@ import io.qonnect.cli.render.Texts;
 import io.qonnect.cli.view.Calls;
 import io.qonnect.cli.view.ClusterStatus;
 import io.qonnect.cli.view.View;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.link.AddressRange;
 import io.qonnect.kb.link.Driver;
 import io.qonnect.kb.link.Peers;
 import io.qonnect.kb.name.AppKey;
@@ -63,6 +65,7 @@ final class ConnectionChecks {
                     (failed.size() - MAX_SHOWN) + " more connections fail.",
                     "See `" + snapshot.commands().of("describe cluster NAME") + "`."));
         }
+        view.clusters().values().forEach(this::checkBalancers);
         view.wishes().keySet().forEach(this::checkCalls);
         summarize();
         return findings;
@@ -79,6 +82,15 @@ final class ConnectionChecks {
                     "Upgrade the agent."));
         }
         return takes;
+    }
+
+    private void checkBalancers(ClusterRegistration cluster) {
+        DriverAdvice.openBalancers(cluster)
+                .ifPresent(found -> findings.add(Finding.warning(
+                        Area.connections,
+                        found,
+                        DriverAdvice.limitSources(cluster, snapshot.commands()),
+                        Runbook.OPEN_LOAD_BALANCERS)));
     }
 
     private void checkWay(ClusterNetwork from, ClusterNetwork to) {

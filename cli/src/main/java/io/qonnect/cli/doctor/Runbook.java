@@ -36,6 +36,7 @@ public enum Runbook {
     NOT_READY("NotReady"),
     NOT_REGISTERED("NotRegistered"),
     NO_BROKER("No broker answers"),
+    OPEN_LOAD_BALANCERS("Load balancers are open to anybody"),
     RECORD_UNREADABLE("RecordUnreadable"),
     REPEATEDLY_FAILED(Pending.REPEATEDLY_FAILED),
     DATA_KEPT(Pending.DATA_KEPT),

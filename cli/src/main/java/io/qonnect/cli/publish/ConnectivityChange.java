@@ -1,20 +1,29 @@
 package io.qonnect.cli.publish;
 
 import io.qonnect.kb.cluster.Metric;
+import io.qonnect.kb.link.AddressRange;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.link.Driver;
 import io.qonnect.kb.link.Exposure;
+import io.qonnect.kb.link.LoadBalancerSettings;
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.quantity.MetricValue;
 import io.qonnect.kb.quantity.ParsedQuantity;
 import io.qonnect.kb.reader.DidYouMean;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Applies changes of the form {@code field=value} to the connectivity of a cluster. An empty value removes a field. */
-final class ConnectivityChange {
+public final class ConnectivityChange {
+    public static final String BALANCER_CLASS = "load-balancer.class";
+    public static final String SOURCE_RANGES = "load-balancer.source-ranges";
+
+    /** The key of an annotation follows. */
+    public static final String ANNOTATION = "load-balancer.annotation.";
+
     private static final String DISTANCE = "distance.";
 
     private final List<String> problems;
@@ -22,6 +31,9 @@ final class ConnectivityChange {
     private @Nullable Driver driver;
     private @Nullable String network;
     private @Nullable Exposure expose;
+    private final Map<String, String> annotations;
+    private @Nullable String balancerClass;
+    private List<String> sourceRanges;
 
     /** @param problems receives a sentence for each wrong value */
     ConnectivityChange(Connectivity old, List<String> problems) {
@@ -30,6 +42,9 @@ final class ConnectivityChange {
         driver = old.driver();
         network = old.network();
         expose = old.expose();
+        annotations = new TreeMap<>(old.loadBalancerOrNone().annotations());
+        balancerClass = old.loadBalancerOrNone().className();
+        sourceRanges = old.loadBalancerOrNone().sourceRanges();
     }
 
     /** Applies a change. Returns false if the field is not one of connectivity. */
@@ -42,6 +57,14 @@ final class ConnectivityChange {
             network = value.isBlank() ? null : label(field, value);
         } else if (field.startsWith(DISTANCE)) {
             distance(label("The cluster of " + field, field.substring(DISTANCE.length())), value);
+        } else if (field.equals(BALANCER_CLASS)) {
+            balancerClass = value.isBlank() ? null : name(field, value);
+        } else if (field.equals(SOURCE_RANGES)) {
+            sourceRanges = value.isBlank() ? List.of() : ranges(value);
+        } else if (field.startsWith(ANNOTATION)) {
+            annotations.compute(
+                    name("The key of an annotation", field.substring(ANNOTATION.length())),
+                    (key, old) -> value.isBlank() ? null : value);
         } else {
             return false;
         }
@@ -49,7 +72,27 @@ final class ConnectivityChange {
     }
 
     Connectivity result() {
-        return new Connectivity(driver, network, expose, distances);
+        return new Connectivity(
+                driver, network, expose, distances, new LoadBalancerSettings(annotations, balancerClass, sourceRanges));
+    }
+
+    private List<String> ranges(String value) {
+        List<String> ranges = Arrays.stream(value.split(",", -1))
+                .map(String::strip)
+                .distinct()
+                .toList();
+        ranges.stream()
+                .filter(range -> AddressRange.parse(range).isEmpty())
+                .forEach(range -> problems.add(
+                        SOURCE_RANGES + " has \"" + range + "\"; " + LoadBalancerSettings.RANGE_RULE + "."));
+        return ranges;
+    }
+
+    private String name(String what, String value) {
+        if (!LoadBalancerSettings.isName(value)) {
+            problems.add(what + " is \"" + value + "\"; " + LoadBalancerSettings.NAME_RULE + ".");
+        }
+        return value;
     }
 
     private void distance(String cluster, String value) {

@@ -3,6 +3,7 @@ package io.qonnect.cli.view;
 import io.qonnect.cli.render.Table;
 import io.qonnect.cli.render.Texts;
 import io.qonnect.kb.link.Connectivity;
+import io.qonnect.kb.link.LoadBalancerSettings;
 import io.qonnect.routes.connectivity.driver.ClusterNetwork;
 import java.util.List;
 import java.util.Optional;
@@ -64,6 +65,13 @@ public final class ClusterDescription {
         Optional.ofNullable(declared.network())
                 .ifPresent(network -> table.row(List.of("network", Texts.plain(network))));
         Optional.ofNullable(declared.expose()).ifPresent(expose -> table.row(List.of("expose", expose.id())));
+        LoadBalancerSettings balancer = declared.loadBalancerOrNone();
+        if (!balancer.sourceRanges().isEmpty()) {
+            table.row(List.of("source ranges", Texts.plain(String.join(", ", balancer.sourceRanges()))));
+        }
+        Optional.ofNullable(balancer.className()).ifPresent(name -> table.row(List.of("class", Texts.plain(name))));
+        balancer.annotations()
+                .forEach((key, value) -> table.row(List.of("annotation", Texts.plain(key + "=" + value))));
         declared.distances()
                 .forEach((to, time) -> table.row(List.of("to " + Texts.plain(to), Texts.plain(time) + ", declared")));
         view.network().report(cluster).stream()

@@ -14,17 +14,32 @@ import org.jspecify.annotations.Nullable;
  *     no other cluster reaches its pods directly
  * @param expose how clusters of other networks reach its pods; null = not at all
  * @param distances declared round trips to other clusters, such as {@code "12 ms"}; they win over measured ones
+ * @param loadBalancer the fields of its load balancers; null = none are declared
  */
 public record Connectivity(
         @Nullable Driver driver,
         @Nullable String network,
         @Nullable Exposure expose,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> distances) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> distances,
+        @Nullable LoadBalancerSettings loadBalancer) {
     /** The connectivity of a cluster that declares none. */
     public static final Connectivity NONE = new Connectivity(null, null, null, Map.of());
 
     public Connectivity {
         distances = distances == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(distances));
+        loadBalancer = LoadBalancerSettings.NONE.equals(loadBalancer) ? null : loadBalancer;
+    }
+
+    public Connectivity(
+            @Nullable Driver driver,
+            @Nullable String network,
+            @Nullable Exposure expose,
+            Map<String, String> distances) {
+        this(driver, network, expose, distances, null);
+    }
+
+    public LoadBalancerSettings loadBalancerOrNone() {
+        return loadBalancer == null ? LoadBalancerSettings.NONE : loadBalancer;
     }
 
     /** Returns the declared driver, else {@code service} for a cluster that others can reach, else {@code values}. */

@@ -1,5 +1,6 @@
 package io.qonnect.kb.link;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -12,17 +13,46 @@ import org.jspecify.annotations.Nullable;
  * @param ports the port at this address for each port of the Service, by name; the name of a single port may be empty
  * @param hostname the pod's name in the DNS of a headless Service; null = none
  * @param identity service account of a pod that has Istio's proxy; null = the pod has none, or nobody asked
+ * @param portsByNumber the same ports by {@link ExportedPort#number}, which outlasts a change of names; empty = unknown
+ * @param labels the pod's labels, by which Istio forms subsets; empty = nobody asked
  */
 public record Endpoint(
         String address,
         Map<String, Integer> ports,
         @Nullable String hostname,
-        @Nullable String identity) {
+        @Nullable String identity,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Integer> portsByNumber,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> labels) {
     public Endpoint {
-        ports = ports == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(ports));
+        ports = sorted(ports);
+        portsByNumber = sorted(portsByNumber);
+        labels = sorted(labels);
+    }
+
+    public Endpoint(String address, Map<String, Integer> ports, @Nullable String hostname, @Nullable String identity) {
+        this(address, ports, hostname, identity, Map.of(), Map.of());
     }
 
     public Endpoint(String address, Map<String, Integer> ports) {
         this(address, ports, null, null);
+    }
+
+    private static <T> Map<String, T> sorted(@Nullable Map<String, T> map) {
+        return map == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(map));
+    }
+
+    /** Returns {@code IPv4} or {@code IPv6}, as Kubernetes names the family of an address. */
+    public static String family(String address) {
+        return address.contains(":") ? "IPv6" : "IPv4";
+    }
+
+    /** Returns the port at this address for a port of the Service; null = the endpoint has none. */
+    public @Nullable Integer portFor(ExportedPort port) {
+        return portsByNumber.getOrDefault(port.number(), ports.get(port.name()));
+    }
+
+    /** Returns an endpoint with the same ports at another address. */
+    public Endpoint at(String other) {
+        return new Endpoint(other, ports, hostname, identity, portsByNumber, labels);
     }
 }

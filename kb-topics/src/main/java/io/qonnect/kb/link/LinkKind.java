@@ -1,6 +1,7 @@
 package io.qonnect.kb.link;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Optional;
 
 /** The kinds of Kubernetes objects that connectivity drivers write. Agents accept no other kind in {@link Links}. */
 public enum LinkKind {
@@ -9,7 +10,9 @@ public enum LinkKind {
     WORKLOAD_ENTRY("networking.istio.io", "v1", "WorkloadEntry", "workloadentries"),
     DESTINATION_RULE("networking.istio.io", "v1", "DestinationRule", "destinationrules"),
     GATEWAY("gateway.networking.k8s.io", "v1", "Gateway", "gateways"),
-    SERVICE_EXPORT("multicluster.x-k8s.io", "v1alpha1", "ServiceExport", "serviceexports");
+    SERVICE_EXPORT("multicluster.x-k8s.io", "v1alpha1", "ServiceExport", "serviceexports"),
+    /** Agents write this kind in place of {@link #SERVICE_EXPORT} in a cluster that serves only this one. */
+    GKE_SERVICE_EXPORT("net.gke.io", "v1", "ServiceExport", "serviceexports");
 
     private final String group;
     private final String version;
@@ -38,6 +41,15 @@ public enum LinkKind {
     /** Returns the plural name that paths and roles use. */
     public String resource() {
         return resource;
+    }
+
+    /** Returns the project that defines this kind; empty = Kubernetes, Istio or the cloud installs the definition. */
+    public Optional<String> definedBy() {
+        return switch (this) {
+            case GATEWAY -> Optional.of("the Gateway API (kubernetes-sigs/gateway-api)");
+            case SERVICE_EXPORT -> Optional.of("the Multi-Cluster Services API (kubernetes-sigs/mcs-api)");
+            default -> Optional.empty();
+        };
     }
 
     /** Whether an object is of this kind. */

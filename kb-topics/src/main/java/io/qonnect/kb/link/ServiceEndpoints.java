@@ -1,18 +1,43 @@
 package io.qonnect.kb.link;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The addresses at which other clusters can reach the ready pods of a Service.
+ * What one cluster sees of a linked Service: as a provider the addresses of its ready pods, and as a caller whether the
+ * way to other clusters is open.
  *
  * @param pods the pods themselves
  * @param exposed the nodes of these pods with the node ports, or the load balancer; empty when no pod is ready
+ * @param closed the load balancers in this cluster's links that have not accepted a connection from it yet
+ * @param importedFrom the clusters in the Service's ServiceImport, by their ids in the cluster set; null = unknown
+ * @param exportRefusal the message with which the cluster set refuses this cluster's ServiceExport; null = none
  */
-public record ServiceEndpoints(List<Endpoint> pods, List<Endpoint> exposed) {
+public record ServiceEndpoints(
+        List<Endpoint> pods,
+        List<Endpoint> exposed,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> closed,
+        @Nullable List<String> importedFrom,
+        @Nullable String exportRefusal) {
     public static final ServiceEndpoints NONE = new ServiceEndpoints(List.of(), List.of());
 
     public ServiceEndpoints {
         pods = pods == null ? List.of() : List.copyOf(pods);
         exposed = exposed == null ? List.of() : List.copyOf(exposed);
+        closed = closed == null ? List.of() : List.copyOf(closed);
+        importedFrom = importedFrom == null ? null : List.copyOf(importedFrom);
+    }
+
+    public ServiceEndpoints(List<Endpoint> pods, List<Endpoint> exposed) {
+        this(pods, exposed, List.of(), null, null);
+    }
+
+    public ServiceEndpoints withClosed(List<String> addresses) {
+        return new ServiceEndpoints(pods, exposed, addresses, importedFrom, exportRefusal);
+    }
+
+    public ServiceEndpoints withClusterSet(@Nullable List<String> clusters, @Nullable String refusal) {
+        return new ServiceEndpoints(pods, exposed, closed, clusters, refusal);
     }
 }

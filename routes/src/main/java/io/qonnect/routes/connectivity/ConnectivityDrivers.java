@@ -1,9 +1,11 @@
 package io.qonnect.routes.connectivity;
 
 import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.routes.connectivity.driver.ClusterNetwork;
 import io.qonnect.routes.connectivity.driver.ConnectivityDriver;
 import io.qonnect.routes.connectivity.driver.ProvidedService;
+import io.qonnect.routes.connectivity.driver.ServiceLink;
 import io.qonnect.routes.connectivity.driver.Way;
 import io.qonnect.routes.connectivity.istio.IstioDriver;
 import io.qonnect.routes.connectivity.istio.IstioMulticlusterDriver;
@@ -35,9 +37,41 @@ public final class ConnectivityDrivers {
         return from.driver() == to.driver() ? of(from).flatMap(driver -> driver.way(from, to)) : Optional.empty();
     }
 
-    /** Returns the way to a Service. Callers of a headless one get addresses only, so they cannot use other ports. */
+    /** Returns the way to a Service; empty = there is none. */
     public static Optional<Way> way(ClusterNetwork from, ClusterNetwork to, ProvidedService service) {
-        return way(from, to).filter(way -> !(way.isExposed() && service.isHeadless()));
+        return way(from, to)
+                .filter(way -> !service.isHeadless() || whyNotHeadless(from, to).isEmpty());
+    }
+
+    private static Optional<String> whyNotHeadless(ClusterNetwork from, ClusterNetwork to) {
+        return way(from, to)
+                .filter(way -> way != Way.LOCAL)
+                .flatMap(way -> of(from).flatMap(driver -> driver.whyNotHeadless(from, to, way)));
+    }
+
+    /**
+     * Says why a link carries no calls yet, as a sentence without a full stop; empty = nothing is known against it.
+     *
+     * @param atProvider what the cluster of the answering copy reports of the Service
+     * @param atCaller what the caller's cluster reports of it
+     * @param servingCopies number of copies that are exported now
+     */
+    public static Optional<String> whyNotCarrying(
+            ServiceLink link, ServiceEndpoints atProvider, ServiceEndpoints atCaller, int servingCopies) {
+        return switch (link.way()) {
+            case CLUSTER_SET -> McsDriver.whyNotImported(link, atProvider, atCaller, servingCopies);
+            case MESH -> Optional.empty(); // istiod shows in no object which clusters it has read
+            case LOCAL ->
+                of(link.to()).filter(ConnectivityDriver::findsEndpoints).isPresent()
+                        ? Optional.empty()
+                        : link.whyNoEndpoint(atProvider, atCaller);
+            case PODS, NODE_PORTS, LOAD_BALANCER, GATEWAY -> link.whyNoEndpoint(atProvider, atCaller);
+        };
+    }
+
+    /** Says why there is no way to a Service, as a sentence without a full stop. */
+    public static String whyNoWay(ClusterNetwork from, ClusterNetwork to, ProvidedService service) {
+        return whyNotHeadless(from, to).filter(why -> service.isHeadless()).orElseGet(() -> whyNoWay(from, to));
     }
 
     /** Says why there is no way from one cluster to another, as a sentence without a full stop. */
@@ -51,8 +85,9 @@ public final class ConnectivityDrivers {
             return from.cluster() + " has the driver " + from.driver().id() + ", and " + to.cluster() + " has "
                     + to.driver().id();
         }
-        if (way(from, to).isPresent()) {
-            return "a headless Service needs both clusters in one network";
+        Optional<String> headless = whyNotHeadless(from, to);
+        if (headless.isPresent()) {
+            return headless.get();
         }
         return "the two are not in one network, and " + to.cluster() + " declares no "
                 + (to.driver() == Driver.ISTIO ? "gateway with its network" : "expose");

@@ -18,9 +18,4 @@ public final class Addresses {
         return (IPV4.matcher(text).matches() || IPV6.matcher(text).matches())
                 && !OWN.matcher(text).matches();
     }
-
-    /** Returns {@code IPv4} or {@code IPv6}, as Kubernetes names the type of an address. */
-    public static String type(String address) {
-        return address.contains(":") ? "IPv6" : "IPv4";
-    }
 }

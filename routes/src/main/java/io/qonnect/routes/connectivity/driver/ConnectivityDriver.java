@@ -10,19 +10,43 @@ import java.util.Set;
  * driver. Two clusters are linked only if they have the same driver.
  */
 public interface ConnectivityDriver {
+    String NEEDS_ONE_NETWORK = "a headless Service needs both clusters in one network";
+
     /** Returns the way from one cluster to another; empty = what the two declare gives none. */
     Optional<Way> way(ClusterNetwork from, ClusterNetwork to);
 
     /**
      * Returns the objects that a cluster needs so that others can call its copy of a Service.
      *
+     * @param here the cluster of the copy
      * @param ways the ways on which the callers come
      * @param wanted whether this copy is meant to answer now; if not, it is being prepared or replaced
      */
-    List<ObjectNode> offer(ProvidedService service, Set<Way> ways, boolean wanted);
+    List<ObjectNode> offer(ProvidedService service, ClusterNetwork here, Set<Way> ways, boolean wanted);
 
-    /** Returns the objects that give the caller's Service its endpoints. The way may be {@link Way#LOCAL}. */
-    List<ObjectNode> lead(ServiceLink link);
+    /** Returns the same for a cluster that declares nothing. */
+    default List<ObjectNode> offer(ProvidedService service, Set<Way> ways, boolean wanted) {
+        return offer(service, ClusterNetwork.unknown(""), ways, wanted);
+    }
+
+    /**
+     * Returns the objects that give the caller's Service its endpoints.
+     *
+     * @param links one link or more, all for the same Service. A way may be {@link Way#LOCAL}
+     */
+    List<ObjectNode> lead(List<ServiceLink> links);
+
+    default List<ObjectNode> lead(ServiceLink link) {
+        return lead(List.of(link));
+    }
+
+    /**
+     * Says why a headless Service cannot be called on a way that carries other Services; empty = it can. Its callers
+     * get only addresses from DNS, so they cannot use other ports.
+     */
+    default Optional<String> whyNotHeadless(ClusterNetwork from, ClusterNetwork to, Way way) {
+        return way.isExposed() ? Optional.of(NEEDS_ONE_NETWORK) : Optional.empty();
+    }
 
     /**
      * Returns the Service that callers use while no copy in their own cluster answers.

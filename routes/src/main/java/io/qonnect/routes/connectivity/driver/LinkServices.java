@@ -1,13 +1,10 @@
 package io.qonnect.routes.connectivity.driver;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.link.LinkKind;
-import io.qonnect.kb.link.Links;
 import java.util.List;
-import java.util.Set;
 
-/** Renders the Services and exports that several drivers need. */
+/** Renders the Service that stands in for a provider's Service in a caller's cluster. */
 public final class LinkServices {
     /**
      * The only label that a stand-in selects, and no pod has it. Without any selector, Kubernetes would keep the
@@ -15,10 +12,8 @@ public final class LinkServices {
      */
     public static final String STANDS_IN_FOR = "qonnect.io/stands-in-for";
 
-    /** The load balancer of K3s takes its ports on the nodes, so each Service needs ports of its own from this range. */
-    private static final int FIRST_BALANCED_PORT = 20_000;
-
-    private static final int BALANCED_PORTS = 10_000;
+    /** Annotations with this prefix tell the proxies of callers how to treat a Service. */
+    private static final String ISTIO_ANNOTATIONS = "networking.istio.io/";
 
     private LinkServices() {}
 
@@ -43,51 +38,19 @@ public final class LinkServices {
         if (!besideCopy) {
             spec.retain("ports", "sessionAffinity", "sessionAffinityConfig");
             spec.path("ports").forEach(port -> ((ObjectNode) port).remove("nodePort"));
+            if (service.spec().path("ipFamilyPolicy").asText().endsWith("DualStack")) {
+                // a cluster with one family would refuse RequireDualStack
+                spec.put("ipFamilyPolicy", "PreferDualStack");
+            }
+            service.manifest().at("/metadata/annotations").properties().stream()
+                    .filter(annotation -> annotation.getKey().startsWith(ISTIO_ANNOTATIONS))
+                    .forEach(annotation -> standIn.withObject("/metadata/annotations")
+                            .set(annotation.getKey(), annotation.getValue()));
             if (service.isHeadless()) {
                 spec.put("clusterIP", "None");
             }
         }
         spec.putObject("selector").put(STANDS_IN_FOR, service.name());
         return standIn;
-    }
-
-    /**
-     * Returns a second Service for the pods of a copy, whose endpoints the agent reports. It has node ports or a load
-     * balancer only if a caller needs them.
-     */
-    public static ObjectNode export(ProvidedService service, Set<Way> ways) {
-        ObjectNode export = service.object(LinkKind.SERVICE, service.linkName());
-        export.withObject("/metadata/labels").put(Links.EXPORT, service.name());
-        boolean balanced = ways.contains(Way.LOAD_BALANCER);
-        ObjectNode spec = export.putObject("spec")
-                .put("type", balanced ? "LoadBalancer" : ways.contains(Way.NODE_PORTS) ? "NodePort" : "ClusterIP");
-        spec.set("selector", service.spec().path("selector"));
-        if (service.spec().path("publishNotReadyAddresses").asBoolean()) {
-            spec.put("publishNotReadyAddresses", true);
-        }
-        if (service.spec().path("ports").isEmpty()) {
-            spec.put("clusterIP", "None");
-        }
-        long first = Long.parseLong(ProvidedService.hash(service.namespace() + "/" + service.name()), 16);
-        for (JsonNode own : service.spec().path("ports")) {
-            ObjectNode port = own.deepCopy();
-            port.remove("nodePort");
-            port.set("targetPort", own.hasNonNull("targetPort") ? own.path("targetPort") : own.path("port"));
-            if (balanced) {
-                port.put(
-                        "port",
-                        FIRST_BALANCED_PORT + (int) ((first + spec.path("ports").size()) % BALANCED_PORTS));
-            }
-            spec.withArray("ports").add(port);
-        }
-        return export;
-    }
-
-    /** Returns the ServiceExport of a Service, unless its component brings one. */
-    public static List<ObjectNode> serviceExport(ProvidedService service) {
-        boolean own = service.comesWith(
-                LinkKind.SERVICE_EXPORT.kind(),
-                object -> object.at("/metadata/name").asText().equals(service.name()));
-        return own ? List.of() : List.of(service.object(LinkKind.SERVICE_EXPORT, service.name()));
     }
 }

@@ -51,8 +51,7 @@ public enum Way {
         boolean translated = this == NODE_PORTS && gateway != null && Addresses.isUsable(gateway);
         return (isExposed() ? reported.exposed() : reported.pods())
                 .stream()
-                        .map(endpoint ->
-                                translated && gateway != null ? new Endpoint(gateway, endpoint.ports()) : endpoint)
+                        .map(endpoint -> translated && gateway != null ? endpoint.at(gateway) : endpoint)
                         .filter(endpoint -> Addresses.isUsable(endpoint.address()))
                         .distinct()
                         .toList();

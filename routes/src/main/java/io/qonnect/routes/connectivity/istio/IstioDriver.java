@@ -1,17 +1,20 @@
 package io.qonnect.routes.connectivity.istio;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.link.Endpoint;
+import io.qonnect.kb.link.ExportedPort;
 import io.qonnect.kb.link.LinkKind;
 import io.qonnect.kb.link.Links;
 import io.qonnect.routes.connectivity.driver.Addresses;
 import io.qonnect.routes.connectivity.driver.ClusterNetwork;
 import io.qonnect.routes.connectivity.driver.ConnectivityDriver;
+import io.qonnect.routes.connectivity.driver.LinkExports;
 import io.qonnect.routes.connectivity.driver.LinkServices;
 import io.qonnect.routes.connectivity.driver.ProvidedService;
 import io.qonnect.routes.connectivity.driver.ServiceLink;
 import io.qonnect.routes.connectivity.driver.Way;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -25,6 +28,9 @@ public final class IstioDriver implements ConnectivityDriver {
     /** The port on which east-west gateways pass mutual TLS through. */
     public static final int GATEWAY_PORT = 15443;
 
+    /** Labels with this prefix say where a pod is. Istio derives those of an entry from the entry's own fields. */
+    private static final String TOPOLOGY = "topology.istio.io/";
+
     @Override
     public Optional<Way> way(ClusterNetwork from, ClusterNetwork to) {
         if (from.connectivity().sharesNetworkWith(to.connectivity())) {
@@ -36,20 +42,28 @@ public final class IstioDriver implements ConnectivityDriver {
     }
 
     @Override
-    public List<ObjectNode> offer(ProvidedService service, Set<Way> ways, boolean wanted) {
-        ObjectNode export = LinkServices.export(service, ways);
+    public List<ObjectNode> offer(ProvidedService service, ClusterNetwork here, Set<Way> ways, boolean wanted) {
+        ObjectNode export = LinkExports.service(service, here, ways);
         export.withObject("/metadata/labels").put(Links.WITH_IDENTITIES, "true");
         return List.of(export);
     }
 
     @Override
-    public List<ObjectNode> lead(ServiceLink link) {
-        List<ObjectNode> objects = new ArrayList<>(OutlierDetection.rule(link.service()));
-        if (link.way() == Way.GATEWAY) {
-            objects.add(gateway(link));
+    public List<ObjectNode> lead(List<ServiceLink> links) {
+        Set<ObjectNode> objects =
+                new LinkedHashSet<>(DestinationRules.of(links.get(0).service()));
+        for (ServiceLink link : links) {
+            if (link.way() == Way.GATEWAY) {
+                objects.add(gateway(link));
+            }
+            link.endpoints().forEach(endpoint -> objects.add(entry(link, endpoint)));
         }
-        link.endpoints().forEach(endpoint -> objects.add(entry(link, endpoint)));
-        return objects;
+        return List.copyOf(objects);
+    }
+
+    @Override
+    public Optional<String> whyNotHeadless(ClusterNetwork from, ClusterNetwork to, Way way) {
+        return Optional.of("Istio selects no WorkloadEntries for a headless Service; call a Service with a ClusterIP");
     }
 
     /** Returns an entry that both the stand-in and the component's own Service select, as these take turns. */
@@ -58,13 +72,24 @@ public final class IstioDriver implements ConnectivityDriver {
         String name = service.linkName() + "-" + ProvidedService.hash(link.to().cluster() + "/" + endpoint.address());
         ObjectNode entry = service.object(LinkKind.WORKLOAD_ENTRY, name);
         ObjectNode spec = entry.putObject("spec").put("address", endpoint.address());
-        ObjectNode labels = spec.putObject("labels").put(LinkServices.STANDS_IN_FOR, service.name());
-        service.spec().path("selector").properties().forEach(label -> labels.set(label.getKey(), label.getValue()));
-        endpoint.ports().forEach((port, number) -> {
-            if (!port.isEmpty()) {
-                spec.withObject("/ports").put(port, number);
+        ObjectNode labels = spec.putObject("labels");
+        endpoint.labels().forEach((key, value) -> {
+            if (!key.startsWith(TOPOLOGY)) {
+                labels.put(key, value);
             }
         });
+        labels.put(LinkServices.STANDS_IN_FOR, service.name());
+        service.spec().path("selector").properties().forEach(label -> labels.set(label.getKey(), label.getValue()));
+        for (JsonNode port : service.spec().path("ports")) {
+            // Istio looks a port up by the name of its target if that has one, else by its own name
+            JsonNode target = port.path("targetPort");
+            String key =
+                    target.isTextual() ? target.asText() : port.path("name").asText();
+            Integer number = endpoint.portFor(ExportedPort.of(port));
+            if (!key.isEmpty() && number != null) {
+                spec.withObject("/ports").put(key, number);
+            }
+        }
         if (endpoint.identity() != null) {
             labels.put("security.istio.io/tlsMode", "istio");
             spec.put("serviceAccount", endpoint.identity());

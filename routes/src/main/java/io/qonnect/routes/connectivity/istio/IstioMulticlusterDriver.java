@@ -3,7 +3,7 @@ package io.qonnect.routes.connectivity.istio;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.routes.connectivity.driver.ClusterNetwork;
 import io.qonnect.routes.connectivity.driver.ConnectivityDriver;
-import io.qonnect.routes.connectivity.driver.LinkServices;
+import io.qonnect.routes.connectivity.driver.LinkExports;
 import io.qonnect.routes.connectivity.driver.ProvidedService;
 import io.qonnect.routes.connectivity.driver.ServiceLink;
 import io.qonnect.routes.connectivity.driver.Way;
@@ -19,13 +19,22 @@ public final class IstioMulticlusterDriver implements ConnectivityDriver {
     }
 
     @Override
-    public List<ObjectNode> offer(ProvidedService service, Set<Way> ways, boolean wanted) {
-        return wanted ? LinkServices.serviceExport(service) : List.of();
+    public List<ObjectNode> offer(ProvidedService service, ClusterNetwork here, Set<Way> ways, boolean wanted) {
+        return wanted ? LinkExports.serviceExport(service) : List.of();
     }
 
     @Override
-    public List<ObjectNode> lead(ServiceLink link) {
-        return OutlierDetection.rule(link.service());
+    public List<ObjectNode> lead(List<ServiceLink> links) {
+        return DestinationRules.of(links.get(0).service());
+    }
+
+    /** Istio passes calls to a headless Service through to the pod's address, and never by a gateway. */
+    @Override
+    public Optional<String> whyNotHeadless(ClusterNetwork from, ClusterNetwork to, Way way) {
+        boolean apart = from.connectivity().network() != null
+                && to.connectivity().network() != null
+                && !from.connectivity().sharesNetworkWith(to.connectivity());
+        return apart ? Optional.of(NEEDS_ONE_NETWORK) : Optional.empty();
     }
 
     @Override

@@ -1,8 +1,10 @@
 package io.qonnect.routes.connectivity.mcs;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.routes.connectivity.driver.ClusterNetwork;
 import io.qonnect.routes.connectivity.driver.ConnectivityDriver;
+import io.qonnect.routes.connectivity.driver.LinkExports;
 import io.qonnect.routes.connectivity.driver.LinkServices;
 import io.qonnect.routes.connectivity.driver.ProvidedService;
 import io.qonnect.routes.connectivity.driver.ServiceLink;
@@ -22,12 +24,12 @@ public final class McsDriver implements ConnectivityDriver {
     }
 
     @Override
-    public List<ObjectNode> offer(ProvidedService service, Set<Way> ways, boolean wanted) {
-        return wanted ? LinkServices.serviceExport(service) : List.of();
+    public List<ObjectNode> offer(ProvidedService service, ClusterNetwork here, Set<Way> ways, boolean wanted) {
+        return wanted ? LinkExports.serviceExport(service) : List.of();
     }
 
     @Override
-    public List<ObjectNode> lead(ServiceLink link) {
+    public List<ObjectNode> lead(List<ServiceLink> links) {
         return List.of();
     }
 
@@ -41,6 +43,25 @@ public final class McsDriver implements ConnectivityDriver {
                     .put("externalName", service.name() + "." + service.namespace() + ".svc.clusterset.local");
         }
         return alias;
+    }
+
+    /**
+     * Says why the caller's import does not lead to the provider's cluster yet; empty = it does, or the caller's agent
+     * does not say. A cluster set has its own ids for clusters, so an import that does not name the cluster counts when
+     * it has as many clusters as export the Service.
+     */
+    public static Optional<String> whyNotImported(
+            ServiceLink link, ServiceEndpoints atProvider, ServiceEndpoints atCaller, int servingCopies) {
+        String name = link.service().name();
+        String cluster = link.to().cluster();
+        if (atProvider.exportRefusal() != null) {
+            return Optional.of(
+                    "ServiceExport " + name + " in " + cluster + " is not accepted: " + atProvider.exportRefusal());
+        }
+        List<String> sources = atCaller.importedFrom();
+        return sources == null || sources.contains(cluster) || sources.size() >= Math.max(1, servingCopies)
+                ? Optional.empty()
+                : Optional.of("ServiceImport " + name + " in the caller's cluster has no endpoints of " + cluster);
     }
 
     @Override

@@ -2,18 +2,22 @@ package io.qonnect.routes.connectivity.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.link.Endpoint;
+import io.qonnect.kb.link.ExportedPort;
 import io.qonnect.kb.link.LinkKind;
+import io.qonnect.kb.link.LinkLabels;
 import io.qonnect.kb.name.DnsLabel;
-import io.qonnect.routes.connectivity.driver.Addresses;
 import io.qonnect.routes.connectivity.driver.ClusterNetwork;
 import io.qonnect.routes.connectivity.driver.ConnectivityDriver;
-import io.qonnect.routes.connectivity.driver.LinkServices;
+import io.qonnect.routes.connectivity.driver.LinkExports;
 import io.qonnect.routes.connectivity.driver.ProvidedService;
 import io.qonnect.routes.connectivity.driver.ServiceLink;
 import io.qonnect.routes.connectivity.driver.Way;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -32,46 +36,66 @@ public final class ServiceDriver implements ConnectivityDriver {
     }
 
     @Override
-    public List<ObjectNode> offer(ProvidedService service, Set<Way> ways, boolean wanted) {
-        return List.of(LinkServices.export(service, ways));
+    public List<ObjectNode> offer(ProvidedService service, ClusterNetwork here, Set<Way> ways, boolean wanted) {
+        ObjectNode export = LinkExports.service(service, here, ways);
+        Map<String, ExportedPort> ports = new TreeMap<>();
+        service.spec().path("ports").forEach(port -> ports.put(port.path("name").asText(), ExportedPort.of(port)));
+        ExportedPort.write(ports, export);
+        return List.of(export);
     }
 
     /** Returns slices whose names do not depend on the addresses, so that one write replaces the old by the new. */
     @Override
-    public List<ObjectNode> lead(ServiceLink link) {
-        Map<String, List<Endpoint>> groups = new TreeMap<>();
-        for (Endpoint endpoint : link.endpoints()) {
-            groups.computeIfAbsent(Addresses.type(endpoint.address()) + endpoint.ports(), key -> new ArrayList<>())
-                    .add(endpoint);
-        }
-        List<ObjectNode> slices = new ArrayList<>();
-        for (List<Endpoint> group : groups.values()) {
-            for (int from = 0; from < group.size(); from += SLICE_SIZE) {
-                slices.add(slice(
-                        link.service(), slices.size(), group.subList(from, Math.min(group.size(), from + SLICE_SIZE))));
+    public List<ObjectNode> lead(List<ServiceLink> links) {
+        ProvidedService service = links.get(0).service();
+        Map<Group, Set<Endpoint>> groups = new TreeMap<>(Comparator.comparing(Group::family)
+                .thenComparing(group -> group.ports().toString())
+                .thenComparing(Group::balanced));
+        for (ServiceLink link : links) {
+            for (Endpoint endpoint : link.endpoints()) {
+                Group group = new Group(
+                        Endpoint.family(endpoint.address()), ports(service, endpoint), link.way() == Way.LOAD_BALANCER);
+                groups.computeIfAbsent(group, key -> new LinkedHashSet<>()).add(endpoint);
             }
         }
+        List<ObjectNode> slices = new ArrayList<>();
+        groups.forEach((group, members) -> {
+            List<Endpoint> endpoints = List.copyOf(members);
+            for (int from = 0; from < endpoints.size(); from += SLICE_SIZE) {
+                int to = Math.min(endpoints.size(), from + SLICE_SIZE);
+                slices.add(slice(service, slices.size(), group, endpoints.subList(from, to)));
+            }
+        });
         return slices;
     }
 
-    /** @param endpoints endpoints with the same type of address and the same ports */
-    private static ObjectNode slice(ProvidedService service, int number, List<Endpoint> endpoints) {
-        Endpoint first = endpoints.get(0);
-        String type = Addresses.type(first.address());
-        // the type of a slice cannot be changed
-        String name = service.linkName() + "-" + type.toLowerCase(Locale.ROOT) + "-" + number;
-        ObjectNode slice = service.object(LinkKind.ENDPOINT_SLICE, name).put("addressType", type);
-        slice.withObject("/metadata/labels")
-                .put("kubernetes.io/service-name", service.name())
-                .put("endpointslice.kubernetes.io/managed-by", "qonnect.io");
-        ArrayNode ports = slice.putArray("ports");
+    /** What the endpoints of one slice have in common. */
+    private record Group(String family, ArrayNode ports, boolean balanced) {}
+
+    /** Returns the ports of a slice, named as in the caller's Service even if the provider reports other names. */
+    private static ArrayNode ports(ProvidedService service, Endpoint endpoint) {
+        ArrayNode ports = JsonNodeFactory.instance.arrayNode();
         for (JsonNode own : service.spec().path("ports")) {
-            Integer target = first.ports().get(own.path("name").asText());
+            Integer target = endpoint.portFor(ExportedPort.of(own));
             if (target != null) {
                 ObjectNode port = own.deepCopy();
                 ports.add(port.retain("name", "protocol", "appProtocol").put("port", target));
             }
         }
+        return ports;
+    }
+
+    private static ObjectNode slice(ProvidedService service, int number, Group group, List<Endpoint> endpoints) {
+        // the type of a slice cannot be changed
+        String name = service.linkName() + "-" + group.family().toLowerCase(Locale.ROOT) + "-" + number;
+        ObjectNode slice = service.object(LinkKind.ENDPOINT_SLICE, name).put("addressType", group.family());
+        ObjectNode labels = slice.withObject("/metadata/labels")
+                .put(LinkLabels.SERVICE_NAME, service.name())
+                .put(LinkLabels.MANAGED_BY, "qonnect.io");
+        if (group.balanced()) {
+            labels.put(LinkLabels.TO_LOAD_BALANCER, "true");
+        }
+        slice.set("ports", group.ports());
         for (Endpoint endpoint : endpoints) {
             ObjectNode entry = slice.withArray("endpoints").addObject();
             entry.putArray("addresses").add(endpoint.address());

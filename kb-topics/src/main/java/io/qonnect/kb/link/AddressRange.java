@@ -1,0 +1,47 @@
+package io.qonnect.kb.link;
+
+import java.math.BigInteger;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A range of IP addresses.
+ *
+ * @param text as Kubernetes writes it, such as {@code 10.42.0.0/24}
+ * @param bits the common leading bits of its addresses as digits, after the type of address
+ */
+public record AddressRange(String text, String bits) {
+    private static final String BYTE = "(?:25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
+
+    /** Matches only addresses that the JDK parses without asking DNS. */
+    private static final Pattern RANGE =
+            Pattern.compile("(" + BYTE + "(?:\\." + BYTE + "){3}|\\p{XDigit}*:[\\p{XDigit}:]+)/(0|[1-9]\\d{0,2})");
+
+    /** Returns the range; empty = the text is none. */
+    public static Optional<AddressRange> parse(String text) {
+        Matcher parts = RANGE.matcher(text);
+        if (!parts.matches()) {
+            return Optional.empty();
+        }
+        String type = Endpoint.family(parts.group(1));
+        byte[] address;
+        try {
+            address = InetAddress.getByName(parts.group(1)).getAddress();
+        } catch (UnknownHostException malformed) {
+            return Optional.empty();
+        }
+        int width = address.length * Byte.SIZE;
+        int length = Integer.parseInt(parts.group(2));
+        String bits = new BigInteger(1, address).setBit(width).toString(2).substring(1);
+        return length > width
+                ? Optional.empty()
+                : Optional.of(new AddressRange(text, type + bits.substring(0, length)));
+    }
+
+    public boolean overlaps(AddressRange other) {
+        return bits.startsWith(other.bits) || other.bits.startsWith(bits);
+    }
+}

@@ -1,0 +1,29 @@
+package io.qonnect.kb.link;
+
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * The ports of exported load balancers. The load balancer of K3s takes its ports on the nodes, so each Service needs
+ * ports of its own. The lead proposes them, and the agent takes others if they are in use.
+ */
+public final class BalancerPorts {
+    private static final int FIRST = 20_000;
+    private static final int COUNT = 10_000;
+
+    private BalancerPorts() {}
+
+    /** Returns the port at a position of the range, which wraps around. */
+    public static int at(long position) {
+        return FIRST + Math.floorMod(position, COUNT);
+    }
+
+    /** Returns the proposed port or the next one that is not taken; empty = all are. */
+    public static OptionalInt free(int proposed, Set<Integer> taken) {
+        return IntStream.range(0, COUNT)
+                .map(step -> at((long) proposed - FIRST + step))
+                .filter(port -> !taken.contains(port))
+                .findFirst();
+    }
+}

@@ -1,0 +1,51 @@
+package io.qonnect.kb.link;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * A port of a provider's Service. The export of the Service may have another name and another number for the port, so
+ * an annotation of the export says what each of its ports stands for.
+ *
+ * @param name the name in the provider's Service; empty = it has none
+ * @param number the number that callers use, with the protocol, such as {@code 80/TCP}
+ */
+public record ExportedPort(String name, String number) {
+    /** The value is a list such as {@code port-80-tcp=http=80/TCP}: the export's name, then this record's fields. */
+    private static final String ANNOTATION = "qonnect.io/ports";
+
+    /** Reads an item of a Service's {@code spec.ports}. */
+    public static ExportedPort of(JsonNode port) {
+        return new ExportedPort(
+                port.path("name").asText(),
+                port.path("port").asText() + "/" + port.path("protocol").asText("TCP"));
+    }
+
+    /** Returns what the ports of an export stand for, by their names in the export; empty = it does not say. */
+    public static Map<String, ExportedPort> read(JsonNode export) {
+        Map<String, ExportedPort> ports = new TreeMap<>();
+        for (String item :
+                export.at("/metadata/annotations").path(ANNOTATION).asText().split(",", -1)) {
+            String[] parts = item.split("=", -1);
+            if (parts.length == 3) {
+                ports.put(parts[0], new ExportedPort(parts[1], parts[2]));
+            }
+        }
+        return ports;
+    }
+
+    /** Writes the annotation that {@link #read} reads. */
+    public static void write(Map<String, ExportedPort> ports, ObjectNode export) {
+        export.withObject("/metadata/annotations")
+                .put(
+                        ANNOTATION,
+                        new TreeMap<>(ports)
+                                .entrySet().stream()
+                                        .map(port -> String.join(
+                                                "=", port.getKey(), port.getValue().name, port.getValue().number))
+                                        .collect(Collectors.joining(",")));
+    }
+}

@@ -1,0 +1,18 @@
+package io.qonnect.kb.link;
+
+/** Labels by which a driver asks the agent for more than applying an object. An agent that knows none ignores them. */
+public final class LinkLabels {
+    /** Label of an exported Service that asks for the host names that its pods have in DNS. */
+    public static final String WITH_HOSTNAMES = "qonnect.io/hostnames";
+
+    /** Label of an EndpointSlice whose addresses are load balancers, which the agent tries before it uses them. */
+    public static final String TO_LOAD_BALANCER = "qonnect.io/load-balancer";
+
+    /** Kubernetes' label of an EndpointSlice. Its value is the name of the Service. */
+    public static final String SERVICE_NAME = "kubernetes.io/service-name";
+
+    /** Kubernetes' label of an EndpointSlice. Its value names the controller that writes the slice. */
+    public static final String MANAGED_BY = "endpointslice.kubernetes.io/managed-by";
+
+    private LinkLabels() {}
+}

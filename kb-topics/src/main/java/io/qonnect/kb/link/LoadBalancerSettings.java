@@ -1,0 +1,48 @@
+package io.qonnect.kb.link;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The fields that a cluster declares for the load balancers by which other clusters reach its pods.
+ *
+ * @param annotations annotations of each such Service, by which clouds choose an internal or an external address
+ * @param className its {@code loadBalancerClass}; null = the cluster's default
+ * @param sourceRanges the addresses that may connect; empty = anybody
+ */
+public record LoadBalancerSettings(
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> annotations,
+        @JsonProperty("class") @Nullable String className,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> sourceRanges) {
+    public static final LoadBalancerSettings NONE = new LoadBalancerSettings(Map.of(), null, List.of());
+
+    /** The rule for a class and for the key of an annotation, as messages give it. */
+    public static final String NAME_RULE = "it must be a name with an optional prefix, such as example.com/internal";
+
+    /** The rule for a source range, as messages give it. */
+    public static final String RANGE_RULE = "it must be an address with a prefix length, such as 203.0.113.0/24";
+
+    private static final Pattern NAME =
+            Pattern.compile("([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-\\w.]{0,61}[A-Za-z0-9])?");
+
+    public LoadBalancerSettings {
+        annotations = annotations == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(annotations));
+        sourceRanges = sourceRanges == null ? List.of() : List.copyOf(sourceRanges);
+    }
+
+    /** Whether Kubernetes takes the text as a class or as the key of an annotation. */
+    public static boolean isName(String text) {
+        return NAME.matcher(text).matches();
+    }
+
+    /** Whether the source ranges keep anybody out. */
+    public boolean limitsSources() {
+        return !sourceRanges.isEmpty() && sourceRanges.stream().noneMatch(range -> range.endsWith("/0"));
+    }
+}
