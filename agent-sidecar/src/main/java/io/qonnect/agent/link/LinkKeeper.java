@@ -5,6 +5,7 @@ import io.qonnect.agent.loop.AgentLoop;
 import io.qonnect.agent.loop.ReportSink;
 import io.qonnect.agent.loop.Threads;
 import io.qonnect.agent.reconcile.ApiFailure;
+import io.qonnect.agent.reconcile.HostNamespace;
 import io.qonnect.agent.reconcile.LinkApplier;
 import io.qonnect.agent.reconcile.LinkedServices;
 import io.qonnect.kb.link.Links;
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the objects of each application's links as its newest {@link Links} say, and reports their state with the
- * exported endpoints. Links exist only while something of the application runs in the cluster. Used only in the loop's
+ * exported endpoints. Links exist only while something of the application, or of another one that calls it, runs in the cluster. Used only in the loop's
  * thread.
  */
 public final class LinkKeeper {
@@ -36,12 +37,15 @@ public final class LinkKeeper {
 
     private static final long FIRST_RETRY_MILLIS = 100;
     private static final long MAX_RETRY_MILLIS = 10_000;
+    /** Attempts to remove a namespace that links have left. Kubernetes takes a moment to collect what they owned. */
+    private static final int REMOVAL_ATTEMPTS = 5;
 
     private final AgentLoop loop;
     private final Threads threads;
     private final ReportSink reports;
     private final LinkedServices linked;
     private final Function<AppKey, LinkApplier> appliers;
+    private final @Nullable HostNamespace namespaces;
     private final Map<AppKey, State> applications = new TreeMap<>();
 
     /** Endpoints of the exported Services by application; null = they are not listed yet. */
@@ -62,6 +66,8 @@ public final class LinkKeeper {
         private @Nullable LinkReport reported;
         private int working;
         private int failures;
+        /** Whether the links have been here for other applications, so that their namespace may be here only for them. */
+        private boolean hosted;
 
         State(LinkApplier applier, Links newest) {
             this.applier = applier;
@@ -74,13 +80,25 @@ public final class LinkKeeper {
             Threads threads,
             ReportSink reports,
             LinkedServices linked,
-            Function<AppKey, LinkApplier> appliers) {
+            Function<AppKey, LinkApplier> appliers,
+            @Nullable HostNamespace namespaces) {
         this.loop = loop;
         this.threads = threads;
         this.reports = reports;
         this.linked = linked;
         this.appliers = appliers;
-        loop.listen(this::applyIfDue);
+        this.namespaces = namespaces;
+        loop.listen(this::changed);
+    }
+
+    /** Creates a keeper that makes no namespaces. */
+    public LinkKeeper(
+            AgentLoop loop,
+            Threads threads,
+            ReportSink reports,
+            LinkedServices linked,
+            Function<AppKey, LinkApplier> appliers) {
+        this(loop, threads, reports, linked, appliers, null);
     }
 
     /** Accepts the links of an application. Those of an older decision than the newest known are dropped. */
@@ -139,12 +157,23 @@ public final class LinkKeeper {
         });
     }
 
+    /** Handles that an application came or left. It may be the caller for which another one has links here. */
+    private void changed(AppKey application) {
+        applyIfDue(application);
+        applications.values().stream()
+                .map(state -> state.newest)
+                .filter(links -> links.guests().contains(application))
+                .toList()
+                .forEach(links -> applyIfDue(links.application()));
+    }
+
     private void applyIfDue(AppKey application) {
         State state = applications.get(application);
         if (state == null) {
             return;
         }
-        Links wanted = loop.runs(application) ? state.newest : Links.none(application);
+        boolean used = loop.runs(application) || state.newest.guests().stream().anyMatch(loop::runs);
+        Links wanted = used ? state.newest : Links.none(application);
         if (wanted.equals(state.tried)) {
             return;
         }
@@ -158,8 +187,13 @@ public final class LinkKeeper {
         });
     }
 
-    private static @Nullable ApiFailure apply(LinkApplier applier, Links links) {
+    private @Nullable ApiFailure apply(LinkApplier applier, Links links) {
         try {
+            if (namespaces != null
+                    && !links.guests().isEmpty()
+                    && !links.objects().isEmpty()) {
+                namespaces.open(links.application());
+            }
             applier.apply(links);
             return null;
         } catch (ApiFailure | RuntimeException failure) {
@@ -170,6 +204,11 @@ public final class LinkKeeper {
     private void applied(Links links, State state, @Nullable ApiFailure failure) {
         AppKey application = links.application();
         state.working--;
+        state.hosted |= !links.guests().isEmpty();
+        if (failure == null && state.hosted && links.objects().isEmpty() && !loop.runs(application)) {
+            state.hosted = false;
+            removeNamespace(application, 1);
+        }
         if (failure == null) {
             state.routes = links.routes();
             state.problem = null;
@@ -181,9 +220,31 @@ public final class LinkKeeper {
         report(application);
     }
 
+    private void removeNamespace(AppKey application, int attempt) {
+        threads.later(attempt * MAX_RETRY_MILLIS / REMOVAL_ATTEMPTS, () -> {
+            State state = applications.get(application);
+            if (!loop.runs(application) && (state == null || !state.hosted)) {
+                threads.work(application, () -> {
+                    if (!isRemoved(application) && attempt < REMOVAL_ATTEMPTS) {
+                        threads.tell(() -> removeNamespace(application, attempt + 1));
+                    }
+                });
+            }
+        });
+    }
+
+    private boolean isRemoved(AppKey application) {
+        try {
+            return namespaces == null || namespaces.remove(application);
+        } catch (ApiFailure failure) {
+            LOG.info("a namespace could not be removed name={} why={}", application.namespace(), failure.getMessage());
+            return false;
+        }
+    }
+
     private void failed(AppKey application, State state, ApiFailure failure) {
         String problem = failure.getMessage()
-                + (failure.isForbidden()
+                + (failure.lacksRight()
                         ? ". Give the agent the rights of its driver: `qonnect rbac --connectivity DRIVER`"
                         : "");
         if (!problem.equals(state.problem)) {

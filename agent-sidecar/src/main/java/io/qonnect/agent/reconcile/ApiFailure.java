@@ -119,6 +119,12 @@ public final class ApiFailure extends Exception {
         return status == 403 && !isTerminating();
     }
 
+    /** Returns whether the authorizer refused the request. Quotas and webhooks use the same status with other words. */
+    public boolean lacksRight() {
+        String message = String.valueOf(getMessage());
+        return isForbidden() && message.contains(" cannot ") && message.contains(" resource ");
+    }
+
     /** Returns whether somebody has to grant the agent rights or give it valid credentials. */
     public boolean isDenied() {
         return status == 401 || isForbidden();

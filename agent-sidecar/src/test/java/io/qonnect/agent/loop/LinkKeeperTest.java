@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.link.LinkKeeper;
 import io.qonnect.agent.reconcile.ApiFailure;
+import io.qonnect.agent.reconcile.HostNamespace;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
 import io.qonnect.agent.reconcile.LinkApplier;
 import io.qonnect.agent.reconcile.ObjectLabels;
@@ -36,7 +37,12 @@ class LinkKeeperTest {
     private final Reconciler reconciler = new Reconciler(api, labels);
     private final AgentLoop loop = new AgentLoop(reconciler, threads, said, threads.clock(), Duration.ofMinutes(1));
     private final LinkKeeper keeper = new LinkKeeper(
-            loop, threads, said, reconciler.linkedServices(), application -> new LinkApplier(api, labels, application));
+            loop,
+            threads,
+            said,
+            reconciler.linkedServices(),
+            application -> new LinkApplier(api, labels, application),
+            new HostNamespace(api));
     private long seq;
 
     @BeforeEach
@@ -112,7 +118,8 @@ class LinkKeeperTest {
 
     @Test
     void reportsOldRoutesUntilNewOnesAreApplied() {
-        api.refuse(new ApiFailure(403, "Forbidden", "endpointslices is forbidden"));
+        api.refuse(new ApiFailure(
+                403, "Forbidden", "endpointslices is forbidden: User agent cannot patch resource endpointslices"));
         links("other", link(SLICE).put("addressType", "IPv4"), link(BACK));
         assertThat(said.links.orElseThrow().routes()).extracting(Route::cluster).containsExactly("far");
         assertThat(said.links.orElseThrow().problem()).contains("is forbidden", "rbac --connectivity");
@@ -158,7 +165,8 @@ class LinkKeeperTest {
                 threads,
                 said,
                 reconciler.linkedServices(),
-                application -> new LinkApplier(api, labels, application));
+                application -> new LinkApplier(api, labels, application),
+                new HostNamespace(api));
 
         next.found(SHOP, List.of(SLICE, BACK));
         threads.pass(1_000);
@@ -178,5 +186,34 @@ class LinkKeeperTest {
         assertThat(said.links.orElseThrow().problem()).startsWith("Service shop/theirs exists and is not of");
         assertThat(api.find(foreign)).contains(theirs);
         assertThat(api.find(secret)).isEmpty();
+    }
+
+    @Test
+    void namesQuotaWithoutAdviceOnRights() {
+        api.refuse(new ApiFailure(403, "Forbidden", "services is forbidden: exceeded quota: services.nodeports=0"));
+        links("other", link(SLICE).put("addressType", "IPv4"), link(BACK));
+
+        assertThat(said.links.orElseThrow().problem())
+                .contains("exceeded quota")
+                .doesNotContain("rights");
+    }
+
+    private ObjectRef linkForShopTo(String application) {
+        ObjectRef standIn = new ObjectRef("v1", "Service", application, "api");
+        keeper.accept(new Links(
+                AppKey.parse(application), new Stamp(1, ++seq), List.of(), List.of(link(standIn)), List.of(SHOP)));
+        threads.pass(1_000);
+        return standIn;
+    }
+
+    @Test
+    void keepsServiceOfAnotherApplicationWhileItsCallerRuns() throws ApiFailure {
+        ObjectRef standIn = linkForShopTo("billing");
+        assertThat(api.find(standIn)).isPresent();
+
+        command("front", Command.Action.Stop);
+        threads.pass(10_000);
+        assertThat(api.find(standIn)).isEmpty();
+        assertThat(api.namespace("billing")).isEmpty();
     }
 }

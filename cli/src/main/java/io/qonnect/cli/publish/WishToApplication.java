@@ -7,6 +7,8 @@ import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Constraint;
 import io.qonnect.kb.application.Edge;
+import io.qonnect.kb.application.EntryField;
+import io.qonnect.kb.application.EntrySplit;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.QosSpec;
 import io.qonnect.kb.application.reading.ApplicationReader;
@@ -33,7 +35,11 @@ public final class WishToApplication {
         ObjectNode document = head(key);
         ObjectNode body = document.putObject("spec");
         ArrayNode components = body.putArray("components");
-        spec.components().forEach(c -> component(components.addObject(), c));
+        spec.components().stream().filter(c -> !EntrySplit.isSplitOff(c)).forEach(c -> {
+            ObjectNode at = components.addObject();
+            component(at, c);
+            EntryField.write(at, spec, c);
+        });
         qos(body.putObject("qos"), spec.qos(), weights);
         ObjectNode failover =
                 body.putObject("failover").put("fencing", spec.fencing().name());
@@ -61,9 +67,14 @@ public final class WishToApplication {
         if (!component.tiers().isEmpty()) {
             texts(at, "tier", component.tiers().stream().map(Tier::name).toList());
         }
-        if (!component.connectivity().isEmpty()) {
+        if (!component.connectivity().isEmpty() || !component.foreignServices().isEmpty()) {
             ArrayNode edges = at.putArray("connectivity");
             component.connectivity().forEach(e -> edge(edges.addObject(), e));
+            component
+                    .foreignServices()
+                    .forEach(service -> edges.addObject()
+                            .put("application", service.application().toString())
+                            .put("service", service.service()));
         }
         if (!component.affinity().equals(ClusterAffinity.ANY)) {
             affinity(at.putObject("placement").putObject("clusterAffinity"), component.affinity());

@@ -16,6 +16,8 @@ public enum AppState {
     Pending,
     /** A component is placed but cannot serve: its agent reports a failure. */
     NotAvailable,
+    /** Its components serve, but calls that it is known to make do not arrive. */
+    Disconnected,
     /** Old copies remain to be removed. */
     Retiring,
     /** The application is deleted, and copies of it remain. */

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param algorithm the ranking method; null when deleted
  * @param decidedAt time of the last decision, by the lead's clock; null = never
  * @param stamp stamp of the last decision; null = none
- * @param troubles present problems of its components; empty = none are known
+ * @param troubles present problems of its components and calls; empty = none are known
  */
 public record AppStatus(
         AppKey application,
@@ -73,10 +74,13 @@ public record AppStatus(
                 .filter(c -> c.cluster() != null)
                 .collect(Collectors.toMap(
                         ComponentStatus::component, c -> String.valueOf(c.cluster()), (a, b) -> a, LinkedHashMap::new));
+        AppState state = state(components, spec.isPresent());
+        boolean serves = state == AppState.Serving || state == AppState.Retiring;
+        List<String> failures = serves ? Calls.failures(view, application) : List.of();
         return new AppStatus(
                 application,
                 wish.map(Wish::generation).orElse(-1L),
-                state(components, spec.isPresent()),
+                failures.isEmpty() ? state : AppState.Disconnected,
                 spec.map(s -> s.components().size()).orElse(0),
                 (int) components.stream().filter(ComponentStatus::serves).count(),
                 clusters,
@@ -84,8 +88,10 @@ public record AppStatus(
                 spec.map(s -> s.qos().algorithm().name()).orElse(null),
                 decision.map(d -> d.at()).orElse(null),
                 decision.map(d -> d.stamp().text()).orElse(null),
-                components.stream()
-                        .flatMap(c -> c.troubles().stream().map(t -> c.component() + " " + t))
+                Stream.concat(
+                                components.stream()
+                                        .flatMap(c -> c.troubles().stream().map(t -> c.component() + " " + t)),
+                                failures.stream())
                         .toList());
     }
 

@@ -2,33 +2,27 @@ package io.qonnect.cli.view;
 
 import io.qonnect.cli.render.Table;
 import io.qonnect.cli.render.Texts;
-import io.qonnect.cli.view.NetworkPolicies.Direction;
-import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Edge;
-import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.application.ForeignService;
 import io.qonnect.kb.decision.Binding;
 import io.qonnect.kb.decision.Choice;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
-import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.link.Driver;
 import io.qonnect.kb.link.Route;
-import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.report.LinkReport;
 import io.qonnect.routes.connectivity.CallGraph;
-import io.qonnect.routes.connectivity.ConnectivityDrivers;
-import io.qonnect.routes.connectivity.driver.ClusterNetwork;
+import io.qonnect.routes.connectivity.CallRemarks;
 import io.qonnect.routes.connectivity.driver.ProvidedService;
-import io.qonnect.routes.connectivity.driver.Way;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,17 +31,15 @@ public final class Calls {
     private static final String PLACEHOLDER = "placeholder";
 
     private final View view;
-    private final AppKey key;
-    private final Decision decision;
-    private final ApplicationSpec spec;
-    private final CallGraph graph;
+    private final CalledApplication own;
 
     /**
-     * The calls of one copy to one Service.
+     * The calls of one copy to the pods that one component has behind a Service.
      *
      * @param to cluster of the copy that answers; null = no copy does
      * @param way such as {@code node ports}; null = the calls do not arrive
      * @param obstacle why the calls do not reach the cluster chosen for the provider; null = nothing is in the way
+     * @param fails whether the caller serves, is known to make these calls, and no copy gets them
      */
     public record Call(
             String caller,
@@ -55,14 +47,17 @@ public final class Calls {
             String service,
             @Nullable String to,
             @Nullable String way,
-            @Nullable String obstacle) {}
+            @Nullable String obstacle,
+            boolean fails) {
 
-    private Calls(View view, AppKey key, Decision decision, ApplicationSpec spec) {
+        private String sentence() {
+            return "Calls from " + from + " to " + service + " " + obstacle + ".";
+        }
+    }
+
+    private Calls(View view, CalledApplication own) {
         this.view = view;
-        this.key = key;
-        this.decision = decision;
-        this.spec = spec;
-        this.graph = new CallGraph(spec);
+        this.own = own;
     }
 
     /**
@@ -70,22 +65,20 @@ public final class Calls {
      * name are shown only if the wish names them.
      */
     public static List<Call> of(View view, AppKey key) {
-        Optional<ApplicationSpec> spec =
-                Optional.ofNullable(view.wishes().get(key)).flatMap(Wish::wanted);
-        return view.fold()
-                .decision(key)
-                .flatMap(decision -> spec.map(wanted -> new Calls(view, key, decision, wanted).all()))
+        return CalledApplication.of(view, key)
+                .map(own -> new Calls(view, own).all())
                 .orElse(List.of());
     }
 
-    /** Returns the calls as a table, followed by what is wrong with them; empty = there are none. */
+    /** Returns the calls as a table, with those that other applications make to this one; empty = there are none. */
     static List<String> lines(View view, AppKey key) {
-        List<Call> calls = of(view, key);
+        List<Call> calls = new ArrayList<>(of(view, key));
+        calls.addAll(ofGuests(view, key));
         if (calls.isEmpty()) {
             return List.of();
         }
         Table table = new Table(List.of("CALLERS", "IN", "SERVICE", "ANSWERS IN", "WAY", "CONNECTION"));
-        Map<List<String>, List<String>> callers = new LinkedHashMap<>();
+        Map<List<String>, Set<String>> callers = new LinkedHashMap<>();
         for (Call call : calls) {
             String to = Objects.requireNonNullElse(call.to(), "-");
             String time = view.network()
@@ -99,7 +92,7 @@ public final class Calls {
                                     Texts.plain(to),
                                     Texts.plain(Objects.requireNonNullElse(call.way(), "none")),
                                     time),
-                            row -> new ArrayList<>())
+                            row -> new LinkedHashSet<>())
                     .add(call.caller());
         }
         callers.forEach((row, names) -> table.row(
@@ -107,36 +100,86 @@ public final class Calls {
         return table.text().lines().toList();
     }
 
-    /** Returns sentences on the calls that cannot follow their provider. */
+    private static List<Call> ofGuests(View view, AppKey host) {
+        List<Call> calls = new ArrayList<>();
+        view.wishes().forEach((key, wish) -> {
+            boolean guest = wish.wanted().stream()
+                    .flatMap(spec -> spec.components().stream())
+                    .flatMap(component -> component.foreignServices().stream())
+                    .anyMatch(service -> service.application().equals(host));
+            (guest ? CalledApplication.of(view, key) : Optional.<CalledApplication>empty())
+                    .ifPresent(other -> other.working()
+                            .forEach(caller -> other.graph().foreignServices(caller.component()).stream()
+                                    .filter(service -> service.application().equals(host))
+                                    .flatMap(service -> new Calls(view, other).foreign(caller, service))
+                                    .map(c -> new Call(
+                                            Texts.app(key) + "/" + c.caller(),
+                                            c.from(),
+                                            c.service(),
+                                            c.to(),
+                                            c.way(),
+                                            null,
+                                            false))
+                                    .forEach(calls::add)));
+        });
+        return calls;
+    }
+
+    /** Returns sentences on the calls that cannot follow their provider, those that fail first. */
     public static List<String> obstacles(View view, AppKey key) {
         return of(view, key).stream()
                 .filter(call -> call.obstacle() != null)
-                .map(call -> "Calls from " + call.from() + " to " + call.service() + " " + call.obstacle() + ".")
+                .sorted(Comparator.comparing(call -> !call.fails()))
+                .map(Call::sentence)
+                .distinct()
+                .toList();
+    }
+
+    /** Returns sentences on the calls that are known to fail now. */
+    static List<String> failures(View view, AppKey key) {
+        return of(view, key).stream()
+                .filter(Call::fails)
+                .map(Call::sentence)
                 .distinct()
                 .toList();
     }
 
     private List<Call> all() {
-        boolean linked = decision.copies().stream()
-                .anyMatch(copy -> network(copy.cluster()).driver() != Driver.VALUES);
+        boolean linked = own.decision().copies().stream().anyMatch(copy -> own.hasDriver(copy.cluster()));
+        CallGraph graph = own.graph();
+        List<CallRemarks.Unlinked> unlinked =
+                linked ? CallRemarks.find(own.key(), own.spec(), view.wishes()) : List.of();
         List<Call> calls = new ArrayList<>();
-        for (Copy caller : decision.copies()) {
-            boolean works = caller.state() == CopyState.Serving || caller.state() == CopyState.Preparing;
-            List<Edge> edges = spec.component(caller.component())
-                    .map(ComponentSpec::connectivity)
-                    .orElse(List.of());
-            for (ComponentSpec provider : works ? spec.components() : List.<ComponentSpec>of()) {
-                List<ProvidedService> named = graph.servicesOf(provider.name()).stream()
-                        .filter(service -> !service.isAlias() && graph.calls(caller.component(), service))
-                        .toList();
-                if (named.isEmpty()) {
-                    edges.stream()
-                            .filter(edge -> edge.target().equals(provider.name()))
-                            .forEach(edge -> calls.add(byPlaceholder(caller, edge)));
-                } else if (linked || !edges.isEmpty()) {
-                    named.forEach(service -> calls.add(byName(caller, service)));
-                }
+        for (Copy caller : own.working()) {
+            ComponentSpec component = own.spec().component(caller.component()).orElse(null);
+            if (component == null) {
+                continue;
             }
+            for (ComponentSpec provider : own.spec().components()) {
+                List<ProvidedService> named = graph.servicesOf(provider.name()).stream()
+                        .filter(service -> graph.providers(service).contains(provider.name()))
+                        .filter(service -> !service.isAlias() && graph.calls(component.name(), service))
+                        .toList();
+                component.connectivity().stream()
+                        .filter(edge -> edge.target().equals(provider.name()))
+                        .filter(edge -> graph.service(edge.service())
+                                .filter(service -> !service.isAlias() && graph.calls(component.name(), service))
+                                .isEmpty())
+                        .filter(edge -> unlinked.stream()
+                                .noneMatch(one -> one.caller().equals(component.name())
+                                        && one.host().equals(edge.service())))
+                        .forEach(edge -> calls.add(byPlaceholder(caller, edge)));
+                named.stream()
+                        .filter(service ->
+                                linked || !component.connectivity().isEmpty() || own.leads(component, service))
+                        .forEach(service -> calls.add(own.call(own, caller, service, provider)));
+            }
+            component
+                    .foreignServices()
+                    .forEach(service -> foreign(caller, service).forEach(calls::add));
+            unlinked.stream()
+                    .filter(call -> call.caller().equals(component.name()))
+                    .forEach(call -> unlinked(caller, call).ifPresent(calls::add));
         }
         return calls;
     }
@@ -153,66 +196,42 @@ public final class Calls {
                         .filter(cluster -> !cluster.isEmpty())
                         .orElse(null),
                 PLACEHOLDER + binding.map(one -> ": " + one.host()).orElse(""),
-                null);
+                null,
+                false);
     }
 
-    private Call byName(Copy caller, ProvidedService service) {
+    /** Returns the linked calls to a Service of another application. */
+    private Stream<Call> foreign(Copy caller, ForeignService foreign) {
+        return CalledApplication.of(view, foreign.application()).stream()
+                .flatMap(host -> host.graph().service(foreign.service()).stream()
+                        .filter(service -> !service.isAlias() && CallGraph.admits(service, own.key()))
+                        .flatMap(service -> host.graph().providers(service).stream()
+                                .flatMap(name -> host.spec().component(name).stream())
+                                .map(provider -> host.call(own, caller, service, provider))));
+    }
+
+    /** Returns a call that is not linked. It has an obstacle once its ends are in different clusters. */
+    private Optional<Call> unlinked(Copy caller, CallRemarks.Unlinked call) {
         String from = caller.cluster();
-        String chosen = decision.choices().stream()
-                .filter(choice -> choice.component().equals(service.component().name()))
+        List<String> places = view.fold().decision(Objects.requireNonNullElse(call.application(), own.key())).stream()
+                .flatMap(decision -> decision.choices().stream())
+                .filter(choice -> call.providers().contains(choice.component()))
                 .map(Choice::cluster)
-                .findFirst()
-                .orElse(null);
-        LinkReport report = view.network().links(from).get(key);
-        Route route = Stream.ofNullable(report)
-                .flatMap(one -> one.routes().stream())
-                .filter(one -> one.service().equals(service.name()))
-                .findFirst()
-                .orElse(null);
-        String obstacle = chosen == null || chosen.equals(from) ? null : obstacle(caller, chosen, service, report);
-        if (route != null) {
-            return new Call(caller.component(), from, service.name(), route.cluster(), route.way(), obstacle);
-        }
-        return new Call(
-                caller.component(), from, service.name(), chosen, from.equals(chosen) ? Route.LOCAL : null, obstacle);
-    }
-
-    private @Nullable String obstacle(Copy caller, String to, ProvidedService service, @Nullable LinkReport report) {
-        String from = caller.cluster();
-        Optional<Way> way = ConnectivityDrivers.way(network(from), network(to), service);
-        if (way.isEmpty()) {
-            return "have no way to " + to + ": " + ConnectivityDrivers.whyNoWay(network(from), network(to));
-        }
-        Optional<String> policy = isolating(service.component(), to, Direction.Ingress)
-                .or(() -> spec.component(caller.component()).flatMap(own -> isolating(own, from, Direction.Egress)));
-        // implementations of cluster sets may apply the selectors of a policy across clusters
-        if (policy.isPresent() && way.get() != Way.CLUSTER_SET) {
-            return "are dropped by " + policy.get() + ", which admits only pods of that cluster: add an ipBlock to it";
-        }
-        LinkReport offered = view.network().links(to).get(key);
-        for (LinkReport one : Arrays.asList(report, offered)) {
-            if (one != null && one.problem() != null) {
-                return "are not linked: " + Texts.plain(one.problem());
-            }
-        }
-        ServiceEndpoints endpoints = offered == null ? null : offered.exports().get(service.name());
-        boolean unexposed = endpoints != null
-                && !endpoints.pods().isEmpty()
-                && endpoints.exposed().isEmpty();
-        return unexposed && way.get() == Way.LOAD_BALANCER
-                ? "wait for the load balancer of Service " + service.linkName() + " in " + to + " to get an address"
-                : null;
-    }
-
-    private Optional<String> isolating(ComponentSpec component, String cluster, Direction direction) {
-        List<ComponentSpec> neighbours = spec.components().stream()
-                .filter(one -> one.name().equals(component.name()) || decision.copy(one.name(), cluster) != null)
                 .toList();
-        return NetworkPolicies.isolating(component, neighbours, direction)
-                .map(name -> "NetworkPolicy " + Texts.plain(name) + " in " + cluster);
-    }
-
-    private ClusterNetwork network(String cluster) {
-        return ClusterNetwork.unknown(cluster).with(view.clusters().get(cluster));
+        if (places.contains(from)) {
+            return Optional.of(
+                    new Call(caller.component(), from, call.host(), from, Route.LOCAL + ", not linked", null, false));
+        }
+        if (places.isEmpty() && !call.providers().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Call(
+                caller.component(),
+                from,
+                call.host(),
+                places.isEmpty() ? null : places.get(0),
+                null,
+                "are not linked, because " + call.why(),
+                caller.state() == CopyState.Serving));
     }
 }

@@ -58,7 +58,11 @@ final class WaitReasons {
     private Optional<String> copy(String component, CopyStatus copy) {
         String where = component + " in " + copy.cluster();
         return switch (copy.state()) {
-            case Preparing -> Optional.of(where + " to become Available (" + copy.progress() + ").");
+            case Preparing ->
+                Optional.of(
+                        copy.seen() == CopyCondition.Available
+                                ? where + " to take over: " + reason(component, copy) + "."
+                                : where + " to become Available (" + copy.progress() + ").");
             case Stranded ->
                 Optional.of(where + " is out of reach: its replacement to serve, or its cluster to return.");
             case Draining -> Optional.of(where + " to finish what it still serves" + because(copy) + ".");
@@ -68,6 +72,15 @@ final class WaitReasons {
             case Serving -> serving(where, copy);
             case UNKNOWN -> Optional.empty();
         };
+    }
+
+    /** Returns why the lead lets an Available copy wait. */
+    private String reason(String component, CopyStatus copy) {
+        return view.fold()
+                .decision(application)
+                .map(decision -> decision.copy(component, copy.cluster()))
+                .map(decided -> Texts.plain(decided.reason()))
+                .orElse(copy.progress());
     }
 
     private static String because(CopyStatus copy) {

@@ -9,9 +9,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The hosts that manifests mention: in commands, variables, ConfigMaps and Secrets, and as backends of routes. A mention
+ * The hosts that manifests mention: in commands, variables, ConfigMaps and Secrets. A mention
  * is good evidence of a call. Its absence proves nothing, because an image may have a name built in.
  */
 public final class MentionedHosts {
@@ -28,18 +30,12 @@ public final class MentionedHosts {
     /** Names with the number after their colon. Such a text may also be an image with its tag. */
     private final Set<String> withPort = new HashSet<>();
 
-    private final Set<String> backends = new HashSet<>();
-
     public MentionedHosts(Collection<JsonNode> manifests) {
         for (JsonNode object : manifests) {
             switch (object.path("kind").asText()) {
                 case "ConfigMap" -> object.path("data").properties().forEach(e -> read(e.getKey(), e.getValue()));
                 case "Secret" -> readSecret(object);
-                case "Ingress" -> object.findValues("service").forEach(this::readBackend);
-                default -> {
-                    object.findValues("backendRefs").forEach(refs -> refs.forEach(this::readBackend));
-                    readContainers(object.path("spec"), false);
-                }
+                default -> readContainers(object.path("spec"), false);
             }
         }
     }
@@ -58,21 +54,17 @@ public final class MentionedHosts {
                 service);
     }
 
-    /** Whether an Ingress or a route of the Gateway API leads to a Service. */
-    public boolean leadsTo(JsonNode service) {
-        return backends.contains(service.at("/metadata/name").asText());
+    /** Returns what may be the namespaces of the hosts; the empty text stands for the manifests' own one. */
+    public Set<String> namespaces() {
+        return Stream.concat(hosts.stream(), withPort.stream())
+                .map(host -> host.replaceFirst("^[^.:]*\\.?", "").replaceFirst(":.*", ""))
+                .collect(Collectors.toSet());
     }
 
     private boolean has(String host, JsonNode service) {
         return hosts.contains(host)
                 || service.at("/spec/ports").findValuesAsText("port").stream()
                         .anyMatch(port -> withPort.contains(host + ":" + port));
-    }
-
-    private void readBackend(JsonNode backend) {
-        if (backend.path("kind").asText("Service").equals("Service") && !backend.has("namespace")) {
-            backends.add(backend.path("name").asText());
-        }
     }
 
     private void readSecret(JsonNode secret) {

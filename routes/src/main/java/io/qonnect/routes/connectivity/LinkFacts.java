@@ -2,6 +2,7 @@ package io.qonnect.routes.connectivity;
 
 import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.routes.connectivity.driver.ClusterNetwork;
+import java.util.List;
 
 /** Facts about an application and the clusters when its links are planned. */
 public interface LinkFacts {
@@ -12,4 +13,7 @@ public interface LinkFacts {
 
     /** Returns the endpoints that a cluster reports for a Service of the application. */
     ServiceEndpoints endpoints(String cluster, String service);
+
+    /** Returns the copies of other applications that call Services of this one. */
+    List<Guest> guests();
 }

@@ -54,7 +54,7 @@ public final class MissingWays {
         Set<Pair> calls = new HashSet<>();
         for (ComponentSpec consumer : spec.components()) {
             consumer.connectivity().stream()
-                    .flatMap(edge -> graph.servicesOf(edge.target()).stream())
+                    .flatMap(edge -> graph.service(edge.service()).stream())
                     .filter(service -> !service.isAlias() && graph.calls(consumer.name(), service))
                     .forEach(service -> calls.add(new Pair(consumer.name(), service.name())));
         }

@@ -75,9 +75,10 @@ public interface ClusterFacts {
     }
 
     /** Returns what the clusters report on links. */
-    default ReportedLinks links() {
-        return new ReportedLinks();
-    }
+    ReportedLinks links();
+
+    /** Whether the cluster is drained without waiting for its running Jobs. */
+    boolean forced(String cluster);
 
     /** Returns the round trip between two different clusters; null = unknown. */
     @Nullable

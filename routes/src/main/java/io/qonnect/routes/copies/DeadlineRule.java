@@ -28,6 +28,7 @@ final class DeadlineRule {
             if (copy.is(CopyState.Preparing)) {
                 String why = neverLasts(draft, before);
                 why = why == null ? late(draft, before) : why;
+                why = why == null ? withoutWay(draft, copy, before) : why;
                 if (why != null) {
                     draft.addFailure(copy.component, copy.cluster, why);
                     if (ApplicationFault.is(draft, copy)) {
@@ -36,6 +37,7 @@ final class DeadlineRule {
                 }
             } else if (isReplacement(draft, copy)) {
                 consumers(draft, copy);
+                callers(draft, copy, before);
             }
         }
         for (CopyDraft copy : draft.all()) {
@@ -74,6 +76,55 @@ final class DeadlineRule {
                     copy.become(CopyState.Retired, why);
                     draft.addCause(Cause.CopyReported, why);
                 });
+    }
+
+    /**
+     * Returns why an Available copy counts as failed for a way that it still lacks; null = it lacks none, or may wait.
+     * While the copy waits, its reason says for what.
+     */
+    private static @Nullable String withoutWay(DecisionDraft draft, CopyDraft copy, Copy before) {
+        boolean steady = draft.isTarget(copy)
+                && before.generation() == draft.input.wish().generation()
+                && draft.hasLasted(copy, draft.input.limits().steadyFor());
+        String missing = steady ? NewWayRule.missing(draft, copy).orElse(null) : null;
+        if (missing == null) {
+            return null;
+        }
+        if (isOverdue(draft, before)) {
+            return givenUp(copy, missing);
+        }
+        String waits = "Available, but " + missing;
+        if (!waits.equals(copy.reason)) {
+            copy.become(CopyState.Preparing, waits);
+            draft.addCause(Cause.CopyReported, copy.component + " in " + copy.cluster + " is " + waits);
+        }
+        return null;
+    }
+
+    /** Gives up a replacement to which its callers have not switched by the start deadline. */
+    private static void callers(DecisionDraft draft, CopyDraft replacement, Copy before) {
+        if (replacement.is(CopyState.Serving)
+                && before.state() == CopyState.Serving
+                && before.generation() == draft.input.wish().generation()
+                && draft.confirmed(replacement)) {
+            NewWayRule.notSwitched(draft, replacement)
+                    .filter(why -> isOverdue(draft, before))
+                    .ifPresent(why -> giveUp(draft, replacement, givenUp(replacement, why)));
+        }
+    }
+
+    /** Whether the start deadline of a copy is over. If not, schedules a planning step. */
+    private static boolean isOverdue(DecisionDraft draft, Copy copy) {
+        long now = draft.input.facts().nanos();
+        long over = draft.input.lateAt(copy);
+        if (now < over) {
+            draft.wakeAt(Math.min(over, now + draft.input.limits().progressDeadline()));
+        }
+        return now >= over;
+    }
+
+    private static String givenUp(CopyDraft copy, String missing) {
+        return "the move to " + copy.cluster + " was given up at its start deadline: " + missing;
     }
 
     private static @Nullable String neverLasts(DecisionDraft draft, Copy copy) {

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Copies in use are found like live objects by a garbage collector: starting from the copies that stay, along their
  * bindings. A consumer that was Available and has not yet reported its present bindings may still use any copy of its
- * providers, and a copy is in use while the cluster of a consumer reports a route to it. Chains and cycles of old copies that only use each other are retired together.
+ * providers, and a copy is in use while the cluster of a consumer reports a route to it, or no working route to
+ * its successor. Callers in other applications count like consumers. Chains and cycles of old copies that only use each other are retired together.
  */
 final class SuccessionRule {
     private final DecisionDraft draft;
@@ -105,6 +106,18 @@ final class SuccessionRule {
                 next.add(copy);
             }
         }
+        for (String cluster : NewWayRule.guestClusters(draft)) {
+            for (CopyDraft provider : calledFrom(cluster)) {
+                if (used.add(provider)) {
+                    next.add(provider);
+                }
+                if (succeeded(provider)) {
+                    // the loss of a cluster without copies of this application starts no planning step
+                    draft.wakeAt(
+                            draft.input.facts().nanos() + draft.input.limits().progressDeadline());
+                }
+            }
+        }
         while (!next.isEmpty()) {
             CopyDraft consumer = next.remove();
             if (draft.reachable(consumer)) {
@@ -129,12 +142,26 @@ final class SuccessionRule {
                 uses.add(copy);
             }
         }
-        for (Route route : draft.input.facts().routes(consumer.cluster, draft.input.application())) {
-            CopyDraft copy = draft.copy(route.component(), route.cluster());
-            if (copy != null && copy.is(CopyState.Serving)) {
-                uses.add(copy);
+        uses.addAll(calledFrom(consumer.cluster));
+        return uses;
+    }
+
+    /** Returns the serving copies that the links of a cluster lead to, or that its callers cannot do without yet. */
+    private Set<CopyDraft> calledFrom(String cluster) {
+        Set<CopyDraft> called = new LinkedHashSet<>();
+        for (Route route : draft.input.facts().routes(cluster, draft.input.application())) {
+            CopyDraft target = draft.targetCopy(route.component());
+            for (CopyDraft copy : draft.copiesOf(route.component())) {
+                if (copy.is(CopyState.Serving)
+                        && (copy.cluster.equals(route.cluster())
+                                || (target != null
+                                        && succeeded(copy)
+                                        && NewWayRule.needs(draft, cluster, copy, target)
+                                                .isPresent()))) {
+                    called.add(copy);
+                }
             }
         }
-        return uses;
+        return called;
     }
 }

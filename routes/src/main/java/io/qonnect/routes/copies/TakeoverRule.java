@@ -6,7 +6,8 @@ import io.qonnect.kb.report.CopyCondition;
 
 /**
  * Decides when a Preparing copy may serve: at once if no other copy of the component works. To replace a working copy,
- * it must first be Available without interruption for a while, because a program may start and crash a moment later.
+ * it must first be Available without interruption for a while, because a program may start and crash a moment later,
+ * and it must have the ways of that copy ({@link NewWayRule}).
  */
 final class TakeoverRule {
     private TakeoverRule() {}
@@ -15,7 +16,7 @@ final class TakeoverRule {
         boolean needed = draft.copiesOf(copy.component).stream().noneMatch(c -> c != copy && works(draft, c));
         boolean lasted = draft.isTarget(copy)
                 && draft.hasLasted(copy, draft.input.limits().steadyFor());
-        return needed || lasted;
+        return needed || (lasted && EntryRule.mayTakeOver(draft, copy) && NewWayRule.mayTakeOver(draft, copy));
     }
 
     /**
@@ -60,7 +61,7 @@ final class TakeoverRule {
      * Whether a copy answers requests: its last report at its stamp has ready pods, or it was Available before it got a
      * stamp that is not reported yet. A new leader trusts an old report until a newer one arrives.
      */
-    private static boolean works(DecisionDraft draft, CopyDraft copy) {
+    static boolean works(DecisionDraft draft, CopyDraft copy) {
         Copy before = copy.before;
         boolean serves = copy.is(CopyState.Serving) || copy.is(CopyState.Draining);
         if (before == null || copy.changed() || !serves || !draft.heard(copy) || !ClaimRule.hasData(draft, copy)) {

@@ -1,7 +1,5 @@
 package io.qonnect.routes.lead;
 
-import io.qonnect.kb.link.Route;
-import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
@@ -34,9 +32,6 @@ final class ClusterReports {
     private long sequence;
     final Map<ComponentKey, Entry> components = new HashMap<>();
     private int busy;
-
-    /** Where the cluster sends the calls of each application. */
-    final Map<AppKey, List<Route>> routes = new HashMap<>();
 
     /** Heartbeats of an agent that reaches its API server, since the agent started or the cluster was Lost. */
     private int beats;

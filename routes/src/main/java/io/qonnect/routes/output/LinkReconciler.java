@@ -14,6 +14,7 @@ import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.LinkReport;
 import io.qonnect.kb.report.NetworkReport;
 import io.qonnect.kb.report.Report;
+import io.qonnect.routes.connectivity.Guest;
 import io.qonnect.routes.connectivity.PeerPlanner;
 import io.qonnect.routes.connectivity.driver.ClusterNetwork;
 import java.util.ArrayDeque;
@@ -30,6 +31,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +60,12 @@ public final class LinkReconciler {
     /** Hashes of records that were sent and not yet read back, oldest first, by cluster and key. */
     private final Map<List<String>, Deque<String>> unread = new HashMap<>();
 
+    /** Applications whose decision was read before their wish. */
+    private final Set<AppKey> unreadWishes = new HashSet<>();
+    /** Applications with callers in others, whose links wait until those wishes are read. */
+    private final Set<AppKey> postponed = new HashSet<>();
+
+    private final GuestIndex guestIndex = new GuestIndex();
     private final TreeSet<AppKey> dirty = new TreeSet<>();
     private boolean peersDirty;
 
@@ -188,19 +197,39 @@ public final class LinkReconciler {
     private void links(AppKey key, List<LinkRecord> out) {
         LinkedApplication application = applications.getOrDefault(key, new LinkedApplication());
         List<Copy> copies = application.copies();
-        if (application.knowsItsWish() && copies.stream().allMatch(this::isKnown)) {
-            for (String cluster :
-                    clusters(Links.KEY + key, copies.stream().map(Copy::cluster).toList())) {
-                send(cluster, Links.KEY + key, application.links(cluster, this::network), out);
+        List<Guest> guests = new ArrayList<>();
+        boolean known = application.knowsItsWish() && copies.stream().allMatch(copy -> isKnown(application, copy));
+        if (application.isCalledByOthers() && !unreadWishes.isEmpty()) {
+            postponed.add(key); // one of those wishes may be the caller's
+            return;
+        }
+        for (AppKey caller : guestIndex.guestsOf(key)) {
+            LinkedApplication guest = applications.getOrDefault(caller, new LinkedApplication());
+            guests.addAll(guest.asGuest(caller, key));
+        }
+        List<String> needing = Stream.concat(
+                        copies.stream().map(Copy::cluster), guests.stream().map(Guest::cluster))
+                .toList();
+        for (String cluster : known ? clusters(Links.KEY + key, needing) : Set.<String>of()) {
+            if (!application.isOrphanedIn(cluster)) {
+                send(cluster, Links.KEY + key, application.links(cluster, this::network, guests), out);
             }
         }
     }
 
-    /** Whether the endpoints of a copy are known, or do not matter. */
-    private boolean isKnown(Copy copy) {
-        return caughtUp.contains(copy.cluster())
-                || copy.state() == CopyState.Stranded
-                || copy.state() == CopyState.Retired;
+    /**
+     * Whether the endpoints of a copy are known, or do not matter. Those of a Stranded copy matter until a replacement
+     * serves, unless its cluster was removed.
+     */
+    private boolean isKnown(LinkedApplication application, Copy copy) {
+        if (caughtUp.contains(copy.cluster()) || copy.state() == CopyState.Retired) {
+            return true;
+        }
+        return copy.state() == CopyState.Stranded
+                && (!networks.containsKey(copy.cluster())
+                        || application.copies().stream()
+                                .anyMatch(other -> other.component().equals(copy.component())
+                                        && other.state() == CopyState.Serving));
     }
 
     /** Returns the clusters that may need a record of a key, and those that have one. */
@@ -243,6 +272,16 @@ public final class LinkReconciler {
     private void change(AppKey key, Consumer<LinkedApplication> change) {
         LinkedApplication application = applications.computeIfAbsent(key, none -> new LinkedApplication());
         change.accept(application);
+        if (application.runsUnreadWish()) {
+            unreadWishes.add(key);
+        } else if (unreadWishes.remove(key) && unreadWishes.isEmpty()) {
+            dirty.addAll(postponed);
+            postponed.clear();
+        }
+        Set<AppKey> hosts = application.isOver() ? Set.of() : application.hosts();
+        guestIndex
+                .put(key, hosts.stream().filter(host -> !host.equals(key)).collect(Collectors.toSet()))
+                .forEach(dirty::add);
         if (application.isOver()) {
             applications.remove(key);
             dirty.remove(key);
@@ -257,6 +296,7 @@ public final class LinkReconciler {
         applications.forEach((key, application) -> {
             if (application.copies().stream().anyMatch(copy -> copy.cluster().equals(cluster))) {
                 dirty.add(key);
+                dirty.addAll(guestIndex.hostsOf(key));
             }
         });
     }

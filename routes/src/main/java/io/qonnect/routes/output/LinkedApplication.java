@@ -1,23 +1,30 @@
 package io.qonnect.routes.output;
 
 import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ForeignService;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.link.Links;
+import io.qonnect.kb.link.Route;
 import io.qonnect.kb.link.ServiceEndpoints;
+import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.LinkReport;
 import io.qonnect.routes.connectivity.CallGraph;
+import io.qonnect.routes.connectivity.Guest;
 import io.qonnect.routes.connectivity.LinkFacts;
 import io.qonnect.routes.connectivity.LinkPlanner;
+import io.qonnect.routes.connectivity.WayCheck;
 import io.qonnect.routes.connectivity.driver.ClusterNetwork;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The wishes, the newest decision and the reported endpoints of one application, as its links need them. */
@@ -79,22 +86,65 @@ final class LinkedApplication {
         return decision == null || newestWish >= decision.generation();
     }
 
+    /** Whether copies run by a wish that has not been read. */
+    boolean runsUnreadWish() {
+        return !knowsItsWish()
+                && copies().stream().anyMatch(copy -> copy.state().runs());
+    }
+
+    /** Whether a cluster reports a route for another application. */
+    boolean isCalledByOthers() {
+        return reports.values().stream()
+                .flatMap(report -> report.routes().stream())
+                .anyMatch(Route::foreign);
+    }
+
+    /** Whether the application is deleted in a way that leaves its objects in a cluster as they are. */
+    boolean isOrphanedIn(String cluster) {
+        return decision != null
+                && decision.objects().stream()
+                        .anyMatch(objects ->
+                                objects.orphaned() && objects.cluster().equals(cluster));
+    }
+
+    /** Returns the other applications whose Services a known wish names. */
+    Set<AppKey> hosts() {
+        return wishes.values().stream()
+                .flatMap(spec -> spec.components().stream())
+                .flatMap(component -> component.foreignServices().stream())
+                .map(ForeignService::application)
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the calls that the copies of this application, which has the key {@code own}, make to another one. */
+    List<Guest> asGuest(AppKey own, AppKey host) {
+        return (wishes.isEmpty() ? List.<Copy>of() : copies())
+                .stream()
+                        .flatMap(copy -> graph(copy.generation()).foreignServices(copy.component()).stream()
+                                .filter(service -> service.application().equals(host))
+                                .map(service -> new Guest(own, copy.cluster(), service.service())))
+                        .toList();
+    }
+
+    private CallGraph graph(long generation) {
+        // compaction may have removed the wish of an old copy; the next one is the closest to it
+        Map.Entry<Long, ApplicationSpec> next = wishes.ceilingEntry(generation);
+        Map.Entry<Long, ApplicationSpec> wish = next == null ? Objects.requireNonNull(wishes.lastEntry()) : next;
+        return graphs.computeIfAbsent(wish.getKey(), known -> new CallGraph(wish.getValue()));
+    }
+
     /** Returns the links of a cluster; empty = it needs none. */
-    Optional<Links> links(String cluster, Function<String, ClusterNetwork> networks) {
+    Optional<Links> links(String cluster, Function<String, ClusterNetwork> networks, List<Guest> guests) {
         Decision now = decision;
-        if (now == null
-                || wishes.isEmpty()
-                || copies().stream().noneMatch(copy -> copy.cluster().equals(cluster))) {
+        boolean concerned = copies().stream().anyMatch(copy -> copy.cluster().equals(cluster))
+                || guests.stream().anyMatch(guest -> guest.cluster().equals(cluster));
+        if (now == null || wishes.isEmpty() || !concerned) {
             return Optional.empty();
         }
         return LinkPlanner.plan(now, cluster, new LinkFacts() {
             @Override
             public CallGraph calls(long generation) {
-                // compaction may have removed the wish of an old copy; the next one is the closest to it
-                Map.Entry<Long, ApplicationSpec> next = wishes.ceilingEntry(generation);
-                Map.Entry<Long, ApplicationSpec> wish =
-                        next == null ? Objects.requireNonNull(wishes.lastEntry()) : next;
-                return graphs.computeIfAbsent(wish.getKey(), known -> new CallGraph(wish.getValue()));
+                return graph(generation);
             }
 
             @Override
@@ -104,10 +154,12 @@ final class LinkedApplication {
 
             @Override
             public ServiceEndpoints endpoints(String name, String service) {
-                LinkReport report = reports.get(name);
-                return report == null
-                        ? ServiceEndpoints.NONE
-                        : report.exports().getOrDefault(service, ServiceEndpoints.NONE);
+                return new WayCheck(reports, networks).endpoints(name, service);
+            }
+
+            @Override
+            public List<Guest> guests() {
+                return guests;
             }
         });
     }

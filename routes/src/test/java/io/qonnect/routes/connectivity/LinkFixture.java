@@ -26,6 +26,10 @@ import org.jspecify.annotations.Nullable;
 public final class LinkFixture implements LinkFacts {
     private final Map<String, ClusterNetwork> networks = new TreeMap<>();
     private final Map<String, ServiceEndpoints> endpoints = new TreeMap<>();
+    final List<Guest> guests = new ArrayList<>();
+    /** The wish of generation 0, which a copy runs if its state is followed by {@code /old}. */
+    private @Nullable CallGraph old;
+
     private CallGraph calls =
             new CallGraph(new SpecBuilder().components(Bookinfo.unconnected()).build());
 
@@ -34,11 +38,11 @@ public final class LinkFixture implements LinkFacts {
         ObjectNode decision = Json.mapper().valueToTree(Bookinfo.decision());
         Map<String, String> chosen = new TreeMap<>();
         for (String copy : copies) {
-            String[] parts = copy.split("[@:]", -1);
+            String[] parts = copy.replace("/old", "").split("[@:]", -1);
             chosen.put(parts[0], parts[1]);
             ObjectNode written = decision.withArray("copies").addObject();
             written.put("component", parts[0]).put("cluster", parts[1]).put("state", parts[2]);
-            written.put("generation", 1)
+            written.put("generation", copy.endsWith("/old") ? 0 : 1)
                     .put("reason", "")
                     .put("claims", parts.length > 3)
                     .set("stamp", Json.mapper().valueToTree(new Stamp(5, 1)));
@@ -70,6 +74,12 @@ public final class LinkFixture implements LinkFacts {
 
     void wish(ComponentSpec... components) {
         calls = new CallGraph(new SpecBuilder().components(List.of(components)).build());
+    }
+
+    /** Replaces the wish, and keeps the present one for old copies. */
+    void nextWish(ComponentSpec... components) {
+        old = calls;
+        wish(components);
     }
 
     void reports(String cluster, String service, ServiceEndpoints reported) {
@@ -114,7 +124,7 @@ public final class LinkFixture implements LinkFacts {
 
     @Override
     public CallGraph calls(long generation) {
-        return calls;
+        return generation == 0 && old != null ? old : calls;
     }
 
     @Override
@@ -125,5 +135,10 @@ public final class LinkFixture implements LinkFacts {
     @Override
     public ServiceEndpoints endpoints(String cluster, String service) {
         return endpoints.getOrDefault(cluster + "/" + service, ServiceEndpoints.NONE);
+    }
+
+    @Override
+    public List<Guest> guests() {
+        return guests;
     }
 }

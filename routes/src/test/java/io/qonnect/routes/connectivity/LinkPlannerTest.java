@@ -144,9 +144,36 @@ class LinkPlannerTest {
     }
 
     @Test
-    void dropsLostEndpointAndKeepsService() {
-        assertThat(names(world.links("a", CALLER, "reviews@b:Stranded"))).containsExactly("Service/reviews");
+    void keepsEndpointsOfSilentClusterUntilAnotherCopyHasSome() {
+        assertThat(addresses(world.links("a", CALLER, "reviews@b:Stranded"))).containsExactly("10.2.0.5:9080");
+        assertThat(addresses(world.links("a", CALLER, "reviews@b:Stranded:claims")))
+                .containsExactly("10.2.0.5:9080");
         assertThat(addresses(world.links("a", CALLER, "reviews@b:Stranded", "reviews@c:Preparing")))
+                .containsExactly("10.3.0.5:9080");
+
+        world.reports("c", "reviews", ServiceEndpoints.NONE);
+        assertThat(addresses(world.links("a", CALLER, "reviews@b:Stranded", "reviews@c:Preparing")))
+                .containsExactly("10.2.0.5:9080");
+    }
+
+    @Test
+    void marksRouteWithoutEndpoints() {
+        world.reports("b", "reviews", ServiceEndpoints.NONE);
+
+        assertThat(world.links("a", CALLER, "reviews@b:Serving").routes())
+                .extracting(Route::empty)
+                .containsExactly(true);
+        assertThat(world.links("b", "productpage@b:Serving", "reviews@b:Serving")
+                        .routes())
+                .extracting(Route::empty)
+                .containsOnly(false);
+    }
+
+    @Test
+    void leadsToPreparingCopyIfNoOtherIsReached() {
+        world.cluster("b", Driver.SERVICE, "island", null, null);
+
+        assertThat(addresses(world.links("a", CALLER, "reviews@b:Serving", "reviews@c:Preparing")))
                 .containsExactly("10.3.0.5:9080");
     }
 

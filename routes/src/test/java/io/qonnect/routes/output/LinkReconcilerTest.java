@@ -4,11 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.ForeignService;
+import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.link.Connectivity;
+import io.qonnect.kb.link.Route;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.LinkReport;
 import io.qonnect.kb.report.Report;
@@ -155,5 +161,66 @@ class LinkReconcilerTest {
         links.decision(LinkFixture.decision("productpage@b:Serving", "reviews@b:Serving"));
 
         assertThat(next()).extracting(LinkReconcilerTest::text).contains("a tombstone");
+    }
+
+    @Test
+    void waitsForLastReportOfSilentClusterInNewTerm() {
+        readBack(next());
+        links.decision(LinkFixture.decision("productpage@a:Serving", "reviews@b:Stranded"));
+        links.termStarts();
+        links.forgotten("b", Bookinfo.KEY);
+        links.caughtUp("a");
+
+        assertThat(next()).isEmpty();
+    }
+
+    /** Lets the application shop, which calls reviews, run in a. */
+    private Wish shopCallsReviews() {
+        AppKey shop = AppKey.parse("shop");
+        links.decision(LinkFixture.decision("reviews@b:Serving"));
+        ObjectNode decision = Json.mapper().valueToTree(LinkFixture.decision("till@a:Serving"));
+        decision.put("application", shop.toString());
+        links.decision(Json.tryRead(Json.bytes(decision), Decision.class).orElseThrow());
+        return new SpecBuilder()
+                .component(Bookinfo.component("till", Tier.fog)
+                        .withForeignServices(List.of(new ForeignService(Bookinfo.KEY, "reviews"))))
+                .wish(shop, 1);
+    }
+
+    @Test
+    void linksClusterOfAnotherApplicationWhileThatCalls() {
+        Wish shop = shopCallsReviews();
+        readBack(next());
+
+        links.wish(shop);
+        List<LinkRecord> linked = next();
+        assertThat(linked)
+                .extracting(LinkReconcilerTest::text)
+                .anyMatch(text -> text.startsWith("a ") && text.contains("10.2.0.5"));
+
+        readBack(linked);
+        links.wish(new SpecBuilder()
+                .component(Bookinfo.component("till", Tier.fog))
+                .wish(shop.application(), 2));
+        ObjectNode next = Json.mapper().valueToTree(LinkFixture.decision("till@a:Serving"));
+        next.put("application", "shop/shop").put("generation", 2);
+        ((ObjectNode) next.at("/copies/0")).put("generation", 2);
+        links.decision(Json.tryRead(Json.bytes(next), Decision.class).orElseThrow());
+        assertThat(next()).extracting(LinkReconcilerTest::text).containsExactly("a tombstone", "b tombstone");
+    }
+
+    @Test
+    void keepsLinksOfAnotherApplicationWhoseWishIsUnread() {
+        links.tail("a", KEY, "{}".getBytes(StandardCharsets.UTF_8));
+        Route route = new Route("reviews", "reviews", "b", "pod addresses", false, true);
+        links.report("a", Report.of("i", 3, new LinkReport(Bookinfo.KEY, List.of(route), Map.of(), null)));
+        Wish shop = shopCallsReviews();
+        assertThat(next()).isEmpty();
+
+        links.wish(shop);
+        assertThat(next())
+                .extracting(LinkReconcilerTest::text)
+                .hasSize(2)
+                .noneMatch(text -> text.endsWith("tombstone"));
     }
 }
