@@ -10,6 +10,8 @@ public enum AppState {
     Placing,
     /** A component changes its cluster or its spec. It keeps serving meanwhile, unless it is exclusive. */
     Moving,
+    /** A component serves, but its move or roll-out makes no progress, or some of its pods fail; a reason is shown. */
+    Stalled,
     /** The cluster of a component is lost, and a replacement is being started. */
     FailingOver,
     /** No cluster can take a component now. */

@@ -50,6 +50,7 @@ public record AppStatus(
             AppState.FailingOver,
             AppState.Pending,
             AppState.NotAvailable,
+            AppState.Stalled,
             AppState.Accepted,
             AppState.Placing,
             AppState.Moving,
