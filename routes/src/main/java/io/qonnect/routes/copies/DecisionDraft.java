@@ -9,6 +9,7 @@ import io.qonnect.kb.decision.Kept;
 import io.qonnect.kb.decision.Pending;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.routes.connectivity.CallGraph;
 import io.qonnect.routes.selection.RemainingCapacity;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -61,6 +62,7 @@ final class DecisionDraft {
     private final TreeSet<String> silences = new TreeSet<>();
     private final TreeSet<String> mayStay = new TreeSet<>();
     private final Set<MoveReason> turns = EnumSet.noneOf(MoveReason.class);
+    private @Nullable CallGraph calls;
     private long wake = Long.MAX_VALUE;
 
     /** Capacity of the clusters, minus what this step has assigned already. */
@@ -102,6 +104,14 @@ final class DecisionDraft {
     void put(CopyDraft copy) {
         kept.remove(place(copy.component, copy.cluster));
         copies.computeIfAbsent(copy.component, c -> new TreeMap<>()).put(copy.cluster, copy);
+    }
+
+    /** Returns who calls what in the newest wish. */
+    CallGraph calls() {
+        if (calls == null) {
+            calls = new CallGraph(input.spec());
+        }
+        return calls;
     }
 
     void forget(CopyDraft copy) {
