@@ -2,20 +2,26 @@ package io.qonnect.telemetry;
 
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanBuilder;
-import io.opentelemetry.api.trace.SpanContext;
-import io.opentelemetry.api.trace.TraceFlags;
-import io.opentelemetry.api.trace.TraceState;
 import io.opentelemetry.api.trace.Tracer;
+import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
 import io.opentelemetry.context.Context;
+import io.opentelemetry.context.propagation.TextMapGetter;
 import io.opentelemetry.sdk.autoconfigure.AutoConfiguredOpenTelemetrySdk;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Sends spans by OTLP over HTTP, in the background and once more when the process ends. */
 final class SpanRecorder {
+    private static final String TRACEPARENT = "traceparent";
+    private static final String TRACESTATE = "tracestate";
+
+    /** The {@code tracestate} that a process without an endpoint gives to a trace that it begins. */
+    private static final String UNRECORDED = " qonnect=unrecorded";
+
     private final Tracer tracer;
 
     /** @param environment has OpenTelemetry's own variables, which override the defaults here */
@@ -45,24 +51,37 @@ final class SpanRecorder {
         attributes.forEach((key, value) -> builder.setAttribute("qonnect." + key, value));
         Span span = builder.startSpan();
         span.end(Instant.now());
-        SpanContext own = span.getSpanContext();
-        return own.isValid()
-                ? String.join(
-                        "-",
-                        "00",
-                        own.getTraceId(),
-                        own.getSpanId(),
-                        own.getTraceFlags().asHex())
-                : parent;
+        Map<String, String> headers = new HashMap<>();
+        W3CTraceContextPropagator.getInstance()
+                .inject(Context.root().with(span), headers, (ignored, header, value) -> headers.put(header, value));
+        String traceparent = headers.get(TRACEPARENT);
+        String state = headers.get(TRACESTATE);
+        return traceparent == null ? parent : state == null ? traceparent : traceparent + " " + state;
     }
 
-    private static Context context(@Nullable String traceparent) {
-        if (traceparent == null) {
+    /** Returns the parent of a span. A trace without a span is no parent, so the sampler decides as for a root. */
+    private static Context context(@Nullable String trace) {
+        if (trace == null || trace.endsWith(UNRECORDED)) {
             return Context.root();
         }
-        String[] parts = traceparent.split("-", -1);
-        return Context.root()
-                .with(Span.wrap(SpanContext.createFromRemoteParent(
-                        parts[1], parts[2], TraceFlags.fromHex(parts[3], 0), TraceState.getDefault())));
+        return W3CTraceContextPropagator.getInstance().extract(Context.root(), trace, new TraceGetter());
+    }
+
+    /** Reads the two headers from a trace in the form that {@link Traces#span} takes. */
+    private static final class TraceGetter implements TextMapGetter<String> {
+        private static final List<String> HEADERS = List.of(TRACEPARENT, TRACESTATE);
+
+        @Override
+        @SuppressWarnings("deprecation") // still part of the interface
+        public Iterable<String> keys(String trace) {
+            return HEADERS;
+        }
+
+        @Override
+        public @Nullable String get(@Nullable String trace, String header) {
+            String[] values = trace == null ? new String[0] : trace.split(" ", 2);
+            int index = HEADERS.indexOf(header);
+            return index >= 0 && index < values.length ? values[index] : null;
+        }
     }
 }

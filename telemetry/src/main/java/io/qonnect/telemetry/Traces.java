@@ -37,8 +37,8 @@ public final class Traces {
     /**
      * Records a step that ends now.
      *
-     * @param parent {@code traceparent} of the record that caused the step; null = a new trace begins
-     * @return {@code traceparent} for the records that the step writes; without an endpoint that is the parent
+     * @param parent {@code traceparent} of the record that caused the step, then a space and its {@code tracestate} if it has one; null = a new trace begins
+     * @return the same for the records that the step writes; without an endpoint that is the parent
      */
     public static @Nullable String span(
             String name, @Nullable String parent, Instant begun, Map<String, String> attributes) {

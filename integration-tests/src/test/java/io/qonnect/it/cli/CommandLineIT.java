@@ -90,7 +90,7 @@ class CommandLineIT {
                         + " = generation " + record.offset() + "\n");
         assertThat(record.key()).isEqualTo("bookinfo/bookinfo");
         assertThat(header(record, "ce_type")).isEqualTo("io.qonnect.spec.v1");
-        assertThat(header(record, "traceparent")).matches("00-[0-9a-f]{32}-[0-9a-f]{16}-01");
+        assertThat(header(record, "traceparent")).matches("00-[0-9a-f]{32}-[0-9a-f]{16}-00");
         assertThat(ApplicationReader.read(record.value().getBytes(StandardCharsets.UTF_8))
                         .isOk())
                 .isTrue();

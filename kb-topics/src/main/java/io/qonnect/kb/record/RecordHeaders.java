@@ -7,14 +7,26 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
 
-/** CloudEvents headers in Kafka's binary mode, and the W3C {@code traceparent} that is carried through every hop. */
+/**
+ * CloudEvents headers in Kafka's binary mode, and the W3C trace context that is carried through every hop. Within a process
+ * a trace is one string: the {@code traceparent}, then a space and the {@code tracestate} if there is one.
+ */
 public final class RecordHeaders {
     public static final String TRACEPARENT = "traceparent";
+
+    private static final String TRACESTATE = "tracestate";
+
+    /** The {@code tracestate} of a trace without a span. The first process that records spans begins its own trace instead. */
+    private static final String UNRECORDED = "qonnect=unrecorded";
+
+    /** Printable characters, up to the length that W3C Trace Context asks everybody to pass on. */
+    private static final Pattern STATE = Pattern.compile("[ -~]{1,512}");
 
     /** CloudEvents extension with the {@link ProductVersion} of the writer. */
     private static final String VERSION = "ce_qonnectversion";
@@ -29,12 +41,11 @@ public final class RecordHeaders {
      *
      * @param type such as {@code io.qonnect.decision.v1}
      * @param source the process that writes it, such as {@code lead-1}
-     * @param id unique within the source
+     * @param id unique within the source, also over its restarts
      * @param time when it happened
-     * @param traceparent carried from the record that caused it; null = a new trace begins
+     * @param trace carried from the record that caused it; null = a new trace begins
      */
-    public static Map<String, String> of(
-            String type, String source, String id, Instant time, @Nullable String traceparent) {
+    public static Map<String, String> of(String type, String source, String id, Instant time, @Nullable String trace) {
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put("ce_specversion", "1.0");
         headers.put("ce_type", type);
@@ -43,7 +54,11 @@ public final class RecordHeaders {
         headers.put("ce_time", time.toString());
         headers.put(VERSION, ProductVersion.CURRENT);
         headers.put("content-type", "application/json");
-        headers.put(TRACEPARENT, traceparent == null ? newTrace() : traceparent);
+        String[] context = (trace == null ? newTrace() : trace).split(" ", 2);
+        headers.put(TRACEPARENT, context[0]);
+        if (context.length > 1) {
+            headers.put(TRACESTATE, context[1]);
+        }
         return headers;
     }
 
@@ -59,7 +74,21 @@ public final class RecordHeaders {
             return Optional.empty();
         }
         String text = new String(header.value(), StandardCharsets.US_ASCII);
-        return TRACE.matcher(text).matches() ? Optional.of(text) : Optional.empty();
+        if (!TRACE.matcher(text).matches()) {
+            return Optional.empty();
+        }
+        String state = traceState(headers);
+        return Optional.of(STATE.matcher(state).matches() ? text + " " + state : text);
+    }
+
+    private static String traceState(Headers headers) {
+        StringJoiner state = new StringJoiner(",");
+        for (Header header : headers.headers(TRACESTATE)) {
+            if (header.value() != null) {
+                state.add(new String(header.value(), StandardCharsets.US_ASCII));
+            }
+        }
+        return state.toString();
     }
 
     /** The version of QONNECT that wrote a record; empty for other writers and for versions that did not say it. */
@@ -69,11 +98,11 @@ public final class RecordHeaders {
                 .map(value -> new String(value, StandardCharsets.US_ASCII));
     }
 
-    /** A new sampled trace. */
+    /** A new trace that has no span and is not sampled. Its id still ties the records of one cause together. */
     public static String newTrace() {
         byte[] bytes = new byte[24];
         RANDOM.nextBytes(bytes);
         HexFormat hex = HexFormat.of();
-        return "00-" + hex.formatHex(bytes, 0, 16) + "-" + hex.formatHex(bytes, 16, 24) + "-01";
+        return "00-" + hex.formatHex(bytes, 0, 16) + "-" + hex.formatHex(bytes, 16, 24) + "-00 " + UNRECORDED;
     }
 }

@@ -6,6 +6,7 @@ import io.qonnect.routes.output.OutgoingRecord;
 import io.qonnect.routes.output.OutputRecord;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.UUID;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Message;
 import org.apache.camel.component.kafka.KafkaConstants;
@@ -24,7 +25,9 @@ final class OutgoingMessages {
         byte[] value = outgoing.value();
         message.setBody(value);
         String cluster = outgoing.cluster();
-        RecordHeaders.of(outgoing.type(), source, outgoing.id(), Instant.now(), outgoing.trace())
+        // one decision gives records for several topics, and links may return to an earlier content
+        String id = outgoing.id() + "/" + UUID.randomUUID();
+        RecordHeaders.of(outgoing.type(), source, id, Instant.now(), outgoing.trace())
                 .forEach((name, text) -> message.setHeader(name, text.getBytes(StandardCharsets.UTF_8)));
         message.setHeader(KafkaConstants.KEY, outgoing.recordKey().getBytes(StandardCharsets.UTF_8));
         message.setHeader(

@@ -7,10 +7,10 @@ import io.qonnect.kb.topic.Topics;
 import io.qonnect.routes.process.Adapters;
 import java.time.Duration;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -32,7 +32,7 @@ public final class KafkaOutbox implements Adapters.Outbox, AutoCloseable {
 
     private final String source;
     private final KafkaProducer<byte[], byte[]> producer;
-    private final AtomicLong sent = new AtomicLong();
+
     private final ThreadPoolExecutor thread = new ThreadPoolExecutor(
             1,
             1,
@@ -80,8 +80,8 @@ public final class KafkaOutbox implements Adapters.Outbox, AutoCloseable {
                 null));
     }
 
-    private String id() {
-        return ProcessHandle.current().pid() + "." + sent.incrementAndGet();
+    private static String id() {
+        return UUID.randomUUID().toString();
     }
 
     private void send(Supplier<ProducerRecord<byte[], byte[]>> record) {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param nanos monotonic time of this process ({@code System.nanoTime()}); never decreases
  * @param at wall-clock time of this process; for display only, no decision depends on it
- * @param trace {@code traceparent} of the record; null = the record has none, or the input is not a record
+ * @param trace trace context of the record; null = the record has none, or the input is not a record
  */
 public record Arrival(long nanos, Instant at, @Nullable String trace) {
     public Arrival(long nanos, Instant at) {

@@ -14,7 +14,7 @@ public sealed interface OutputRecord permits OutgoingRecord, LinkRecord {
     /** Returns the CloudEvents type. */
     String type();
 
-    /** Returns the CloudEvents id. */
+    /** Returns the readable start of the CloudEvents id, which other records may share. */
     String id();
 
     /** Returns the encoded value; null = tombstone. */

@@ -1,0 +1,24 @@
+package io.qonnect.routes.camel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.routes.output.LinkRecord;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
+import org.apache.camel.CamelContext;
+import org.apache.camel.impl.DefaultCamelContext;
+import org.junit.jupiter.api.Test;
+
+class OutgoingMessagesTest {
+    @Test
+    void givesEqualRecordsForSeveralClustersTheirOwnIds() throws IOException {
+
+        try (DefaultCamelContext camel = new DefaultCamelContext()) {
+            assertThat(Stream.of("edge", "fog")
+                            .map(cluster -> OutgoingMessages.of(
+                                    camel, new LinkRecord(cluster, "links:shop/shop", null), "lead-1"))
+                            .map(message -> new String((byte[]) message.getHeader("ce_id"), StandardCharsets.UTF_8)))
+                    .doesNotHaveDuplicates();
+        }
+    }
+}
