@@ -22,3 +22,16 @@ jobs:
       - uses: actions/setup-java@v5.0.0
         with: {distribution: temurin, java-version: '17', cache: maven}
       - run: .ci/run ${{ (inputs.all || github.event_name == 'schedule') && '-Pslow' || '' }}
+
+  # Other seeds each night. The log names their range, and the command that replays each violation.
+  simulate:
+    if: github.event_name == 'schedule'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v5.0.0
+        with: {persist-credentials: false}
+      - uses: actions/setup-java@v5.0.0
+        with: {distribution: temurin, java-version: '17', cache: maven}
+      - run: ./qonnect simulate --seeds random:5000
+      - run: ./qonnect simulate --mutants

@@ -37,6 +37,7 @@ final class CampaignSimulator {
                 report.add(outcome);
                 return replayed(outcome, console);
             }
+            console.say("Running the seeds " + wanted.seeds() + ".");
             Run run = new Run(wanted, profile, console, report);
             new Campaign(
                             wanted.seeds().from(),

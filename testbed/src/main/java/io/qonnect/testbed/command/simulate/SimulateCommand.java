@@ -17,6 +17,7 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  qonnect simulate --seeds 1..300",
             "  qonnect simulate --seeds 1..100000 --stop-on-first --report seeds.jsonl",
+            "  qonnect simulate --seeds random:1000",
             "  qonnect simulate --replay 26",
             "  qonnect simulate --mutants"
         })
@@ -28,7 +29,7 @@ public final class SimulateCommand extends LaboratoryCommand.Simulate {
             names = "--seeds",
             paramLabel = "FROM..TO",
             converter = SeedRange.Converter.class,
-            description = "Seeds to run; default 1..100.")
+            description = "Seeds to run, or random:COUNT for that many from a random start; default 1..100.")
     @Nullable
     SeedRange seeds;
 

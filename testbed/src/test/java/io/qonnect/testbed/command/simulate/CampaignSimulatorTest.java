@@ -41,6 +41,7 @@ class CampaignSimulatorTest {
         Path report = folder.resolve("seeds.jsonl");
         assertThat(run("simulate", "--seeds", "1..2", "--report", report.toString()))
                 .isEqualTo(ExitCode.OK);
+        assertThat(err.toString()).contains("Running the seeds 1..2.");
         assertThat(out.toString()).contains("PATH").contains("2 of 2 seeds").contains("Never reached: ");
         Set<Long> seeds = new TreeSet<>();
         for (String line : Files.readAllLines(report)) {

@@ -8,6 +8,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,6 +23,7 @@ class SimulateCommandTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             --seeds 5..1             | "5..1" is no range of seeds; write FROM..TO, as 1..300, or one number
+            --seeds random:0         | "random:0" is no range of seeds
             --seeds x                | "x" is no range of seeds
             --seeds 1 --replay 7     | --replay runs one seed alone; leave out --seeds.
             --replay -1              | --replay is -1; a seed is 0 or above.
@@ -34,5 +36,14 @@ class SimulateCommandTest {
         args.addAll(List.of(options.split(" ")));
         assertThat(run(args.toArray(String[]::new))).isEqualTo(ExitCode.USAGE);
         assertThat(err.toString()).contains(expected);
+    }
+
+    @Test
+    void startsRandomRangesAtOtherSeeds() {
+        SeedRange first = new SeedRange.Converter().convert("random:300");
+
+        assertThat(first.count()).isEqualTo(300);
+        assertThat(new SeedRange.Converter().convert("random:300")).isNotEqualTo(first);
+        assertThat(new SeedRange.Converter().convert(first.toString())).isEqualTo(first);
     }
 }
