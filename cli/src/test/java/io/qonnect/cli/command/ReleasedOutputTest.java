@@ -12,6 +12,9 @@ import io.qonnect.cli.view.Listings;
 import io.qonnect.cli.view.TopicRecord;
 import io.qonnect.cli.view.View;
 import io.qonnect.kb.command.Command;
+import io.qonnect.kb.fixture.TopicDump;
+import io.qonnect.kb.link.Links;
+import io.qonnect.kb.link.Peers;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
@@ -57,9 +60,20 @@ class ReleasedOutputTest {
         for (TopicRecord record : records(release)) {
             view.accept(record);
             byte[] value = record.value();
-            if (value != null && Topics.clusterOfCommands(record.topic()).isPresent()) {
+            String key = record.key();
+            if (value == null
+                    || key == null
+                    || Topics.clusterOfCommands(record.topic()).isEmpty()) {
+                continue;
+            }
+            if (key.equals(Peers.KEY)) {
+                assertThat(Json.tryRead(value, Peers.class)).isPresent();
+            } else if (key.startsWith(Links.KEY)) {
+                assertThat(Links.KEY + Json.read(value, Links.class).application())
+                        .isEqualTo(key);
+            } else {
                 assertThat(Json.read(value, Command.class).component().toString())
-                        .isEqualTo(record.key());
+                        .isEqualTo(key);
             }
         }
         assertThat(view.unreadable()).isZero();
@@ -88,8 +102,11 @@ class ReleasedOutputTest {
     /** Reads the topics that {@code get} reads, and returns how its output differs from that of the release. */
     private static List<String> differences(Path release, What what, Listing<?> listing) throws IOException {
         View view = new View();
-        records(release).stream()
-                .map(ReleasedOutputTest::answerCommand)
+        List<TopicRecord> records = records(release);
+        boolean reported =
+                records.stream().anyMatch(record -> String.valueOf(record.key()).startsWith(Report.COMPONENT_KEY));
+        records.stream()
+                .map(record -> reported ? record : answerCommand(record))
                 .filter(record -> what.parts().stream().anyMatch(part -> part.has(record.topic())))
                 .forEach(view::accept);
         List<Object> items = listing.items().apply(view).stream()
@@ -103,8 +120,7 @@ class ReleasedOutputTest {
     }
 
     /**
-     * Replaces a command by the report of an agent that has carried it out, because the stored topics of reports have
-     * only heartbeats. {@code RecordGoldenTest} holds the format of reports.
+     * Replaces a command by the report of an agent that has carried it out, for a release whose stored reports are only heartbeats. {@code RecordGoldenTest} holds the format of reports.
      */
     private static TopicRecord answerCommand(TopicRecord record) {
         Optional<String> cluster = Topics.clusterOfCommands(record.topic());
@@ -146,11 +162,10 @@ class ReleasedOutputTest {
         }
     }
 
-    /** Reads the output of {@code kcat -J}. The stored partition of profiles stands for the first: all are equal. */
-    private static List<TopicRecord> records(Path release) throws IOException {
+    /** Reads the output of {@code kcat -J}. All partitions of profiles are equal, so each stands for the first. */
+    static List<TopicRecord> records(Path release) throws IOException {
         List<TopicRecord> records = new ArrayList<>();
-        for (String line : Files.readAllLines(release.resolve("topics.jsonl"))) {
-            JsonNode record = Json.mapper().readTree(line);
+        for (JsonNode record : TopicDump.read(release)) {
             String value = record.path("payload").textValue();
             String topic = record.get("topic").asText();
             records.add(new TopicRecord(

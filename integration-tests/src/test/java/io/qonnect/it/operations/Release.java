@@ -3,13 +3,15 @@ package io.qonnect.it.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.fixture.TopicDump;
+import io.qonnect.kb.link.Links;
 import io.qonnect.kb.record.Json;
+import io.qonnect.kb.record.ProductVersion;
 import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.process.Proc;
 import io.qonnect.testbed.process.ProcSpec;
 import io.qonnect.testbed.tools.Tools;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,18 +27,19 @@ import java.util.stream.Stream;
 public record Release(Path folder) {
     private static final Duration BUILD_TIME = Duration.ofMinutes(20);
 
+    /** Returns all releases, or the one that {@code -Dqonnect.release} names. */
     public static List<Release> all() throws IOException {
         try (Stream<Path> folders = Files.list(Path.of("../cli/src/test/released"))) {
-            return folders.sorted().map(Release::new).toList();
+            return folders.sorted()
+                    .map(Release::new)
+                    .filter(release -> release.toString().startsWith(System.getProperty("qonnect.release", "")))
+                    .toList();
         }
     }
 
     /** Returns the records of its topics, as {@code kcat -J} prints them. */
     List<JsonNode> records() throws IOException {
-        return Files.readAllLines(folder.resolve("topics.jsonl")).stream()
-                .map(line -> Json.tryRead(line.getBytes(StandardCharsets.UTF_8), JsonNode.class)
-                        .orElseThrow())
-                .toList();
+        return TopicDump.read(folder);
     }
 
     /** Returns the items that its {@code get} printed for these topics. */
@@ -44,6 +47,22 @@ public record Release(Path folder) {
         return Json.mapper()
                 .readTree(folder.resolve("get-" + what + ".json").toFile())
                 .path("items");
+    }
+
+    /** Returns what its {@code backup} wrote. The first release has no such file. */
+    Path backup() {
+        return folder.resolve("backup.jsonl");
+    }
+
+    /** Whether the release links Services between clusters. Its topics then hold links. */
+    public boolean hasLinks() throws IOException {
+        return records().stream().anyMatch(record -> record.path("key").asText().startsWith(Links.KEY));
+    }
+
+    /** Whether its records carry the version number of this build, so that {@code doctor} cannot tell the two apart. */
+    boolean hasPresentVersion() throws IOException {
+        return records().stream()
+                .anyMatch(record -> record.path("headers").toString().contains('"' + ProductVersion.CURRENT + '"'));
     }
 
     /** Builds its processes from the history of the repository, unless they are in the cache. */

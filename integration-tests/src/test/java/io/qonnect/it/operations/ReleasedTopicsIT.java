@@ -39,15 +39,16 @@ class ReleasedTopicsIT {
     @MethodSource("io.qonnect.it.operations.Release#all")
     void showsTheSameAndMovesNothing(Release release) throws Exception {
         List<JsonNode> records = release.records();
+        int members = release.shown("clusters").size();
         try (Broker broker = Broker.start("broker", folder.resolve("broker"), false)) {
             KnowledgeBase.prepare(
                     broker.access(),
-                    PaperCluster.first(9).stream()
+                    PaperCluster.first(members).stream()
                             .map(PaperCluster::registration)
                             .toList());
             write(broker, records);
             try (Federation federation = Federation.start(
-                    Operator.simulated(folder, 9).withLeads(0).withStreams(0),
+                    Operator.simulated(folder, members).withLeads(0).withStreams(0),
                     Map.of(KafkaAccess.SERVERS, broker.bootstrapServers()),
                     Distribution.find(),
                     Progress.SILENT)) {
@@ -97,12 +98,18 @@ class ReleasedTopicsIT {
     }
 
     private static void write(Broker broker, List<JsonNode> records) throws ExecutionException, InterruptedException {
+        // every partition has all profiles, and some dumps have only one partition
+        boolean profilesOnce = records.stream()
+                        .filter(record -> record.path("topic").asText().equals(Topics.CLUSTER_PROFILES))
+                        .map(record -> record.path("partition"))
+                        .distinct()
+                        .count()
+                == 1;
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(
                 broker.access().client(Map.of("linger.ms", 0)), new StringSerializer(), new StringSerializer())) {
             for (JsonNode record : records) {
                 String topic = record.path("topic").asText();
-                // every partition has all profiles, and the dump has them once
-                IntStream partitions = topic.equals(Topics.CLUSTER_PROFILES)
+                IntStream partitions = topic.equals(Topics.CLUSTER_PROFILES) && profilesOnce
                         ? IntStream.range(0, Topics.APPLICATION_PARTITIONS)
                         : IntStream.of(record.path("partition").asInt());
                 for (int partition : partitions.toArray()) {

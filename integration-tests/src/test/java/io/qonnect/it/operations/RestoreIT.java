@@ -22,6 +22,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 @NeedsTools
 class RestoreIT {
@@ -99,5 +101,30 @@ class RestoreIT {
                         .map(field -> component.path(field).asText())
                         .collect(Collectors.joining(" ")))
                 .toList();
+    }
+
+    static List<Release> releasesWithBackup() throws IOException {
+        return Release.all().stream()
+                .filter(release -> Files.exists(release.backup()))
+                .toList();
+    }
+
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("releasesWithBackup")
+    void restoresTheBackupOfARelease(Release release) throws IOException {
+        int members = release.shown("clusters").size();
+        int applications = release.shown("apps").size();
+        try (Federation federation =
+                Federation.start(Operator.simulated(folder, members), Distribution.find(), Progress.SILENT)) {
+            Operator operator = new Operator(federation.bootstrapServers());
+            operator.awaitClusters(members);
+
+            assertThat(operator.run("restore", "-f", release.backup().toString()))
+                    .contains(applications + " of " + applications + " applications published");
+
+            eventually(() -> assertThat(operator.get("components"))
+                    .hasSize(release.shown("components").size())
+                    .allMatch(component -> component.path("state").asText().equals("Serving")));
+        }
     }
 }

@@ -42,21 +42,30 @@ class UpgradeIT {
                 Federation.start(Operator.simulated(folder, 3).withLeads(2).withStreams(2), old, Progress.SILENT)) {
             Operator operator = new Operator(federation.bootstrapServers());
             operator.awaitClusters(3);
-            operator.run("publish", "-f", "../examples/hello.yaml", "--wait");
-            List<String> untouched = Operator.pods(federation, "hello");
+            if (release.hasLinks()) {
+                federation
+                        .clusters()
+                        .forEach(cluster -> operator.run("set", "cluster", cluster.name(), "network=flat"));
+            }
+            UntouchedApplication untouched = new UntouchedApplication(federation, release.hasLinks());
 
             try (WishLoad load = new WishLoad(federation, WishLoad.Manifest.DEPLOYMENT)) {
                 roll(federation, Distribution.find(), random);
+                untouched.renderAgain("cost=1");
+                untouched.assertUnchanged();
                 roll(federation, old, random);
+                untouched.renderAgain("energy=1");
                 load.assertNothingLostOrMoved();
             }
 
-            assertThat(Operator.pods(federation, "hello")).hasSize(1).isEqualTo(untouched);
+            untouched.assertUnchanged();
 
-            replace(federation, "streams-1", Distribution.find());
-            eventually(() -> assertThat(operator.attempt("doctor").out().replaceAll("\\s+", " "))
-                    .contains("Behind version " + ProductVersion.CURRENT, "the Streams instance streams-2")
-                    .doesNotContain("the Streams instance streams-1"));
+            if (!release.hasPresentVersion()) {
+                replace(federation, "streams-1", Distribution.find());
+                eventually(() -> assertThat(operator.attempt("doctor").out().replaceAll("\\s+", " "))
+                        .contains("Behind version " + ProductVersion.CURRENT, "the Streams instance streams-2")
+                        .doesNotContain("the Streams instance streams-1"));
+            }
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.it.operations.Operator;
 import io.qonnect.it.operations.Release;
+import io.qonnect.it.operations.UntouchedApplication;
 import io.qonnect.it.operations.WishLoad;
 import io.qonnect.testbed.Progress;
 import io.qonnect.testbed.federation.Distribution;
@@ -55,8 +56,10 @@ class HelmUpgradeIT {
         Random random = new Random(seed);
         Distribution old = release.build();
         RealImages present = RealImages.make(Distribution.find(), Progress.SILENT);
-        try (RealFederation real =
-                RealFederation.start(old, options -> options.withLeads(1).withoutLinks())) {
+        boolean linked = release.hasLinks();
+        try (RealFederation real = RealFederation.start(
+                old,
+                options -> linked ? options.withLeads(1) : options.withLeads(1).withoutLinks())) {
             Federation federation = real.federation();
             for (Installation installation : installations(federation)) {
                 federation
@@ -67,6 +70,7 @@ class HelmUpgradeIT {
             real.awaitClusters();
             real.run("publish", "-f", BookinfoTraffic.APPLICATION, "--wait", "--timeout", PATIENCE.toSeconds() + "s");
             List<String> pods = Operator.pods(federation, "bookinfo");
+            UntouchedApplication untouched = new UntouchedApplication(federation, linked);
 
             try (Traffic users = BookinfoTraffic.startUsers(federation, REQUESTS_PER_SECOND);
                     // one machine cannot start 20 pods per second
@@ -76,7 +80,10 @@ class HelmUpgradeIT {
                 real.await(
                         "doctor finds one version",
                         () -> operator.attempt("doctor").out().contains("have version"));
+                untouched.renderAgain("cost=1");
+                untouched.assertUnchanged();
                 upgradeAll(real, old, random);
+                untouched.renderAgain("energy=1");
                 TrafficSummary seen = users.seen();
                 System.out.println("[users] " + seen.text());
 
@@ -84,6 +91,7 @@ class HelmUpgradeIT {
                 assertThat(seen.failed()).isEmpty();
             }
             assertThat(Operator.pods(federation, "bookinfo")).hasSize(4).isEqualTo(pods);
+            untouched.assertUnchanged();
         }
     }
 

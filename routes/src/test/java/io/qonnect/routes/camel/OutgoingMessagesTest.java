@@ -3,9 +3,9 @@ package io.qonnect.routes.camel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.routes.output.LinkRecord;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
-import org.apache.camel.CamelContext;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.junit.jupiter.api.Test;
 

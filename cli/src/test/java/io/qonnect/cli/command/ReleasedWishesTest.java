@@ -1,0 +1,105 @@
+package io.qonnect.cli.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.cli.backup.Backup;
+import io.qonnect.cli.view.View;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.WishHash;
+import io.qonnect.kb.application.reading.ApplicationReader;
+import io.qonnect.kb.command.Command;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.topic.Topics;
+import io.qonnect.routes.output.OutgoingRecord;
+import io.qonnect.routes.output.OutputReconciler;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Checks that this version restarts nothing that a release placed: its wishes keep their hash and their objects. */
+class ReleasedWishesTest {
+    private static final String RELEASES = "io.qonnect.cli.command.ReleasedOutputTest#releases";
+
+    @ParameterizedTest
+    @MethodSource(RELEASES)
+    void rendersTheObjectsThatTheReleaseSent(Path release) throws IOException {
+        View view = view(release);
+        OutputReconciler output = new OutputReconciler();
+        view.wishes().values().forEach(output::wish);
+        view.fold().decisions().values().forEach(decision -> output.decision(decision, null));
+        Map<String, List<JsonNode>> rendered = new TreeMap<>();
+        for (OutgoingRecord record : output.next(Integer.MAX_VALUE)) {
+            String cluster = record.cluster();
+            if (cluster != null) {
+                rendered.put(Topics.commands(cluster) + " " + record.key(), objects(record.value()));
+            }
+        }
+        Map<String, byte @Nullable []> sent = new TreeMap<>();
+        ReleasedOutputTest.records(release)
+                .forEach(record -> sent.put(record.topic() + " " + record.key(), record.value()));
+
+        assertThat(rendered)
+                .isNotEmpty()
+                .allSatisfy((place, objects) -> assertThat(objects).isEqualTo(objects(sent.get(place))));
+    }
+
+    @ParameterizedTest
+    @MethodSource(RELEASES)
+    void keepsTheHashesOfStoredWishes(Path release) throws IOException {
+        assertThat(view(release).wishes().values())
+                .filteredOn(wish -> !wish.deleted())
+                .isNotEmpty()
+                .allSatisfy(wish ->
+                        assertThat(WishHash.of(wish.wanted().orElseThrow())).isEqualTo(wish.hash()));
+    }
+
+    static List<Path> releasesWithBackup() throws IOException {
+        return ReleasedOutputTest.releases().stream()
+                .filter(release -> Files.exists(release.resolve("backup.jsonl")))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("releasesWithBackup")
+    void restoresTheBackupOfARelease(Path release) throws IOException {
+        View view = view(release);
+
+        Backup backup = Backup.parse(Files.readString(release.resolve("backup.jsonl")));
+
+        assertThat(backup.clusters()).containsExactlyElementsOf(view.clusters().values());
+        assertThat(backup.applications())
+                .containsOnlyKeys(view.fold().decisions().keySet())
+                .allSatisfy((key, document) -> assertThat(effect(ApplicationReader.read(Json.bytes(document))
+                                .orElseThrow()
+                                .spec()))
+                        .isEqualTo(effect(Objects.requireNonNull(view.wishes().get(key))
+                                .wanted()
+                                .orElseThrow())));
+    }
+
+    /** Returns a spec without the notes about its conversion from the paper's form, which a backup omits. */
+    private static JsonNode effect(ApplicationSpec spec) {
+        return Json.mapper().<ObjectNode>valueToTree(spec).without("converted");
+    }
+
+    private static List<JsonNode> objects(byte @Nullable [] command) {
+        return Json.tryRead(Objects.requireNonNull(command), Command.class)
+                .orElseThrow()
+                .objects();
+    }
+
+    private static View view(Path release) throws IOException {
+        View view = new View();
+        ReleasedOutputTest.records(release).forEach(view::accept);
+        return view;
+    }
+}

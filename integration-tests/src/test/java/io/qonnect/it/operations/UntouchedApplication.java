@@ -1,0 +1,68 @@
+package io.qonnect.it.operations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.testbed.federation.Federation;
+import io.qonnect.testbed.kubernetes.Resource;
+import java.util.ArrayList;
+import java.util.List;
+
+/** An application that is published under a release, and of which an upgrade must restart and replace nothing. */
+public final class UntouchedApplication {
+    private static final String NAME = "untouched";
+    private static final String FILE = "src/test/resources/upgrade/untouched.yaml";
+    private static final List<Resource> WORKLOADS = List.of(Resource.DEPLOYMENTS, new Resource("batch/v1", "cronjobs"));
+
+    private final Federation federation;
+    private final Operator operator;
+    private final List<String> published;
+
+    /**
+     * Publishes the application, and returns when it serves.
+     *
+     * @param linked whether the clusters are connected, so that the caller's cluster gets a Service of its own
+     */
+    public UntouchedApplication(Federation federation, boolean linked) {
+        this.federation = federation;
+        this.operator = new Operator(federation.bootstrapServers());
+        operator.run("publish", "-f", FILE, "--wait", "--timeout", "4m");
+        if (linked) {
+            Operator.eventually(() -> assertThat(describe(Resource.SERVICES, "/spec/clusterIP"))
+                    .filteredOn(service -> service.contains(" back "))
+                    .hasSize(2));
+        }
+        this.published = state();
+        assertThat(Operator.pods(federation, NAME)).hasSize(2);
+    }
+
+    /** Changes the weights, which moves nothing but makes the present lead render every object again. */
+    public void renderAgain(String weight) {
+        operator.run("set", "qos", NAME, weight, "--wait", "--timeout", "4m");
+    }
+
+    /** Checks that pods, Services and the specifications of all workloads are still those of the release. */
+    public void assertUnchanged() {
+        assertThat(state()).containsAll(published);
+        assertThat(Operator.pods(federation, NAME)).hasSize(2);
+    }
+
+    private List<String> state() {
+        List<String> state = new ArrayList<>(describe(Resource.PODS, "/status/containerStatuses/0/restartCount"));
+        state.addAll(describe(Resource.SERVICES, "/spec/clusterIP"));
+        WORKLOADS.forEach(workloads -> state.addAll(describe(workloads, "/spec")));
+        return state;
+    }
+
+    /** Returns cluster, name, uid and one field of each object. */
+    private List<String> describe(Resource resource, String field) {
+        return federation.clusters().stream()
+                .flatMap(cluster -> federation.member(cluster.name()).view().list(resource, NAME, null).stream()
+                        .map(object -> String.join(
+                                " ",
+                                cluster.name(),
+                                object.at("/metadata/name").asText(),
+                                object.at("/metadata/uid").asText(),
+                                object.at(field).toString())))
+                .toList();
+    }
+}
