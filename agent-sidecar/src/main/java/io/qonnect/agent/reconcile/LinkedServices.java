@@ -1,11 +1,15 @@
 package io.qonnect.agent.reconcile;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.kb.link.LinkKind;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.name.AppKey;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -15,20 +19,46 @@ import java.util.stream.Collectors;
  */
 public final class LinkedServices {
     private final Map<AppKey, Set<ObjectRef>> services = new HashMap<>();
+    private final Map<AppKey, List<JsonNode>> withLocalPods = new HashMap<>();
 
     /** Takes the newest links of an application. Returns whether they give a Service back to its component. */
     public synchronized boolean follow(Links links) {
-        Set<ObjectRef> now = links.objects().stream()
+        List<JsonNode> standIns = links.objects().stream()
                 .filter(object -> LinkKind.SERVICE.isKindOf(object)
                         && !object.at("/metadata/labels").has(Links.EXPORT))
-                .map(ObjectRef::of)
-                .collect(Collectors.toSet());
+                .toList();
+        Set<ObjectRef> now = standIns.stream().map(ObjectRef::of).collect(Collectors.toSet());
+        List<JsonNode> exported = standIns.stream()
+                .flatMap(standIn -> selecting(standIn, links).stream())
+                .toList();
+        withLocalPods.compute(links.application(), (application, old) -> exported.isEmpty() ? null : exported);
         Set<ObjectRef> before =
                 now.isEmpty() ? services.remove(links.application()) : services.put(links.application(), now);
         return before != null && !now.containsAll(before);
     }
 
+    /** Returns a stand-in with the selector of its export; empty = it has none, or selects the same pods already. */
+    private static Optional<JsonNode> selecting(JsonNode standIn, Links links) {
+        JsonNode name = standIn.at("/metadata/name");
+        return links.objects().stream()
+                .filter(object ->
+                        object.at("/metadata/labels").path(Links.EXPORT).equals(name))
+                .map(export -> export.at("/spec/selector"))
+                .filter(selector -> selector.isObject() && !selector.equals(standIn.at("/spec/selector")))
+                .findFirst()
+                .map(selector -> {
+                    ObjectNode service = standIn.deepCopy();
+                    service.withObject("/spec").set("selector", selector);
+                    return service;
+                });
+    }
+
     synchronized boolean has(AppKey application, ObjectRef ref) {
         return services.getOrDefault(application, Set.of()).contains(ref);
+    }
+
+    /** Returns the Services that lead away from their pods in this cluster, each with the selector of those pods. */
+    synchronized List<JsonNode> withLocalPods(AppKey application) {
+        return withLocalPods.getOrDefault(application, List.of());
     }
 }

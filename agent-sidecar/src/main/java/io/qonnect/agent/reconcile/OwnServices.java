@@ -14,8 +14,10 @@ import io.qonnect.kb.record.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Keeps the calls of a new copy to its own Services with that copy. While a component moves to the cluster of a caller,
@@ -52,12 +54,11 @@ final class OwnServices {
             return;
         }
         List<String> pinned = new ArrayList<>();
-        for (JsonNode service : objects) {
-            ObjectRef ref = ObjectRef.of(service);
-            boolean due = LinkKind.SERVICE.isKindOf(service)
-                    && live.map(there -> pinnedBy(there).contains(ref.name()))
-                            .orElseGet(() -> linked.has(application, ref) && mayCall(marked, service));
-            Optional<String> address = due && leadsToOwnPods(service) ? applySecond(service) : Optional.empty();
+        Map<String, JsonNode> due = live.isPresent() ? kept(live.get()) : ledAway(marked);
+        for (Map.Entry<String, JsonNode> service : due.entrySet()) {
+            ObjectRef ref = serviceRef(service.getKey());
+            Optional<String> address =
+                    leadsToOwnPods(service.getValue()) ? applySecond(ref, service.getValue()) : Optional.empty();
             if (address.isPresent()) {
                 String qualified = ref.name() + "." + ref.namespace();
                 marked.withArray("/spec/template/spec/hostAliases")
@@ -81,8 +82,39 @@ final class OwnServices {
         return WORKLOADS.contains(ref.kind()) && ObjectLabels.template(ref) != null;
     }
 
-    private static List<String> pinnedBy(JsonNode live) {
-        return List.of(live.at("/metadata/annotations").path(PINNED).asText().split(",", -1));
+    private ObjectRef serviceRef(String name) {
+        return new ObjectRef("v1", "Service", application.namespace(), name);
+    }
+
+    /** Returns the Services that this component lists, by name. */
+    private Map<String, JsonNode> listed() {
+        Map<String, JsonNode> services = new TreeMap<>();
+        objects.stream()
+                .filter(LinkKind.SERVICE::isKindOf)
+                .forEach(service -> services.put(ObjectRef.of(service).name(), service));
+        return services;
+    }
+
+    /** Returns the Services that a new workload may call and that lead elsewhere. Another component may list them. */
+    private Map<String, JsonNode> ledAway(JsonNode workload) {
+        Map<String, JsonNode> services = listed();
+        services.keySet().removeIf(name -> !linked.has(application, serviceRef(name)));
+        linked.withLocalPods(application)
+                .forEach(service -> services.putIfAbsent(ObjectRef.of(service).name(), service));
+        services.values().removeIf(service -> !mayCall(workload, service));
+        return services;
+    }
+
+    /** Returns the Services for which a live workload has aliases. One that the command lacks keeps its last form. */
+    private Map<String, JsonNode> kept(JsonNode live) throws ApiFailure {
+        String names = live.at("/metadata/annotations").path(PINNED).asText();
+        Map<String, JsonNode> services = new TreeMap<>();
+        for (String name : names.isEmpty() ? new String[0] : names.split(",", -1)) {
+            JsonNode listed = listed().get(name);
+            (listed == null ? api.get(serviceRef(secondName(name))) : Optional.of(listed))
+                    .ifPresent(service -> services.put(name, service));
+        }
+        return services;
     }
 
     /** Whether a workload may call a Service. The pods behind a Service seldom do, so they have to mention it. */
@@ -105,8 +137,7 @@ final class OwnServices {
      * Applies the second Service, which Kubernetes deletes with the first one. Returns its address; empty = the first
      * one does not exist, so no call goes astray.
      */
-    private Optional<String> applySecond(JsonNode service) throws ApiFailure {
-        ObjectRef first = ObjectRef.of(service);
+    private Optional<String> applySecond(ObjectRef first, JsonNode service) throws ApiFailure {
         Optional<JsonNode> owner = api.get(first);
         if (owner.isEmpty()) {
             return Optional.empty();

@@ -31,6 +31,8 @@ class OwnServicesTest {
     private final ObjectNode fill = workload("batch/v1", "Job", "fill");
     private final ObjectNode web = workload("apps/v1", "Deployment", "web");
 
+    private List<JsonNode> listed = List.of(service, store, fill, web);
+
     @BeforeEach
     void serviceStillLeadsToOldCopy() throws ApiFailure {
         service.withObject("/spec/selector").put("app", "store");
@@ -66,15 +68,8 @@ class OwnServicesTest {
     }
 
     private ObjectNode pinned(ObjectNode workload, Optional<JsonNode> live) throws ApiFailure {
-        Command command = new Command(
-                SHOP.component("store"),
-                new Stamp(1, 2),
-                1,
-                Command.Action.Run,
-                1,
-                null,
-                List.of(service, store, fill, web),
-                true);
+        Command command =
+                new Command(SHOP.component("store"), new Stamp(1, 2), 1, Command.Action.Run, 1, null, listed, true);
         ObjectNode marked = workload.deepCopy();
         new OwnServices(withAddresses(), marks, linked, command).pin(marked, live);
         return marked;
@@ -126,5 +121,25 @@ class OwnServicesTest {
         api.apply(object("v1", "Service", SECOND.name()), true);
 
         assertThatThrownBy(() -> pinned(fill, Optional.empty())).hasMessageContaining("belongs to others");
+    }
+
+    @Test
+    void coversServiceThatAnotherComponentLists() throws ApiFailure {
+        listed = List.of(store, web);
+        ObjectNode standIn = service.deepCopy();
+        standIn.withObject("/spec").putObject("selector").put("qonnect.io/stands-in-for", "store");
+        ObjectNode export = service.deepCopy();
+        export.withObject("/metadata")
+                .put("name", "store-qonnect")
+                .putObject("labels")
+                .put(Links.EXPORT, "store");
+        linked.follow(new Links(SHOP, new Stamp(1, 1), List.of(), List.of(export, standIn)));
+
+        ObjectNode created = pinned(web, Optional.empty());
+        assertThat(created.at(ALIASES)).hasSize(1);
+        assertThat(api.find(SECOND).orElseThrow().at("/spec/selector")).isEqualTo(service.at("/spec/selector"));
+
+        linked.follow(Links.none(SHOP));
+        assertThat(pinned(web, Optional.of(created))).isEqualTo(created);
     }
 }

@@ -7,8 +7,10 @@ import io.qonnect.kb.link.Route;
 import io.qonnect.routes.connectivity.values.PlaceholderHosts;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SuccessionRule {
     private final DecisionDraft draft;
+    private final Map<String, Set<CopyDraft>> calledFrom = new HashMap<>();
 
     private SuccessionRule(DecisionDraft draft) {
         this.draft = draft;
@@ -142,7 +145,7 @@ final class SuccessionRule {
                 uses.add(copy);
             }
         }
-        uses.addAll(calledFrom(consumer.cluster));
+        uses.addAll(calledFrom.computeIfAbsent(consumer.cluster, this::calledFrom));
         return uses;
     }
 
