@@ -1,5 +1,6 @@
 package io.qonnect.agent;
 
+import io.qonnect.agent.kubernetes.ApiDiscovery;
 import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.kafka.CommandReader;
 import io.qonnect.agent.kafka.CommandTraces;
@@ -57,6 +58,9 @@ final class Agent implements AutoCloseable {
 
     /** Interval of the search for missing kinds. The search sends no request when no kind is missing. */
     private static final long KIND_SEARCH_MILLIS = 10_000;
+
+    /** Interval at which the API server is asked whether its version or its kinds have changed. */
+    private static final long DISCOVERY_MILLIS = 30_000;
 
     private final AgentSettings settings;
     private final AgentMetrics metrics;
@@ -176,6 +180,8 @@ final class Agent implements AutoCloseable {
         startHeartbeats();
         startLatencyProbe();
         repeat("kinds", KIND_SEARCH_MILLIS, this::searchMissingKinds);
+        ApiDiscovery discovery = new ApiDiscovery(clients.calls());
+        repeat("discovery", DISCOVERY_MILLIS, () -> reportServedApi(discovery));
         firstAcknowledgement.await();
         if (closed.getCount() > 0) {
             LOG.info("agent is ready cluster={}", settings.cluster());
@@ -265,6 +271,14 @@ final class Agent implements AutoCloseable {
             }
         } catch (ApiFailure failure) {
             LOG.debug("the search for missing kinds failed why={}", failure.getMessage());
+        }
+    }
+
+    private void reportServedApi(ApiDiscovery discovery) {
+        try {
+            discovery.findChange().filter(served -> isActive()).ifPresent(served -> reports.api(heartbeat(false), served));
+        } catch (ApiFailure failure) {
+            LOG.debug("the served kinds cannot be read why={}", failure.getMessage());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.qonnect.agent.kafka;
 
+import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.agent.loop.ReportSink;
 import io.qonnect.kb.access.LogThrottle;
 import io.qonnect.kb.access.kafka.AccessRefusal;
@@ -183,6 +184,11 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
         offer(Report.HEARTBEAT_KEY, n -> Report.of(incarnation, n, heartbeat));
     }
 
+    /** Reports what the API server serves, under a key that later heartbeats do not overwrite. */
+    public void api(Heartbeat heartbeat, ServedApi api) {
+        offer(Report.API_KEY, n -> Report.of(incarnation, n, heartbeat, api));
+    }
+
     private synchronized void countUnanswered() {
         if (++unanswered == MAX_UNANSWERED) {
             LOG.warn("Kafka does not answer: reports are queued, and workloads keep running topic={}", topic);
@@ -233,7 +239,7 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
     public boolean last(Heartbeat heartbeat, Duration atMost) throws InterruptedException {
         synchronized (this) {
             leaving = true;
-            waiting.remove(Report.HEARTBEAT_KEY);
+            waiting.keySet().removeIf(ReportProducer::hasHeartbeat);
         }
         long end = System.nanoTime() + atMost.toNanos();
         String why = "no answer";
@@ -261,12 +267,16 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
     }
 
     private synchronized void offer(String key, LongFunction<@Nullable Report> report) {
-        if (leaving && key.equals(Report.HEARTBEAT_KEY)) {
+        if (leaving && hasHeartbeat(key)) {
             return;
         }
         waiting.remove(key);
         waiting.put(key, report);
         sendWaiting(key);
+    }
+
+    private static boolean hasHeartbeat(String key) {
+        return key.equals(Report.HEARTBEAT_KEY) || key.equals(Report.API_KEY);
     }
 
     private void sendWaiting(String key) {
@@ -342,7 +352,7 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
         if (throttle.isDue(why, System.nanoTime()) || first) {
             LOG.warn("reports cannot be sent and will be repeated key={} why={}", key, why);
         }
-        if (leaving && key.equals(Report.HEARTBEAT_KEY)) {
+        if (leaving && hasHeartbeat(key)) {
             return;
         }
         waiting.putIfAbsent(key, report);

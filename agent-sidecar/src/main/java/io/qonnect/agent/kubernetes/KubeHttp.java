@@ -1,5 +1,8 @@
 package io.qonnect.agent.kubernetes;
 
+import java.util.List;
+import io.qonnect.kb.kubernetes.SecretValues;import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -142,7 +145,7 @@ public final class KubeHttp {
         return PARTS.readTree(parser);
     }
 
-    private static ApiFailure unanswered(IOException why) {
+    static ApiFailure unanswered(IOException why) {
         return new ApiFailure(ApiFailure.NO_ANSWER, "NoAnswer", "the API server did not answer: " + why.getMessage());
     }
 
@@ -166,7 +169,7 @@ public final class KubeHttp {
             ResponseBody answer = response.body();
             byte[] bytes = answer == null ? new byte[0] : answer.bytes();
             if (!response.isSuccessful()) {
-                throw refused(response, bytes);
+                throw refused(response, bytes, SecretValues.of(body == null ? List.of() : List.of(body)));
             }
             return bytes.length == 0 ? Json.mapper().createObjectNode() : ANSWERS.readTree(bytes);
         } catch (IOException unanswered) {
@@ -191,10 +194,19 @@ public final class KubeHttp {
     }
 
     static ApiFailure refused(Response response, byte[] body) {
+        return refused(response, body, SecretValues.of(List.of()));
+    }
+
+    /** @param sent values of the request, which a webhook or an admission policy may have quoted in the answer */
+    private static ApiFailure refused(Response response, byte[] body, SecretValues sent) {
         int code = response.code();
         long waitMillis = waitMillis(response.header("Retry-After"));
         try {
-            return failure(code, Json.mapper().readTree(body), waitMillis);
+            JsonNode status = Json.mapper().readTree(body);
+            if (status instanceof ObjectNode fields && fields.has("message")) {
+                fields.put("message", sent.hideIn(fields.get("message").asText()));
+            }
+            return failure(code, status, waitMillis);
         } catch (IOException notJson) {
             return code == 404
                     ? failure(

@@ -1,5 +1,7 @@
 package io.qonnect.agent.kafka;
 
+import java.util.Map;
+import io.qonnect.kb.cluster.ServedApi;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.access.kafka.KafkaAccess;
@@ -231,5 +233,19 @@ class ReportProducerTest {
         } catch (UnreadableRecord bug) {
             throw new AssertionError(bug);
         }
+    }
+
+    /** Older Streams refuse a report without a known body, and a heartbeat after the last one would revive the agent. */
+    @Test
+    void sendsServedApiBesideAHeartbeatUntilTheLastOne() throws InterruptedException, UnreadableRecord {
+        Heartbeat heartbeat = new Heartbeat(1_000, true, false);
+        ServedApi api = new ServedApi("v1.33.4", Map.of("v1", List.of("Pod")));
+        reports.api(heartbeat, api);
+        kafka.completeNext();
+        reports.last(new Heartbeat(1_000, true, true), Duration.ZERO);
+        reports.api(heartbeat, api);
+
+        assertThat(kafka.history()).extracting(sent -> sent.key()).containsExactly("api", "heartbeat");
+        assertThat(Json.read(kafka.history().get(0).value(), Report.class)).isEqualTo(Report.of("a", 1, heartbeat, api));
     }
 }

@@ -1,5 +1,7 @@
 package io.qonnect.agent.kubernetes;
 
+import io.qonnect.kb.record.Json;
+import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -76,5 +78,21 @@ class KubeHttpTest {
         }
         exchange.sendResponseHeaders(status, -1);
         exchange.close();
+    }
+
+    @Test
+    void hidesValuesOfARefusedSecret() {
+        server.createContext("/secrets", exchange -> {
+            byte[] answer = "{\"reason\":\"Invalid\",\"message\":\"denied request: aHVudGVyMjI= is weak\"}"
+                    .getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(422, answer.length);
+            exchange.getResponseBody().write(answer);
+            exchange.close();
+        });
+        var secret = Json.mapper().createObjectNode().put("kind", "Secret");
+        secret.putObject("stringData").put("password", "hunter22");
+
+        assertThat(catchThrowableOfType(ApiFailure.class, () -> http.send("PATCH", "/secrets", secret, "application/json")))
+                .hasMessage("denied request: *** is weak");
     }
 }

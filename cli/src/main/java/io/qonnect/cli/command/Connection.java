@@ -228,4 +228,20 @@ public final class Connection {
     private Console console() {
         return Console.of(command);
     }
+
+    /** Reads as {@link #view} does, for a command that can do without; empty = the Kafka user may only write. */
+    Optional<View> viewIfAllowed(Part... parts) {
+        View view = new View();
+        try (Follower follower = follow(view, parts)) {
+            try {
+                toEnd(follower);
+            } catch (CommandFailed failed) {
+                if (follower.isReadingForbidden()) {
+                    return Optional.empty();
+                }
+                throw failed;
+            }
+        }
+        return Optional.of(view);
+    }
 }

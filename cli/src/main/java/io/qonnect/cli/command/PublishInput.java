@@ -1,5 +1,8 @@
 package io.qonnect.cli.command;
 
+import io.qonnect.cli.publish.rendering.ChartTarget;import io.qonnect.cli.publish.rendering.Chart;
+import picocli.CommandLine.Mixin;
+
 import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.Console;
 import io.qonnect.cli.SuggestedCommands;
@@ -63,11 +66,8 @@ final class PublishInput {
             description = "For manifests: what matters, such as energy=1; repeatable.")
     Map<String, String> weights = new LinkedHashMap<>();
 
-    @Option(names = "--values", paramLabel = "FILE", description = "For a chart: a file of values; repeatable.")
-    List<Path> values = new ArrayList<>();
-
-    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "For a chart: a value; repeatable.")
-    List<String> settings = new ArrayList<>();
+    @Mixin
+    ChartOptions chart = new ChartOptions();
 
     @Option(
             names = "--hooks",
@@ -85,6 +85,8 @@ final class PublishInput {
     @Option(names = "--adopt", description = "Take over existing objects of the same names.")
     boolean adopt;
 
+    private final ManifestBundle bundle = new ManifestBundle();
+
     boolean isStandardInput() {
         return files.contains(STANDARD_INPUT);
     }
@@ -101,8 +103,7 @@ final class PublishInput {
         }
         weights.forEach((objective, weight) ->
                 words.addAll(List.of("--weight", SuggestedCommands.word(objective + "=" + weight))));
-        values.forEach(file -> words.addAll(List.of("--values", SuggestedCommands.word(file.toString()))));
-        settings.forEach(setting -> words.addAll(List.of("--set", SuggestedCommands.word(setting))));
+        words.addAll(chart.words(bundle.secrets()));
         if (hooks != null) {
             words.addAll(List.of("--hooks", hooks.name()));
         }
@@ -115,12 +116,20 @@ final class PublishInput {
         return String.join(" ", words.subList(1, words.size()));
     }
 
-    /** Reads the application; fails with all of its problems. */
     Published read(Console console) throws IOException {
+        return read(console, null);
+    }
+
+    /**
+     * Reads the application; fails with all of its problems.
+     *
+     * @param connection asked for the members if a chart is rendered; null = Kafka must not be used
+     */
+    Published read(Console console, @Nullable Connection connection) throws IOException {
         List<Source> sources = files.stream().map(Source::of).toList();
         sources.forEach(source -> check(source, console));
         boolean made = sources.size() > 1 || hasOptions() || sources.get(0).isRendered();
-        ReadResult<Published> read = made ? made(sources, console) : asItIs(sources.get(0));
+        ReadResult<Published> read = made ? made(sources, console, connection) : asItIs(sources.get(0));
         if (read.isOk()) {
             return adopt ? read.orElseThrow().adopting() : read.orElseThrow();
         }
@@ -139,13 +148,7 @@ final class PublishInput {
     }
 
     private boolean hasOptions() {
-        return name != null
-                || hooks != null
-                || !(without.isEmpty()
-                        && tiers.isEmpty()
-                        && weights.isEmpty()
-                        && values.isEmpty()
-                        && settings.isEmpty());
+        return name != null || hooks != null || chart.areGiven() || !(without.isEmpty() && tiers.isEmpty() && weights.isEmpty());
     }
 
     /** Refuses a folder that has several applications, or nothing to publish. */
@@ -175,20 +178,21 @@ final class PublishInput {
                 : SpecFile.read(source.path());
     }
 
-    private ReadResult<Published> made(List<Source> sources, Console console) throws IOException {
-        if (sources.stream().noneMatch(s -> s.form() == Form.Chart) && !(values.isEmpty() && settings.isEmpty())) {
-            throw CommandFailed.usage("--values and --set are for charts of Helm, and -f names none.");
+    private ReadResult<Published> made(List<Source> sources, Console console, @Nullable Connection connection) throws IOException {
+        boolean hasChart = sources.stream().anyMatch(s -> s.form() == Form.Chart);
+        if (!hasChart && chart.areGiven()) {
+            throw chart.withoutChart();
         }
         AppKey key = name != null
                 ? Arguments.app(name)
                 : ownName(sources).map(AppKey::parse).orElseThrow(() -> CommandFailed.usage(makeOne(sources, console)));
         Map<Objective, Double> weighed = weights.isEmpty() ? Map.of() : SetQosCommand.weights(weights);
-        ManifestBundle bundle = new ManifestBundle();
+        ChartTarget target = chart.target(hasChart ? connection : null, tiers);
         for (Source source : sources) {
             if (source.path().equals(STANDARD_INPUT)) {
                 bundle.add(System.in, "standard input");
             } else {
-                bundle.add(source, key, values, settings);
+                bundle.add(source, key, path -> new Chart(path, chart.values, chart.settings, target));
             }
         }
         return new ApplicationMaker(key, tiers, weighed, without, hooks).make(bundle);

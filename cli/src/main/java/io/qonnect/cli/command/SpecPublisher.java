@@ -40,6 +40,9 @@ final class SpecPublisher {
     int publish(Application application, byte[] bytes) {
         AppKey key = application.key();
         Duration timeout = waiting.timeout();
+        if (waiting.waits()) {
+            var unused = connection.view(); // a user who may not read is refused before anything is published
+        }
         RecordMetadata at = send(key, bytes);
         sent(
                 key,

@@ -49,6 +49,7 @@ public final class Follower implements AutoCloseable {
     private Set<TopicPartition> assigned = Set.of();
     private Consumer<String> lossListener = topic -> {};
     private boolean recordsLost;
+    private boolean readingForbidden;
     private long searchedNanos;
 
     /**
@@ -153,6 +154,11 @@ public final class Follower implements AutoCloseable {
         }
     }
 
+    /** Returns whether the last read failed because the user may only write. */
+    public boolean isReadingForbidden() {
+        return readingForbidden;
+    }
+
     private CommandFailed silent() {
         return CommandFailed.notAccepted(
                 "No Kafka broker answers at " + kafka.bootstrapServers() + " within " + TIMEOUT.toSeconds()
@@ -162,6 +168,10 @@ public final class Follower implements AutoCloseable {
     private void assign(Duration atMost) {
         Set<TopicPartition> all = new HashSet<>();
         Map<String, List<PartitionInfo>> topics = consumer.listTopics(atMost);
+        readingForbidden = ReadRights.areMissing(consumer, topics.keySet());
+        if (readingForbidden) {
+            throw ReadRights.refusal();
+        }
         topics.forEach((topic, partitions) -> {
             if (wanted.test(topic)) {
                 partitions.forEach(p -> all.add(new TopicPartition(topic, p.partition())));

@@ -1,5 +1,9 @@
 package io.qonnect.cli.publish;
 
+import io.qonnect.kb.kubernetes.SecretValues;
+import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.LocatedValue;
+import java.util.function.Function;
 import io.qonnect.cli.publish.rendering.Chart;
 import io.qonnect.cli.publish.rendering.Kustomization;
 import io.qonnect.cli.publish.rendering.Rendering;
@@ -27,12 +31,11 @@ public final class ManifestBundle {
      * Adds a source. Charts and Kustomizations are rendered first.
      *
      * @param release namespace and name of the release that a chart is rendered as
-     * @param values values files for charts
-     * @param settings single values for charts, as for {@code --set}
+     * @param charts gives the chart at a path its values and its target
      */
-    public void add(Source source, AppKey release, List<Path> values, List<String> settings) {
+    public void add(Source source, AppKey release, Function<Path, Chart> charts) {
         switch (source.form()) {
-            case Chart -> add(new Chart(source.path(), values, settings).render(release));
+            case Chart -> add(charts.apply(source.path()).render(release));
             case Kustomization -> add(Kustomization.render(source.path()));
             case Folder, Applications -> addFolder(source.path());
             case File -> add(source.path());
@@ -77,5 +80,14 @@ public final class ManifestBundle {
             files.put(name, text);
             remarks.addAll(OlderYaml.remarks(text, name));
         }
+    }
+
+    /** Returns the values of the Secrets among the manifests that can be read. */
+    public SecretValues secrets() {
+        return SecretValues.of(files.values().stream()
+                .flatMap(text -> StrictReader.readFile(text).value().orElse(List.of()).stream())
+                .flatMap(ManifestObjects::flat)
+                .map(LocatedValue::value)
+                .toList());
     }
 }

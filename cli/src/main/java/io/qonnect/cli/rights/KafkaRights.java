@@ -19,7 +19,9 @@ public final class KafkaRights {
         /** A user of the whole command line. */
         operator,
         /** A user who only publishes applications and follows their state. */
-        publisher
+        publisher,
+        /** A user who publishes applications and reads nothing, so that the Secrets of others stay hidden. */
+        submitter
     }
 
     /**
@@ -86,6 +88,7 @@ public final class KafkaRights {
                 List.of(
                         topics("What becomes of an application.", ALL, "Read"),
                         topic("Wishes.", Topics.SPECS, "Write"));
+            case submitter -> List.of(topic("Wishes.", Topics.SPECS, "Write"));
         };
     }
 

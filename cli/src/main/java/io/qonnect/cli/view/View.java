@@ -1,5 +1,6 @@
 package io.qonnect.cli.view;
 
+import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
@@ -43,6 +44,7 @@ public final class View {
     private final Map<AppKey, ScoreSheet> sheets = new TreeMap<>();
     private final Map<String, Map<ComponentKey, ComponentReport>> reports = new TreeMap<>();
     private final Map<String, Heartbeat> heartbeats = new TreeMap<>();
+    private final Map<String, ServedApi> servedApis = new TreeMap<>();
     private final Map<String, Long> lastReports = new TreeMap<>();
     private final Map<Long, DeadLetter> refusedSpecs = new TreeMap<>();
     private final WriterVersions writers = new WriterVersions();
@@ -175,6 +177,9 @@ public final class View {
         if (report.heartbeat() != null) {
             heartbeats.put(cluster, report.heartbeat());
         }
+        if (report.api() != null) {
+            servedApis.put(cluster, report.api());
+        }
         ComponentReport body = report.component();
         if (body != null) {
             recordStamp(body.stamp(), "the agent of " + cluster + " for " + body.component());
@@ -291,5 +296,10 @@ public final class View {
                         .ifPresent(last -> versions.put(
                                 "the agent of " + cluster, Objects.requireNonNullElse(last.version(), ""))));
         return versions;
+    }
+
+    /** Returns what the API server of a cluster serves; empty = no agent of the cluster has reported it. */
+    public Optional<ServedApi> servedApi(String cluster) {
+        return Optional.ofNullable(servedApis.get(cluster));
     }
 }

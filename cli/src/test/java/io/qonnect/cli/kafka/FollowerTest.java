@@ -1,5 +1,8 @@
 package io.qonnect.cli.kafka;
 
+import java.util.Set;import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.cli.view.Terms.Term;
@@ -56,5 +59,21 @@ class FollowerTest {
     private void barrier(long offset, Stamp stamp) {
         byte[] value = Json.bytes(Decision.barrier(stamp, "t" + stamp.epoch(), "s", Instant.EPOCH, "lead-1"));
         consumer.addRecord(new ConsumerRecord<>(LOG.topic(), 0, offset, new byte[0], value));
+    }
+
+    /** Kafka lists only the topics that a user has a right to, so the federation would look empty. */
+    @Test
+    void refusesUserWhoMayOnlyWrite() {
+        MockConsumer<byte[], byte[]> submitter = new MockConsumer<>("none") {
+            @Override
+            public synchronized List<PartitionInfo> partitionsFor(String topic) {
+                throw new TopicAuthorizationException(Set.of(topic));
+            }
+        };
+        submitter.updatePartitions(Topics.SPECS, List.of(new PartitionInfo(Topics.SPECS, 0, null, null, null)));
+        Follower refused = new Follower(KafkaAccess.open("kafka:9092"), Topics.DECISIONS::equals, view::accept, submitter);
+
+        assertThatThrownBy(refused::toEnd).hasMessageContaining("The role submitter can only run publish");
+        assertThat(refused.isReadingForbidden()).isTrue();
     }
 }

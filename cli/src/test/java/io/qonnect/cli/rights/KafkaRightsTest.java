@@ -21,4 +21,10 @@ class KafkaRightsTest {
     void quotePrincipal() {
         assertThat(KafkaRights.script(Role.publisher, "", "User:O'Neill")).contains("'User:O'\\''Neill'");
     }
+
+    @Test
+    void letSubmitterOnlyWriteSpecs() {
+        assertThat(KafkaRights.script(Role.submitter, "", "User:ci").lines().filter(line -> !line.startsWith("#")))
+                .containsExactly("kafka-acls.sh $KAFKA --add --allow-principal 'User:ci' --operation Write --topic qonnect.specs.v1");
+    }
 }

@@ -28,12 +28,13 @@ final class JsonTokens {
     static Optional<List<LocatedValue>> read(String text, int mostDocuments, Problems problems) {
         Problems found = new Problems();
         List<LocatedValue> documents = new ArrayList<>();
-        TreeBuilder tree = new TreeBuilder(found, Region.NOWHERE);
+        boolean secret = SecretText.mayBeIn(text);
+        TreeBuilder tree = new TreeBuilder(found, Region.NOWHERE, secret);
         try (JsonParser parser = FACTORY.createParser(withoutSeparators(text))) {
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
                 if (tree.complete()) {
                     documents.add(tree.document());
-                    tree = new TreeBuilder(found, Region.NOWHERE);
+                    tree = new TreeBuilder(found, Region.NOWHERE, secret);
                 }
                 if (documents.size() == mostDocuments) {
                     return Optional.empty();

@@ -19,6 +19,8 @@ public final class LocatedValue {
 
     private static final Pattern PLAIN_KEY = Pattern.compile("[A-Za-z0-9_-]+");
 
+    private static final Set<String> DESCRIBE_SECRET = Set.of("apiVersion", "kind", "metadata", "type", "immutable");
+
     private final JsonNode value;
     private final Place place;
     private final @Nullable LocatedValue parent;
@@ -63,7 +65,26 @@ public final class LocatedValue {
         if (parent == null) {
             return "";
         }
-        return index >= 0 ? parent.path() + "[" + index + "]" : child(parent.path(), key);
+        if (index >= 0) {
+            return parent.path() + "[" + index + "]";
+        }
+        return isSecret() ? SecretText.child(parent.path(), key, parent.isInSecretValue()) : child(parent.path(), key);
+    }
+
+    /** Whether messages must not quote this value: it is in a Secret, and is none of the fields that describe the Secret. */
+    public boolean isSecret() {
+        if (parent == null) {
+            return false;
+        }
+        return parent.isSecretObject() ? !DESCRIBE_SECRET.contains(key) : parent.isSecret();
+    }
+
+    private boolean isSecretObject() {
+        return value.path("kind").asText().equalsIgnoreCase("Secret") && !isSecret();
+    }
+
+    private boolean isInSecretValue() {
+        return parent != null && parent.isSecret();
     }
 
     /** A field of an object; empty when absent or null, or when this is not an object. */
@@ -185,8 +206,12 @@ public final class LocatedValue {
         return problem(code, "is " + shown(), allowed, fix);
     }
 
-    /** The value as messages show it. */
+    /** The value as messages show it. Of a Secret's value, and of a text with a Secret in it, only the type is shown. */
     public String shown() {
+        if (value.isValueNode() && !value.isNull() && (isSecret() || SecretText.mayBeIn(value.asText()))) {
+            JsonNode typed = value instanceof UnquotedWord word && !word.isText() ? word.older() : value;
+            return typed.isTextual() ? "a text" : typed.isBoolean() ? "a truth value" : "a number";
+        }
         if (value instanceof UnquotedWord word && !word.isText()) {
             return SafeText.plain(word.textValue());
         }

@@ -45,10 +45,11 @@ public final class OlderYaml {
             return all;
         }
         String text = new String(bytes, StandardCharsets.UTF_8);
+        boolean secret = SecretText.mayBeIn(text);
         try {
             for (Event event : new Parse(LoadSettings.builder().build()).parseString(text)) {
                 if (event instanceof ScalarEvent scalar && scalar.isPlain()) {
-                    remark(scalar, file, all);
+                    remark(scalar, file, secret, all);
                 }
                 if (all.size() == MOST) {
                     break;
@@ -60,13 +61,16 @@ public final class OlderYaml {
         return all;
     }
 
-    private static void remark(ScalarEvent scalar, String file, List<String> all) {
+    private static void remark(ScalarEvent scalar, String file, boolean secret, List<String> all) {
         String word = scalar.getValue();
         if (!CoreSchema.isPlainText(word)
                 && KubectlScalars.inManifest(word).orElse(null) instanceof UnquotedWord unquoted
                 && unquoted.isText()) {
             int line = scalar.getStartMark().map(mark -> mark.getLine() + 1).orElse(0);
-            all.add(SafeText.file(file) + ", line " + line + ": " + word + " is " + unquoted.older()
+            String meaning = secret
+                    ? "a word is " + (unquoted.older().isBoolean() ? "a truth value" : "a number")
+                    : word + " is " + unquoted.older();
+            all.add(SafeText.file(file) + ", line " + line + ": " + meaning
                     + ", as for kubectl, except where Kubernetes wants text. Put it in quotes if you mean the text.");
         }
     }

@@ -44,6 +44,10 @@ public final class StrictReader {
     public static InspectedDocument inspect(byte[] bytes) {
         Problems problems = new Problems();
         List<LocatedValue> documents = read(bytes, 1, Region.OF_APPLICATION, problems);
+        Optional<Problem> encrypted = documents.stream().findFirst().flatMap(Sops::problem);
+        if (encrypted.isPresent()) {
+            return new InspectedDocument(null, List.of(encrypted.get()));
+        }
         return new InspectedDocument(documents.isEmpty() ? null : documents.get(0), problems.list());
     }
 

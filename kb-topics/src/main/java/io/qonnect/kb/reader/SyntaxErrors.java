@@ -1,10 +1,16 @@
 package io.qonnect.kb.reader;
 
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 import java.util.List;
 
 /** Describes errors of the YAML parser, with the causes that are hard to see in an editor. */
 final class SyntaxErrors {
     private static final String ALLOWED = "YAML 1.2 or JSON is read";
+
+    private static final Pattern WITHOUT_INPUT = Pattern.compile("(mapping (keys|values)|sequence entries) are not allowed here"
+            + "|could not find expected ':'|expected (<block end>|the node content|',' or '.')"
+            + "|found (unexpected (end of stream|document separator)|unknown escape character)|the parser gave up");
 
     private SyntaxErrors() {}
 
@@ -17,6 +23,9 @@ final class SyntaxErrors {
                 .toList();
         String own = lines.isEmpty() ? "" : lines.get(lines.size() - 1);
         String found = SafeText.plain(error.lines().findFirst().orElse(""));
+        if (SecretText.mayBeIn(text)) {
+            found = withoutInput(error);
+        }
         String fix = SafeText.falseSpace(String.join(" ", lines)).orElse("Correct the text there or just before");
         if (error.startsWith("found character '\\t")) {
             found = "a tab indents the line";
@@ -26,6 +35,15 @@ final class SyntaxErrors {
             fix = "Remove the lines with ```";
         }
         return new Problem(SyntaxCodes.YAML_SYNTAX, "", line, column, "is not YAML here: " + found, ALLOWED, fix);
+    }
+
+    /** Returns the part of a parser's message that is known to quote nothing. */
+    private static String withoutInput(String error) {
+        Matcher known = WITHOUT_INPUT.matcher(error);
+        if (known.lookingAt()) {
+            return known.group();
+        }
+        return "a character cannot stand here (a value with special characters needs single quotes)";
     }
 
     /** Describes a character that YAML does not allow; its first occurrence is the one that the parser refused. */

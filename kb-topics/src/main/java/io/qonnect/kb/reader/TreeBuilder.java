@@ -24,6 +24,7 @@ final class TreeBuilder {
 
     private final Problems problems;
     private final Region manifests;
+    private final boolean secret;
     private final Deque<OpenContainer> open = new ArrayDeque<>();
     private final Anchors anchors = new Anchors();
     private JsonNode root = NullNode.getInstance();
@@ -34,10 +35,17 @@ final class TreeBuilder {
 
     /**
      * @param manifests where to read as kubectl does
+     * @param secret whether the text may contain a Secret, so that problems must not quote it
      */
-    TreeBuilder(Problems problems, Region manifests) {
+    TreeBuilder(Problems problems, Region manifests, boolean secret) {
+        this.secret = secret;
         this.problems = problems;
         this.manifests = manifests;
+    }
+
+    /** Chooses between a wording that quotes the input and one that does not. */
+    String wording(String quoting, String discreet) {
+        return secret ? discreet : quoting;
     }
 
     /** Whether to read no further. */
@@ -257,18 +265,18 @@ final class TreeBuilder {
     }
 
     private String path() {
-        StringBuilder path = new StringBuilder();
-        open.descendingIterator().forEachRemaining(frame -> {
+        String path = "";
+        int belowValues = 0;
+        for (Iterator<OpenContainer> frames = open.descendingIterator(); frames.hasNext(); ) {
+            OpenContainer frame = frames.next();
+            String key = frame.shownKey();
             if (frame.node().isArray()) {
-                path.append('[')
-                        .append(Math.max(0, frame.place().items().size() - 1))
-                        .append(']');
-            } else if (!frame.shownKey().isEmpty()) {
-                String longer = LocatedValue.child(path.toString(), frame.shownKey());
-                path.setLength(0);
-                path.append(longer);
+                path += "[" + Math.max(0, frame.place().items().size() - 1) + "]";
+            } else if (!key.isEmpty()) {
+                path = secret ? SecretText.child(path, key, belowValues > 1) : LocatedValue.child(path, key);
             }
-        });
-        return path.toString();
+            belowValues += belowValues > 0 || SecretText.holdsValues(key) ? 1 : 0;
+        }
+        return path;
     }
 }

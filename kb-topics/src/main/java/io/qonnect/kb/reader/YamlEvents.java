@@ -27,22 +27,24 @@ final class YamlEvents {
     private final Problems problems;
     private final int mostDocuments;
     private final Region manifests;
+    private final boolean secret;
     private final List<LocatedValue> documents = new ArrayList<>();
     private TreeBuilder tree;
     private int startLine;
     private int startColumn;
     private boolean stopped;
 
-    private YamlEvents(Problems problems, int mostDocuments, Region manifests) {
+    private YamlEvents(Problems problems, int mostDocuments, Region manifests, boolean secret) {
+        this.secret = secret;
         this.problems = problems;
         this.mostDocuments = mostDocuments;
         this.manifests = manifests;
-        this.tree = new TreeBuilder(problems, manifests);
+        this.tree = new TreeBuilder(problems, manifests, secret);
     }
 
     /** The documents of a text, those that are null left out. */
     static List<LocatedValue> read(String text, int mostDocuments, Region manifests, Problems problems) {
-        YamlEvents reader = new YamlEvents(problems, mostDocuments, manifests);
+        YamlEvents reader = new YamlEvents(problems, mostDocuments, manifests, SecretText.mayBeIn(text));
         try {
             LoadSettings settings = settings(text);
             for (Event event : new Parse(settings).parseString(Tabs.separateBySpaces(text, settings))) {
@@ -88,7 +90,7 @@ final class YamlEvents {
     }
 
     private void startDocument(DocumentStartEvent event) {
-        tree = new TreeBuilder(problems, manifests);
+        tree = new TreeBuilder(problems, manifests, secret);
         event.getSpecVersion()
                 .filter(v -> v.getMajor() != 1 || v.getMinor() != 2)
                 .ifPresent(v -> tree.add(
@@ -209,18 +211,18 @@ final class YamlEvents {
                     SyntaxCodes.YAML_ALIAS,
                     line,
                     column,
-                    "holds the alias " + SafeText.quoted("*" + name),
+                    tree.wording("holds the alias " + SafeText.quoted("*" + name), "holds an alias, as it begins with *"),
                     isInManifest
                             ? "it must name an anchor of a value that is complete before it"
                             : "aliases are read in manifests only",
-                    isInManifest ? "Correct the name, or write the value out" : "Write the value out");
+                    isInManifest ? tree.wording("Correct the name, or write the value out", "Correct the name, or quote the value if it is text") : "Write the value out");
         }
         if (!tree.expectsKey()) {
             tree.alias(name, line, column);
         } else if (value.filter(JsonNode::isTextual).isPresent()) {
             tree.key(value.get().textValue(), line, column);
         } else {
-            tree.key(name, line, column);
+            tree.key(tree.wording(name, "*"), line, column);
             if (value.isPresent()) {
                 refuseKey(line, column, "is an alias of no text");
             }
@@ -234,7 +236,7 @@ final class YamlEvents {
                         SyntaxCodes.YAML_ALIAS,
                         line(event),
                         column(event),
-                        "holds the anchor " + SafeText.quoted("&" + anchor.getValue()),
+                        tree.wording("holds the anchor " + SafeText.quoted("&" + anchor.getValue()), "holds an anchor, as it begins with &"),
                         "anchors and aliases are read in manifests only",
                         "Write the value out where it is used"));
     }
@@ -248,7 +250,7 @@ final class YamlEvents {
                 SyntaxCodes.YAML_TAG,
                 line(event),
                 column(event),
-                "holds the tag " + SafeText.quoted(tag),
+                tree.wording("holds the tag " + SafeText.quoted(tag), "holds a tag, as it begins with !"),
                 "tags are not allowed",
                 "Remove the tag; quote the value if it is text");
     }

@@ -1,5 +1,6 @@
 package io.qonnect.kb.report;
 
+import io.qonnect.kb.cluster.ServedApi;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param node key {@code node/<name>}
  * @param links key {@code links/<ns>/<application>}
  * @param network key {@code network}
+ * @param api key {@code api}; written when an agent starts and when it changes. It is no body, but accompanies a
+ *     heartbeat, because older Streams refuse a report that has none of the bodies they know
  */
 public record Report(
         String incarnation,
@@ -22,7 +25,8 @@ public record Report(
         @Nullable ComponentReport component,
         @Nullable NodeReport node,
         @Nullable LinkReport links,
-        @Nullable NetworkReport network) {
+        @Nullable NetworkReport network,
+ @Nullable ServedApi api) {
     public static final String HEARTBEAT_KEY = "heartbeat";
 
     /** The component follows. A tombstone says that it has been gone for so long that nobody asks. */
@@ -36,23 +40,29 @@ public record Report(
 
     public static final String NETWORK_KEY = "network";
 
+    public static final String API_KEY = "api";
+
     public static Report of(String incarnation, long sequence, Heartbeat body) {
-        return new Report(incarnation, sequence, body, null, null, null, null);
+        return new Report(incarnation, sequence, body, null, null, null, null, null);
     }
 
     public static Report of(String incarnation, long sequence, ComponentReport body) {
-        return new Report(incarnation, sequence, null, body, null, null, null);
+        return new Report(incarnation, sequence, null, body, null, null, null, null);
     }
 
     public static Report of(String incarnation, long sequence, NodeReport body) {
-        return new Report(incarnation, sequence, null, null, body, null, null);
+        return new Report(incarnation, sequence, null, null, body, null, null, null);
     }
 
     public static Report of(String incarnation, long sequence, LinkReport body) {
-        return new Report(incarnation, sequence, null, null, null, body, null);
+        return new Report(incarnation, sequence, null, null, null, body, null, null);
     }
 
     public static Report of(String incarnation, long sequence, NetworkReport body) {
-        return new Report(incarnation, sequence, null, null, null, null, body);
+        return new Report(incarnation, sequence, null, null, null, null, body, null);
+    }
+
+    public static Report of(String incarnation, long sequence, Heartbeat body, ServedApi api) {
+        return new Report(incarnation, sequence, body, null, null, null, null, api);
     }
 }

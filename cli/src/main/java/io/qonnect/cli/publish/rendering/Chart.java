@@ -1,5 +1,16 @@
 package io.qonnect.cli.publish.rendering;
 
+import java.util.Objects;
+import io.qonnect.kb.reader.Sops;
+import java.util.LinkedHashSet;
+import java.io.InputStream;
+import io.qonnect.kb.reader.StrictReader;
+import java.nio.file.Files;
+import java.io.UncheckedIOException;
+import java.util.Set;
+import java.io.IOException;
+import io.qonnect.cli.CommandFailed;
+import java.util.Optional;
 import io.qonnect.cli.SuggestedCommands;
 import io.qonnect.kb.name.AppKey;
 import java.nio.file.Path;
@@ -16,8 +27,9 @@ import java.util.regex.Pattern;
  * @param path folder or archive of the chart
  * @param values values files; a later file overrides an earlier one
  * @param settings values as for {@code --set}; they override the files
+ * @param target the cluster that it is rendered for
  */
-public record Chart(Path path, List<Path> values, List<String> settings) {
+public record Chart(Path path, List<Path> values, List<String> settings, ChartTarget target) {
     private static final InstalledProgram HELM = new InstalledProgram("helm", "https://helm.sh/docs/intro/install/");
 
     /**
@@ -41,28 +53,84 @@ public record Chart(Path path, List<Path> values, List<String> settings) {
     }
 
     Rendering render(InstalledProgram helm, AppKey release) {
-        List<String> arguments = new ArrayList<>(
-                List.of("template", "--skip-tests", "--include-crds", "--namespace", release.namespace()));
-        values.forEach(file -> arguments.addAll(List.of("--values", file.toString())));
-        settings.forEach(setting -> arguments.addAll(List.of("--set", setting)));
-        // an absolute path cannot be mistaken for an option or for a chart in a repository
-        arguments.addAll(List.of("--", release.name(), path.toAbsolutePath().toString()));
-        InstalledProgram.Printed printed = helm.run("the chart " + path, arguments);
+        values.forEach(Chart::refuseEncrypted);
+        InstalledProgram.Printed printed = run(helm, release, target.common());
         Map<String, String> files = templates(printed.output());
         List<String> remarks = new ArrayList<>(printed.remarks());
+        remarks.addAll(target.remarks());
         if (files.keySet().removeIf(name -> DEFINITIONS.matcher(name).matches())) {
             remarks.add("Left out: definitions of custom resources. The operators of a cluster install them: helm show"
                     + " crds " + SuggestedCommands.word(path.toString()) + " | kubectl apply --server-side -f -");
         }
-        Map<String, String> again =
-                templates(helm.run("the chart " + path, arguments).output());
-        files.forEach((name, text) -> {
-            if (!text.equals(again.get(name))) {
+        Set<String> generated = differing(files, run(helm, release, target.common()));
+        generated.forEach(name ->
                 remarks.add(name + " differs each time, as with a password that the chart generates. Give such values"
-                        + " with --set or --values, or they change whenever you publish.");
-            }
-        });
+                        + " with --set or --values, or they change whenever you publish."));
+        differenceOfMembers(helm, release, files, generated).ifPresent(remarks::add);
         return new Rendering(files, remarks);
+    }
+
+    private InstalledProgram.Printed run(InstalledProgram helm, AppKey release, Capabilities capabilities) {
+        List<String> arguments = new ArrayList<>(
+                List.of("template", "--skip-tests", "--include-crds", "--namespace", release.namespace()));
+        arguments.addAll(capabilities.arguments());
+        values.forEach(file -> arguments.addAll(List.of("--values", file.toString())));
+        settings.forEach(setting -> arguments.addAll(List.of("--set", setting)));
+        // an absolute path cannot be mistaken for an option or for a chart in a repository
+        arguments.addAll(List.of("--", release.name(), path.toAbsolutePath().toString()));
+        String version = capabilities.kubeVersion();
+        return helm.run(
+                "the chart " + path
+                        + (version == null ? "" : " for Kubernetes " + version + " (see --kube-version and --api-versions)"),
+                arguments);
+    }
+
+    /** Returns a warning if some members would get other objects from {@code helm install}. */
+    private Optional<String> differenceOfMembers(
+            InstalledProgram helm, AppKey release, Map<String, String> files, Set<String> generated) {
+        if (target.widest().equals(target.common())) {
+            return Optional.empty();
+        }
+        String difference;
+        try {
+            Set<String> names = differing(files, run(helm, release, target.widest()));
+            names.removeAll(generated);
+            if (names.isEmpty()) {
+                return Optional.empty();
+            }
+            difference = String.join(", ", names) + " would be different";
+        } catch (CommandFailed refused) {
+            difference = "Helm would refuse the chart";
+        }
+        return Optional.of("The members differ, so the chart is rendered for their oldest Kubernetes and the kinds that all"
+                + " of them serve. For some members " + difference
+                + ". Choose with --tier, or with --kube-version and --api-versions.");
+    }
+
+    /** Returns the names of the templates that another run rendered differently, or that only one of the runs has. */
+    private Set<String> differing(Map<String, String> files, InstalledProgram.Printed other) {
+        Map<String, String> others = templates(other.output());
+        Set<String> names = new LinkedHashSet<>(files.keySet());
+        names.addAll(others.keySet());
+        names.removeIf(name -> DEFINITIONS.matcher(name).matches() || Objects.equals(files.get(name), others.get(name)));
+        return names;
+    }
+
+    /** Refuses a values file that SOPS encrypted. Helm itself reports a file that cannot be read. */
+    private static void refuseEncrypted(Path file) {
+        if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
+            return;
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            StrictReader.readFile(in.readNBytes(StrictReader.LIMIT + 1)).value().orElse(List.of()).stream()
+                    .flatMap(document -> Sops.problem(document).stream())
+                    .findFirst()
+                    .ifPresent(problem -> {
+                        throw CommandFailed.refused(problem.in(file.toString()).sentence());
+                    });
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Splits helm's output into the texts of the templates, by name. */

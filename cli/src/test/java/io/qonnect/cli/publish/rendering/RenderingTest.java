@@ -1,5 +1,6 @@
 package io.qonnect.cli.publish.rendering;
 
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
@@ -23,6 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 @DisabledOnOs(OS.WINDOWS)
 class RenderingTest {
     private static final AppKey SHOP = AppKey.parse("team/shop");
+    private static final Capabilities NONE = new Capabilities(null, Set.of());
+    private static final ChartTarget NOWHERE = new ChartTarget(NONE, NONE, List.of());
 
     @TempDir
     @SuppressWarnings("NullAway.Init")
@@ -43,7 +46,7 @@ class RenderingTest {
             kind: Secret
             END
             """);
-        Rendering rendering = new Chart(folder, List.of(), List.of()).render(helm, SHOP);
+        Rendering rendering = new Chart(folder, List.of(), List.of(), NOWHERE).render(helm, SHOP);
         assertThat(rendering.files())
                 .containsExactlyInAnyOrderEntriesOf(Map.of(
                         "web/templates/service.yaml",
@@ -65,7 +68,7 @@ class RenderingTest {
             kind: Service
             END
             """);
-        Rendering rendering = new Chart(folder, List.of(), List.of()).render(helm, SHOP);
+        Rendering rendering = new Chart(folder, List.of(), List.of(), NOWHERE).render(helm, SHOP);
         assertThat(rendering.files()).containsOnlyKeys("web/templates/crds/service.yaml");
         assertThat(rendering.remarks())
                 .singleElement()
@@ -81,7 +84,7 @@ class RenderingTest {
             printf -- '---\\n# Source: web/templates/service.yaml\\nkind: Service\\n'
             printf -- '---\\n# Source: web/templates/secret.yaml\\npassword: %s\\n' $$
             """);
-        assertThat(new Chart(folder, List.of(), List.of()).render(helm, SHOP).remarks())
+        assertThat(new Chart(folder, List.of(), List.of(), NOWHERE).render(helm, SHOP).remarks())
                 .singleElement()
                 .asString()
                 .startsWith("web/templates/secret.yaml differs each time");
@@ -92,7 +95,7 @@ class RenderingTest {
     void passesArgumentsUnchanged() throws IOException {
         InstalledProgram helm = program("for one in \"$@\"; do printf '<%s>\\n' \"$one\"; done");
         Rendering rendering =
-                new Chart(folder, List.of(Path.of("my values.yaml")), List.of("a=$(id);b", "-x=y")).render(helm, SHOP);
+                new Chart(folder, List.of(Path.of("my values.yaml")), List.of("a=$(id);b", "-x=y"), NOWHERE).render(helm, SHOP);
         assertThat(rendering.files().values())
                 .containsExactly("<template>\n"
                         + "<--skip-tests>\n<--include-crds>\n"
@@ -132,7 +135,7 @@ class RenderingTest {
     @Test
     void reportsMissingProgram() {
         InstalledProgram helm = new InstalledProgram("no-such-helm", "https://example.org/install");
-        assertThatThrownBy(() -> new Chart(Path.of("web"), List.of(), List.of()).render(helm, SHOP))
+        assertThatThrownBy(() -> new Chart(Path.of("web"), List.of(), List.of(), NOWHERE).render(helm, SHOP))
                 .isInstanceOfSatisfying(CommandFailed.class, refused -> {
                     assertThat(refused.exitCode()).isEqualTo(ExitCode.NOT_ACCEPTED);
                     assertThat(refused.sentences())
@@ -159,7 +162,7 @@ class RenderingTest {
             """);
         Path values = Files.writeString(folder.resolve("my values.yaml"), "{who: file, what: file}");
         InstalledProgram helm = new InstalledProgram("helm", "");
-        Rendering rendering = new Chart(chart, List.of(values), List.of("what=a b")).render(helm, SHOP);
+        Rendering rendering = new Chart(chart, List.of(values), List.of("what=a b"), NOWHERE).render(helm, SHOP);
         assertThat(rendering.files()).containsOnlyKeys("web/templates/all.yaml");
         assertThat(rendering.files().values())
                 .singleElement()

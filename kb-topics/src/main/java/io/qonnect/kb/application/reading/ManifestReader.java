@@ -1,5 +1,7 @@
 package io.qonnect.kb.application.reading;
 
+import io.qonnect.kb.reader.Sops;
+import io.qonnect.kb.reader.Problem;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -59,6 +61,11 @@ final class ManifestReader {
     }
 
     private void readObject(LocatedValue at, List<Manifest> all) {
+        Optional<Problem> encrypted = Sops.problem(at);
+        if (encrypted.isPresent()) {
+            checks.add(encrypted.get());
+            return;
+        }
         if (isKustomization(at)) {
             checks.add(at.problem(
                     ApplicationCodes.KIND_NOT_ALLOWED,

@@ -1,0 +1,100 @@
+package io.qonnect.cli.command;
+
+import io.qonnect.kb.kubernetes.SecretValues;
+import io.qonnect.cli.publish.rendering.ChartTarget;
+import io.qonnect.cli.CommandFailed;
+import java.util.ArrayList;
+import io.qonnect.cli.SuggestedCommands;
+import java.util.stream.Collectors;
+import java.nio.file.Path;
+import java.util.List;
+import io.qonnect.kb.reader.SafeText;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Options of {@code publish} that are passed to Helm, under Helm's own names. */
+final class ChartOptions {
+    @Option(names = "--values", paramLabel = "FILE", description = "For a chart: a file of values; repeatable.")
+    List<Path> values = new ArrayList<>();
+
+    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "For a chart: a value; repeatable.")
+    List<String> settings = new ArrayList<>();
+
+    @Option(
+            names = "--kube-version",
+            paramLabel = "VERSION",
+            description = "For a chart: the version of Kubernetes. Default: the oldest among the members.")
+    @Nullable
+    String kubeVersion;
+
+    @Option(
+            names = {"-a", "--api-versions"},
+            split = ",",
+            paramLabel = "GROUP/VERSION[/KIND]",
+            description = "For a chart: what is served besides the kinds that QONNECT accepts; repeatable."
+                    + " Default: what all members serve.")
+    List<String> apiVersions = new ArrayList<>();
+
+    boolean areGiven() {
+        return kubeVersion != null || !values.isEmpty() || !settings.isEmpty() || !apiVersions.isEmpty();
+    }
+
+    /** Returns the failure for options that were given without a chart. */
+    CommandFailed withoutChart() {
+        String given = values.isEmpty() && settings.isEmpty() ? "--kube-version and --api-versions" : "--values and --set";
+        return CommandFailed.usage(given + " are for charts of Helm, and -f names none.");
+    }
+
+    /** Returns the options as arguments of a suggested command, which may end up in a log: without the values of Secrets. */
+    List<String> words(SecretValues secrets) {
+        List<String> words = new ArrayList<>();
+        values.forEach(file -> words.addAll(List.of("--values", SuggestedCommands.word(file.toString()))));
+        settings.forEach(setting -> words.addAll(List.of("--set", SuggestedCommands.word(hidden(setting, secrets)))));
+        if (kubeVersion != null) {
+            words.addAll(List.of("--kube-version", SuggestedCommands.word(kubeVersion)));
+        }
+        if (!apiVersions.isEmpty()) {
+            words.addAll(List.of("--api-versions", SuggestedCommands.word(String.join(",", apiVersions))));
+        }
+        return words;
+    }
+
+    private static String hidden(String setting, SecretValues secrets) {
+        return Stream.of(setting.split("(?<!\\\\),", -1))
+                .map(pair -> {
+                    int start = pair.indexOf('=') + 1;
+                    boolean secret = secrets.contain(pair.substring(start).replace("\\", ""));
+                    return secret ? pair.substring(0, start) + SecretValues.HIDDEN : pair;
+                })
+                .collect(Collectors.joining(","));
+    }
+
+    /**
+     * Returns the cluster that charts are rendered for.
+     *
+     * @param connection null = Kafka must not be used
+     */
+    ChartTarget target(@Nullable Connection connection, List<String> tiers) {
+        if (kubeVersion != null && !ChartTarget.isVersion(kubeVersion)) {
+            throw CommandFailed.usage(
+                    "--kube-version is " + SafeText.quoted(kubeVersion) + "; it must be a version such as 1.33 or v1.33.4.");
+        }
+        apiVersions.stream().filter(entry -> !ChartTarget.isEntry(entry)).findFirst().ifPresent(entry -> {
+            throw CommandFailed.usage("--api-versions has " + SafeText.quoted(entry)
+                    + "; write such as monitoring.coreos.com/v1 or monitoring.coreos.com/v1/ServiceMonitor.");
+        });
+        return reported(connection, tiers).overriddenBy(kubeVersion, apiVersions);
+    }
+
+    private ChartTarget reported(@Nullable Connection connection, List<String> tiers) {
+        if (connection == null || (kubeVersion != null && !apiVersions.isEmpty())) {
+            return ChartTarget.withoutMembers(List.of());
+        }
+        return connection
+                .viewIfAllowed(Connection.Part.Clusters, Connection.Part.Reports)
+                .map(view -> ChartTarget.of(view, tiers))
+                .orElseGet(() -> ChartTarget.withoutMembers(List.of("This Kafka user may not read what the members"
+                        + " serve. Tell the chart with --kube-version and --api-versions.")));
+    }
+}

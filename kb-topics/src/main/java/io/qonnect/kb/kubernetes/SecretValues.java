@@ -1,0 +1,81 @@
+package io.qonnect.kb.kubernetes;
+
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
+import java.util.List;
+import io.qonnect.kb.record.Json;
+import java.util.Set;
+import java.util.Comparator;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.HashSet;
+import com.fasterxml.jackson.databind.JsonNode;
+
+/** The values of some Secrets, to remove them from texts that others wrote: an admission webhook, a container, a user. */
+public final class SecretValues {
+    /** What replaces a value. */
+    public static final String HIDDEN = "***";
+
+    /** A shorter value is replaced only as a whole word, since it also occurs in other words by chance. */
+    private static final int DISTINCT_LENGTH = 8;
+
+    /** Each value as text, as base64 and as quoted in JSON, and its lines; longest first. */
+    private final List<String> forms;
+
+    private SecretValues(Set<String> forms) {
+        this.forms = forms.stream()
+                .filter(form -> !form.isBlank())
+                .sorted(Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()))
+                .toList();
+    }
+
+    /** Returns the values of the Secrets among some objects. */
+    public static SecretValues of(Collection<? extends JsonNode> objects) {
+        Set<String> forms = new HashSet<>();
+        for (JsonNode object : objects) {
+            if (object.path("kind").asText().equals("Secret")) {
+                object.path("stringData").forEach(value -> add(forms, value.asText()));
+                object.path("data").forEach(value -> {
+                    forms.add(value.asText());
+                    add(forms, decoded(value.asText()));
+                });
+            }
+        }
+        return new SecretValues(forms);
+    }
+
+    private static void add(Set<String> forms, String value) {
+        String quoted = Json.text(value);
+        forms.add(quoted.substring(1, quoted.length() - 1));
+        forms.add(value.strip());
+        forms.add(Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8)));
+        value.lines().map(String::strip).filter(line -> line.length() >= DISTINCT_LENGTH).forEach(forms::add);
+    }
+
+    private static String decoded(String base64) {
+        try {
+            return new String(Base64.getMimeDecoder().decode(base64), StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException notBase64) {
+            return base64;
+        }
+    }
+
+    /** Whether a text is a value or a distinct part of one, as a password is of a URL. */
+    public boolean contain(String text) {
+        return forms.stream()
+                .anyMatch(form -> form.equals(text) || (text.length() >= DISTINCT_LENGTH / 2 && form.contains(text)));
+    }
+
+    /** Returns a text with {@link #HIDDEN} in place of every value. */
+    public String hideIn(String text) {
+        String hidden = text;
+        for (String form : forms) {
+            if (form.length() >= DISTINCT_LENGTH) {
+                hidden = hidden.replace(form, HIDDEN);
+            } else if (hidden.contains(form)) {
+                hidden = hidden.replaceAll("(?<![\\p{Alnum}])" + Pattern.quote(form) + "(?![\\p{Alnum}])", HIDDEN);
+            }
+        }
+        return hidden;
+    }
+}

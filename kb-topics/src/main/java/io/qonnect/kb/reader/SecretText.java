@@ -1,0 +1,53 @@
+package io.qonnect.kb.reader;
+
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
+/**
+ * Decides which input may be quoted. A broken document does not show where its Secrets begin and end, so the decision is
+ * made for a whole text, by its words.
+ */
+public final class SecretText {
+    /** What stands in a path for a key that may be part of a value. */
+    static final String HIDDEN_KEY = "(hidden)";
+
+    private static final Pattern SECRET = Pattern.compile("(?i)kind\\W{1,8}secret|string_?data");
+    private static final Pattern DATA = Pattern.compile("(?i)\\bdata[\\\\\"']{0,2}\\s{0,8}:");
+    private static final Pattern CONFIG_MAP = Pattern.compile("kind\\W{1,8}ConfigMap\\b");
+    private static final Pattern KEY = Pattern.compile("[-._a-zA-Z0-9]*|[-.a-z0-9]+/[-._a-zA-Z0-9]+");
+
+    private SecretText() {}
+
+    /** Whether a text may contain a Secret: it names one, or has {@code data} that no ConfigMap accounts for. */
+    public static boolean mayBeIn(String text) {
+        return SECRET.matcher(text).find()
+                || DATA.matcher(text).results().count()
+                        > CONFIG_MAP.matcher(text).results().count();
+    }
+
+    /** As {@link #mayBeIn(String)}, for UTF-8, UTF-16 and UTF-32, valid or not. */
+    public static boolean mayBeIn(byte[] bytes) {
+        return mayBeIn(new String(bytes, StandardCharsets.ISO_8859_1).replace("\0", ""));
+    }
+
+    /** Whether a key is one under which a Secret has its values. */
+    static boolean holdsValues(String key) {
+        return key.equalsIgnoreCase("data") || key.equalsIgnoreCase("stringData");
+    }
+
+    /** Whether a key looks like one. In {@code {password:hunter2}}, which lacks a space, the value is part of the key. */
+    static boolean isKey(String key) {
+        return KEY.matcher(key).matches();
+    }
+
+    /**
+     * Returns the path of a field in or near a Secret, without keys that may be part of a value.
+     *
+     * @param inValue whether the field is inside of what should have been a value
+     */
+    static String child(String path, String key, boolean inValue) {
+        if (isKey(key) && !inValue) {
+            return LocatedValue.child(path, key);
+        }
+        return path.isEmpty() ? HIDDEN_KEY : path + "." + HIDDEN_KEY;
+    }
+}

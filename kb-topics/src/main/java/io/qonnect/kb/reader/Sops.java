@@ -1,0 +1,47 @@
+package io.qonnect.kb.reader;
+
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.Base64;
+import java.util.stream.Stream;
+import java.nio.charset.StandardCharsets;
+import com.fasterxml.jackson.databind.JsonNode;
+
+/** Detects documents that SOPS encrypted. Nothing in QONNECT decrypts them, so pods would get the ciphertext as their password. */
+public final class Sops {
+    public static final String ENCRYPTED = "ENCRYPTED";
+
+    private static final String PREFIX = "ENC[AES256_GCM,data:";
+
+    /** The base64 of the first 18 bytes of the prefix, as a chart writes an encrypted value into {@code data}. */
+    private static final String ENCODED_PREFIX =
+            Base64.getEncoder().encodeToString(PREFIX.substring(0, 18).getBytes(StandardCharsets.US_ASCII));
+
+    /** API versions of operators, whose objects, such as a SopsSecret, are decrypted in the cluster. */
+    private static final Pattern OF_OPERATOR = Pattern.compile("(?!qonnect\\.io/)[^/]*\\.[^/]*(?<!\\.k8s\\.io)/v\\w+");
+
+    private Sops() {}
+
+    /** Returns the problem of a document that has the metadata of SOPS, or of a Secret with an encrypted value. */
+    public static Optional<Problem> problem(LocatedValue document) {
+        JsonNode value = document.value();
+        boolean encrypted = value.path("sops").has("mac")
+                ? !OF_OPERATOR.matcher(value.path("apiVersion").asText()).matches()
+                : value.path("kind").asText().equals("Secret") && hasCiphertext(value);
+        return encrypted
+                ? Optional.of(document.problem(
+                        ENCRYPTED,
+                        "is encrypted by SOPS",
+                        "QONNECT does not decrypt, so the cluster would get the ciphertext",
+                        "Publish what `sops --decrypt FILE` prints, or keep the values out of Kafka with an"
+                                + " ExternalSecret: docs/security.md"))
+                : Optional.empty();
+    }
+
+    private static boolean hasCiphertext(JsonNode secret) {
+        return Stream.of("data", "stringData")
+                .flatMap(field -> secret.path(field).properties().stream())
+                .map(entry -> entry.getValue().asText())
+                .anyMatch(text -> text.startsWith(PREFIX) || text.startsWith(ENCODED_PREFIX));
+    }
+}
