@@ -26,6 +26,14 @@ connectivity:
   driver: values
   # nodes or load-balancer: how clusters of other networks reach the probe port. Empty: by the pod's address alone.
   expose: ""
+  # For expose: load-balancer, as the cluster joined (`--load-balancer-annotation`, `--load-balancer-class`, `--load-balancer-source-ranges`).
+  loadBalancer:
+    # Annotations of the probe port's load balancer, such as the one that makes it internal.
+    annotations: {}
+    # Its loadBalancerClass.
+    class: ""
+    # The addresses that may connect, such as 203.0.113.0/24. Empty: anybody.
+    sourceRanges: []
 
 # The times and the name of the federation: those of its leads.
 profile: default
@@ -47,6 +55,8 @@ resources:
 rbac:
   # false: the service accounts and their roles are there already, by `./qonnect rbac | kubectl apply -f -`.
   create: true
+  # Custom resources that applications may have, as `kubectl get crd` names them, such as externalsecrets.external-secrets.io.
+  customResources: []
 
 metrics:
   # Serves /metrics, /livez and /readyz.

@@ -38,7 +38,7 @@ join:
 kafka:
   # One broker without encryption or passwords, which other clusters cannot reach.
   enabled: true
-  # Leaves the broker to Strimzi, whose operator must watch this namespace.
+  # Leaves the broker to Strimzi 0.49 or later, whose operator must watch this namespace.
   strimzi: false
   # Apache Kafka's own image; not used with Strimzi.
   image: docker.io/apache/kafka:4.3.1
@@ -57,6 +57,9 @@ etcd:
   # It holds one lease and two keys.
   resources: {requests: {cpu: 50m, memory: 64Mi}, limits: {memory: 256Mi}}
 
+# For Kafka, etcd and the Job that joins. Empty: the restricted standard, as user and group 1000, or on OpenShift as those of the namespace.
+podSecurityContext: {}
+
 networkPolicy:
   # Only pods of this release reach Kafka and etcd. Whoever reaches Kafka can run pods in every member cluster.
   enabled: true
@@ -74,5 +77,7 @@ strimzi:
   users: false
   # scram-sha-512 or tls, as the listener wants it.
   authentication: scram-sha-512
+  # With kafka.strimzi: the type of the listener for these users, on port 9093 with TLS: internal, nodeport, loadbalancer or route.
+  listener: internal
   # The other clusters of the federation, which get topics and users too.
   members: []

@@ -12,6 +12,14 @@ rules:
 - apiGroups: ["multicluster.x-k8s.io"]
   resources: ["serviceexports"]
   verbs: ["get", "create", "patch", "delete", "list", "watch"]
+# The same on GKE, which has a group of its own.
+- apiGroups: ["net.gke.io"]
+  resources: ["serviceexports"]
+  verbs: ["get", "create", "patch", "delete", "list", "watch"]
+# A move waits until the import has the new cluster.
+- apiGroups: ["multicluster.x-k8s.io", "net.gke.io"]
+  resources: ["serviceimports"]
+  verbs: ["list"]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

@@ -12,6 +12,10 @@ rules:
 - apiGroups: ["discovery.k8s.io"]
   resources: ["endpointslices"]
   verbs: ["get", "create", "patch", "delete", "list", "watch"]
+# The addresses of headless Services for kube-dns, which reads no EndpointSlices.
+- apiGroups: [""]
+  resources: ["endpoints"]
+  verbs: ["get", "create", "patch"]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

@@ -46,6 +46,10 @@ rules:
 - apiGroups: ["batch"]
   resources: ["jobs"]
   verbs: ["list", "watch"]
+# A CronJob that moves here is told its last run, so that no run is doubled or skipped.
+- apiGroups: ["batch"]
+  resources: ["cronjobs/status"]
+  verbs: ["patch"]
 # The objects of applications, which are put back when others change them.
 - apiGroups: [""]
   resources: ["configmaps", "persistentvolumeclaims", "secrets", "serviceaccounts", "services"]

@@ -36,7 +36,9 @@ enableServiceLinks: false
 imagePullSecrets: {{- toYaml . | nindent 2 }}
 {{- end }}
 {{- with .podSecurityContext }}
-securityContext: {{- toYaml . | nindent 2 }}
+{{- /* OpenShift assigns the group from the range of the namespace, and refuses the default of this chart. */}}
+{{- $assigned := and ($.root.Capabilities.APIVersions.Has "security.openshift.io/v1") (eq (int .fsGroup) 10001) }}
+securityContext: {{- ternary (omit . "fsGroup") . $assigned | toYaml | nindent 2 }}
 {{- end }}
 {{- with .priorityClassName }}
 priorityClassName: {{ . }}

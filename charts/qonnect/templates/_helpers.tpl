@@ -20,7 +20,12 @@ labels: {{- include "qonnect.labels" . | nindent 2 }}
 {{- define "qonnect.pod" -}}
 automountServiceAccountToken: false
 enableServiceLinks: false
-securityContext: {runAsNonRoot: true, runAsUser: 1000, fsGroup: 1000, seccompProfile: {type: RuntimeDefault}}
+{{- $context := dict "runAsNonRoot" true "seccompProfile" (dict "type" "RuntimeDefault") }}
+{{- /* OpenShift assigns ids from the range of the namespace, and refuses others. */}}
+{{- if not (.Capabilities.APIVersions.Has "security.openshift.io/v1") }}
+{{- $context = merge $context (dict "runAsUser" 1000 "fsGroup" 1000) }}
+{{- end }}
+securityContext: {{ .Values.podSecurityContext | default $context | toJson }}
 {{- with .Values.control.imagePullSecrets }}
 imagePullSecrets: {{- toYaml . | nindent 2 }}
 {{- end }}

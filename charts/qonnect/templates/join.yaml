@@ -30,6 +30,17 @@ spec:
             {{- with .Values.agent.connectivity.expose }}
             - --expose={{ . }}
             {{- end }}
+            {{- with and (eq (.Values.agent.connectivity.expose | default "") "load-balancer") .Values.agent.connectivity.loadBalancer }}
+            {{- range $key, $value := .annotations }}
+            - {{ printf "--load-balancer-annotation=%s=%s" $key $value | quote }}
+            {{- end }}
+            {{- with .class }}
+            - {{ printf "--load-balancer-class=%s" . | quote }}
+            {{- end }}
+            {{- with .sourceRanges }}
+            - {{ printf "--load-balancer-source-ranges=%s" (join "," .) | quote }}
+            {{- end }}
+            {{- end }}
           env:
             - {name: QONNECT_BOOTSTRAP_SERVERS, value: {{ $control.kafka.bootstrapServers | quote }}}
             {{- if $control.kafka.secret }}

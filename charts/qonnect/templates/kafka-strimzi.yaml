@@ -28,12 +28,31 @@ spec:
         networkPolicyPeers:
           - podSelector: {matchLabels: {app.kubernetes.io/instance: {{ .Release.Name | quote }}}}
         {{- end }}
+      {{- if .Values.strimzi.users }}
+      - name: users
+        port: 9093
+        type: {{ .Values.strimzi.listener | default "internal" }}
+        tls: true
+        authentication: {type: {{ .Values.strimzi.authentication }}}
+    # The pods of this release use the plain listener, where every client is ANONYMOUS.
+    authorization: {type: simple, superUsers: [ANONYMOUS]}
+      {{- end }}
     config:
       auto.create.topics.enable: false
       offsets.topic.replication.factor: 1
       transaction.state.log.replication.factor: 1
       transaction.state.log.min.isr: 1
-  {{- if .Values.strimzi.topics }}
-  entityOperator: {topicOperator: {}}
+  {{- if or .Values.strimzi.topics .Values.strimzi.users }}
+  entityOperator:
+    {{- if .Values.strimzi.users }}
+    userOperator: {}
+    {{- end }}
+    {{- if .Values.strimzi.topics }}
+    topicOperator: {}
+    # The KafkaTopics outlive this operator. With its finalizer on them, the namespace could never be deleted.
+    template:
+      topicOperatorContainer:
+        env: [{name: STRIMZI_USE_FINALIZERS, value: "false"}]
+    {{- end }}
   {{- end }}
 {{- end }}

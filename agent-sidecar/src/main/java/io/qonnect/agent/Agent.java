@@ -131,7 +131,7 @@ final class Agent implements AutoCloseable {
                         threads,
                         reports,
                         reconciler.linkedServices(),
-                        application -> new LinkApplier(api, labels, application)));
+                        application -> new LinkApplier(api, labels, application), new HostNamespace(api)));
         InetSocketAddress probeAddress = settings.probeAddress();
         this.probePort = probeAddress == null ? null : new ProbePort(probeAddress, settings.cluster());
         this.commands = new CommandReader(

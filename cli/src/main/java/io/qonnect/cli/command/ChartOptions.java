@@ -75,7 +75,7 @@ final class ChartOptions {
      *
      * @param connection null = Kafka must not be used
      */
-    ChartTarget target(@Nullable Connection connection, List<String> tiers) {
+    ChartTarget target(@Nullable Connection connection, List<String> tiers, List<String> clusters) {
         if (kubeVersion != null && !ChartTarget.isVersion(kubeVersion)) {
             throw CommandFailed.usage(
                     "--kube-version is " + SafeText.quoted(kubeVersion) + "; it must be a version such as 1.33 or v1.33.4.");
@@ -84,16 +84,16 @@ final class ChartOptions {
             throw CommandFailed.usage("--api-versions has " + SafeText.quoted(entry)
                     + "; write such as monitoring.coreos.com/v1 or monitoring.coreos.com/v1/ServiceMonitor.");
         });
-        return reported(connection, tiers).overriddenBy(kubeVersion, apiVersions);
+        return reported(connection, tiers, clusters).overriddenBy(kubeVersion, apiVersions);
     }
 
-    private ChartTarget reported(@Nullable Connection connection, List<String> tiers) {
+    private ChartTarget reported(@Nullable Connection connection, List<String> tiers, List<String> clusters) {
         if (connection == null || (kubeVersion != null && !apiVersions.isEmpty())) {
             return ChartTarget.withoutMembers(List.of());
         }
         return connection
                 .viewIfAllowed(Connection.Part.Clusters, Connection.Part.Reports)
-                .map(view -> ChartTarget.of(view, tiers))
+                .map(view -> ChartTarget.of(view, tiers, clusters))
                 .orElseGet(() -> ChartTarget.withoutMembers(List.of("This Kafka user may not read what the members"
                         + " serve. Tell the chart with --kube-version and --api-versions.")));
     }

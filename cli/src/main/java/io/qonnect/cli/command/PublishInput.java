@@ -61,6 +61,20 @@ final class PublishInput {
     List<String> tiers = new ArrayList<>();
 
     @Option(
+            names = "--cluster",
+            split = ",",
+            paramLabel = "NAME",
+            description = "For manifests: the only clusters that it may run in, such as the one whose objects --adopt is to take over.")
+    List<String> clusters = new ArrayList<>();
+
+    @Option(
+            names = "--entry",
+            paramLabel = "Stays|Follows",
+            description = "For manifests: whether its Ingresses and load balancers stay or follow when it moves.")
+    @Nullable
+    String entry;
+
+    @Option(
             names = "--weight",
             paramLabel = "OBJECTIVE=WEIGHT",
             description = "For manifests: what matters, such as energy=1; repeatable.")
@@ -100,6 +114,12 @@ final class PublishInput {
         }
         if (!tiers.isEmpty()) {
             words.addAll(List.of("--tier", SuggestedCommands.word(String.join(",", tiers))));
+        }
+        if (!clusters.isEmpty()) {
+            words.addAll(List.of("--cluster", SuggestedCommands.word(String.join(",", clusters))));
+        }
+        if (entry != null) {
+            words.addAll(List.of("--entry", SuggestedCommands.word(entry)));
         }
         weights.forEach((objective, weight) ->
                 words.addAll(List.of("--weight", SuggestedCommands.word(objective + "=" + weight))));
@@ -148,7 +168,7 @@ final class PublishInput {
     }
 
     private boolean hasOptions() {
-        return name != null || hooks != null || chart.areGiven() || !(without.isEmpty() && tiers.isEmpty() && weights.isEmpty());
+        return name != null || hooks != null || entry != null || chart.areGiven() || !(without.isEmpty() && tiers.isEmpty() && clusters.isEmpty() && weights.isEmpty());
     }
 
     /** Refuses a folder that has several applications, or nothing to publish. */
@@ -187,7 +207,7 @@ final class PublishInput {
                 ? Arguments.app(name)
                 : ownName(sources).map(AppKey::parse).orElseThrow(() -> CommandFailed.usage(makeOne(sources, console)));
         Map<Objective, Double> weighed = weights.isEmpty() ? Map.of() : SetQosCommand.weights(weights);
-        ChartTarget target = chart.target(hasChart ? connection : null, tiers);
+        ChartTarget target = chart.target(hasChart ? connection : null, tiers, clusters);
         for (Source source : sources) {
             if (source.path().equals(STANDARD_INPUT)) {
                 bundle.add(System.in, "standard input");
@@ -195,7 +215,7 @@ final class PublishInput {
                 bundle.add(source, key, path -> new Chart(path, chart.values, chart.settings, target));
             }
         }
-        return new ApplicationMaker(key, tiers, weighed, without, hooks).make(bundle);
+        return new ApplicationMaker(key, tiers, weighed, without, hooks).in(clusters).withEntry(entry).make(bundle);
     }
 
     /** The default name: that of a chart or a Kustomization. A file of manifests rarely has its application's name. */

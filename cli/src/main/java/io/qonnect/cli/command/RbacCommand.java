@@ -1,5 +1,9 @@
 package io.qonnect.cli.command;
 
+import java.util.regex.Pattern;
+import io.qonnect.kb.reader.SafeText;
+import java.util.ArrayList;
+import java.util.List;
 import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.rights.AgentRights;
@@ -16,12 +20,21 @@ import picocli.CommandLine.Option;
         },
         footer = {"", "Example:", "  qonnect rbac | kubectl --context edge-7 apply -f -"})
 final class RbacCommand extends BaseCommand {
+    private static final Pattern DEFINITION = Pattern.compile("[a-z][-a-z0-9]*(\\.[a-z0-9][-a-z0-9]*){2,}");
+
     @Option(
             names = "--connectivity",
             paramLabel = "DRIVER",
             completionCandidates = DriverNames.class,
             description = "Adds the rights of the cluster's driver: ${COMPLETION-CANDIDATES}.")
     String connectivity = Driver.VALUES.id();
+
+    @Option(
+            names = "--custom-resources",
+            split = ",",
+            paramLabel = "PLURAL.GROUP",
+            description = "Adds the rights for custom resources of applications, such as externalsecrets.external-secrets.io.")
+    List<String> customResources = new ArrayList<>();
 
     @Override
     public Integer call() {
@@ -30,7 +43,13 @@ final class RbacCommand extends BaseCommand {
             throw CommandFailed.usage("--connectivity is \"" + connectivity + "\"; it must be "
                     + DidYouMean.either(Driver.byId().keySet()) + ".");
         }
-        console().raw(AgentRights.yaml() + AgentRights.yaml(driver));
+        for (String name : customResources) {
+            if (!DEFINITION.matcher(name).matches()) {
+                throw CommandFailed.usage("--custom-resources has " + SafeText.quoted(name)
+                        + "; it must be a name that `kubectl get crd` lists, such as externalsecrets.external-secrets.io.");
+            }
+        }
+        console().raw(AgentRights.yaml() + AgentRights.yaml(driver) + AgentRights.yaml(customResources));
         return ExitCode.OK;
     }
 }

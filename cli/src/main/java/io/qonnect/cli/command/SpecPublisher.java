@@ -75,12 +75,13 @@ final class SpecPublisher {
      * Deletes applications. All deletes are sent before the first one is waited for.
      *
      * @param staysOpen by application, what cannot be removed now; printed only when the command does not wait
+     * @param options the value of each record; null = a plain delete
      */
-    int delete(Map<AppKey, List<String>> staysOpen) {
+    int delete(Map<AppKey, List<String>> staysOpen, byte @Nullable [] options) {
         Duration timeout = waiting.timeout();
         Map<AppKey, Long> sent = new LinkedHashMap<>();
         staysOpen.forEach((key, open) -> {
-            RecordMetadata at = send(key, null);
+            RecordMetadata at = send(key, options);
             sent.put(key, at.offset());
             sent(
                     key,
@@ -99,6 +100,10 @@ final class SpecPublisher {
         AppKey first = staysOpen.keySet().iterator().next();
         console.next(waiting.waits() ? "get apps" : "get components " + Texts.app(first) + " -w");
         return code;
+    }
+
+    int delete(Map<AppKey, List<String>> staysOpen) {
+        return delete(staysOpen, null);
     }
 
     private int waitForDelete(AppKey key, long offset, Duration timeout) {

@@ -29,6 +29,9 @@ public final class AgentRights {
     /** The service account of the watchdog. */
     public static final String WATCHDOG = "qonnect-watchdog";
 
+    /** The verbs for a kind that the agent applies and keeps as it was applied. */
+    private static final List<String> WRITE = List.of("get", "create", "patch", "delete", "list", "watch");
+
     private AgentRights() {}
 
     /** One rule of a role. */
@@ -44,8 +47,7 @@ public final class AgentRights {
     }
 
     /**
-     * Returns the whole file. Whoever installs further kinds, such as custom resources, has to grant the agent the same
-     * verbs and {@code watch} for them.
+     * Returns the rights that every cluster needs.
      */
     public static String yaml() {
         return """
@@ -69,7 +71,6 @@ public final class AgentRights {
         if (driver == Driver.VALUES) {
             return "";
         }
-        List<String> write = List.of("get", "create", "patch", "delete", "list", "watch");
         List<Rule> rules = new ArrayList<>();
         rules.add(new Rule(
                 "The endpoints that other clusters call.",
@@ -78,27 +79,53 @@ public final class AgentRights {
                 List.of("list", "watch")));
         driver.kinds()
                 .forEach(kind -> rules.add(
-                        new Rule("Objects of the driver.", List.of(kind.group()), List.of(kind.resource()), write)));
+                        new Rule("Objects of the driver.", List.of(kind.group()), List.of(kind.resource()), WRITE)));
+        if (driver == Driver.SERVICE) {
+            rules.add(new Rule("The addresses of headless Services for kube-dns, which reads no EndpointSlices.",
+                    List.of(""), List.of("endpoints"), List.of("get", "create", "patch")));
+        }
+        if (driver == Driver.MCS) {
+            rules.add(new Rule("The same on GKE, which has a group of its own.", List.of("net.gke.io"), List.of("serviceexports"), WRITE));
+            rules.add(new Rule("A move waits until the import has the new cluster.",
+                    List.of("multicluster.x-k8s.io", "net.gke.io"), List.of("serviceimports"), List.of("list")));
+        }
         if (driver == Driver.ISTIO || driver == Driver.ISTIO_MULTICLUSTER) {
             String why = "The entry of an application for its users, which moves with its component.";
-            rules.add(new Rule(why, List.of("gateway.networking.k8s.io"), List.of("gateways", "httproutes"), write));
-            rules.add(new Rule(why, List.of("networking.istio.io"), List.of("gateways", "virtualservices"), write));
+            rules.add(new Rule(why, List.of("gateway.networking.k8s.io"), List.of("gateways", "httproutes"), WRITE));
+            rules.add(new Rule(why, List.of("networking.istio.io"), List.of("gateways", "virtualservices"), WRITE));
         }
+        return addedRole("connectivity", "The connectivity driver " + driver.id(), rules);
+    }
+
+    /**
+     * Returns the role that the agent needs in addition for custom resources; empty = there are none.
+     *
+     * @param definitions names of their definitions, such as {@code externalsecrets.external-secrets.io}
+     */
+    public static String yaml(List<String> definitions) {
+        List<Rule> rules = definitions.stream()
+                .map(name -> name.split("\\.", 2))
+                .map(parts -> new Rule("Objects of applications.", List.of(parts[1]), List.of(parts[0]), WRITE))
+                .toList();
+        return rules.isEmpty() ? "" : addedRole("custom-resources", "Custom resources", rules);
+    }
+
+    private static String addedRole(String suffix, String title, List<Rule> rules) {
         return """
             ---
-            # The connectivity driver %3$s.
+            # %3$s.
             apiVersion: rbac.authorization.k8s.io/v1
             kind: ClusterRole
-            metadata: {name: %2$s-connectivity}
+            metadata: {name: %2$s-%5$s}
             rules:
             %4$s---
             apiVersion: rbac.authorization.k8s.io/v1
             kind: ClusterRoleBinding
-            metadata: {name: %2$s-connectivity}
-            roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: %2$s-connectivity}
+            metadata: {name: %2$s-%5$s}
+            roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: %2$s-%5$s}
             subjects:
             - {kind: ServiceAccount, name: %2$s, namespace: %1$s}
-            """.formatted(NAMESPACE, NAME, driver.id(), text(rules));
+            """.formatted(NAMESPACE, NAME, title, text(rules), suffix);
     }
 
     /** Returns a service account, its roles and its token. */
@@ -209,12 +236,13 @@ public final class AgentRights {
                 List.of("events"),
                 List.of("list")));
         rules.add(new Rule("How jobs are.", List.of("batch"), List.of("jobs"), List.of("list", "watch")));
+        rules.add(new Rule("A CronJob that moves here is told its last run, so that no run is doubled or skipped.", List.of("batch"), List.of("cronjobs/status"), List.of("patch")));
         pluralsByGroup()
                 .forEach((group, plurals) -> rules.add(new Rule(
                         "The objects of applications, which are put back when others change them.",
                         List.of(group),
                         List.copyOf(plurals),
-                        List.of("get", "create", "patch", "delete", "list", "watch"))));
+                        WRITE)));
         rules.addAll(leaderElectionRules());
         return rules;
     }

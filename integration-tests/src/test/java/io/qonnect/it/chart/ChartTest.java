@@ -104,6 +104,17 @@ class ChartTest {
     }
 
     @Test
+    void addsRightsForCustomResources() {
+        String definition = "externalsecrets.external-secrets.io";
+        List<JsonNode> added = read(AgentRights.yaml(List.of(definition)));
+
+        assertThat(added.get(0).at("/rules/0/apiGroups/0").asText()).isEqualTo("external-secrets.io");
+        assertThat(rights(Map.of("rbac.customResources[0]", definition))).containsAll(added);
+        assertThatThrownBy(() -> rights(Map.of("rbac.customResources[0]", "ExternalSecret")))
+                .hasMessageContaining("customResources");
+    }
+
+    @Test
     void servesMetricsOnLoopbackUnlessMonitored() {
         assertThat(render(Chart.AGENT, AgentRights.NAMESPACE, MEMBER, Map.of()).toString())
                 .doesNotContain("METRICS");

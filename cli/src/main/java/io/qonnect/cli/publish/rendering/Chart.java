@@ -104,7 +104,7 @@ public record Chart(Path path, List<Path> values, List<String> settings, ChartTa
         }
         return Optional.of("The members differ, so the chart is rendered for their oldest Kubernetes and the kinds that all"
                 + " of them serve. For some members " + difference
-                + ". Choose with --tier, or with --kube-version and --api-versions.");
+                + ". Choose with --tier or --cluster, or with --kube-version and --api-versions.");
     }
 
     /** Returns the names of the templates that another run rendered differently, or that only one of the runs has. */

@@ -35,13 +35,15 @@ public record ChartTarget(Capabilities common, Capabilities widest, List<String>
      *
      * @param view has the members and their reports; empty = they are not known
      * @param tiers the tiers of the application; empty = all
+     * @param clusters the clusters that it is bound to; empty = all
      */
-    public static ChartTarget of(View view, List<String> tiers) {
+    public static ChartTarget of(View view, List<String> tiers, List<String> clusters) {
         List<ServedApi> served = new ArrayList<>();
         List<String> silent = new ArrayList<>();
         view.clusters().values().stream()
                 .filter(member -> !member.forgotten())
                 .filter(member -> tiers.isEmpty() || tiers.contains(member.tier().name()))
+                .filter(member -> clusters.isEmpty() || clusters.contains(member.name()))
                 .forEach(member ->
                         view.servedApi(member.name()).ifPresentOrElse(served::add, () -> silent.add(member.name())));
         List<String> remarks = silent.isEmpty()

@@ -62,7 +62,7 @@ class ChartTargetTest {
     void hasOldestVersionAndCommonKindsAndSaysSo() {
         join("a", Tier.cloud, new ServedApi("v1.30.2-gke.100", WITH_ROUTES));
         join("b", Tier.edge, new ServedApi("v1.9.11+k3s1", PLAIN));
-        ChartTarget target = ChartTarget.of(view, List.of());
+        ChartTarget target = ChartTarget.of(view, List.of(), List.of());
 
         assertThat(text(target)).contains("version: v1.9.11", "budgets: true", "routes: false");
         assertThat(render(target).remarks()).singleElement().asString().contains("web/templates/all.yaml would be different");
@@ -72,7 +72,9 @@ class ChartTargetTest {
     void countsOnlyMembersOfTheTiers() {
         join("a", Tier.cloud, new ServedApi("v1.30.2", WITH_ROUTES));
         join("b", Tier.edge, new ServedApi("v1.29.0", PLAIN));
-        ChartTarget target = ChartTarget.of(view, List.of("cloud"));
+        ChartTarget target = ChartTarget.of(view, List.of("cloud"), List.of());
+
+ assertThat(ChartTarget.of(view, List.of(), List.of("a"))).isEqualTo(target);
 
         assertThat(text(target)).contains("version: v1.30.2", "routes: true");
         assertThat(render(target).remarks()).isEmpty();
@@ -81,7 +83,7 @@ class ChartTargetTest {
     @Test
     void namesMembersWithOlderAgents() {
         register("old", Tier.fog);
-        ChartTarget target = ChartTarget.of(view, List.of());
+        ChartTarget target = ChartTarget.of(view, List.of(), List.of());
 
         assertThat(text(target)).contains("budgets: true");
         assertThat(render(target).remarks()).singleElement().asString().contains("without regard to old");
@@ -90,7 +92,7 @@ class ChartTargetTest {
     @Test
     void letsFlagsOverrideMembers() {
         join("a", Tier.cloud, new ServedApi("v1.30.2", WITH_ROUTES));
-        ChartTarget members = ChartTarget.of(view, List.of());
+        ChartTarget members = ChartTarget.of(view, List.of(), List.of());
 
         assertThat(text(members.overriddenBy("1.28.3", List.of()))).contains("version: v1.28.3", "routes: true");
         assertThat(text(members.overriddenBy(null, List.of("camel.apache.org/v1/Pipe"))))
@@ -106,14 +108,14 @@ class ChartTargetTest {
         }
         join("a", Tier.cloud, new ServedApi("latest", kinds));
 
-        assertThat(text(ChartTarget.of(view, List.of()))).contains("routes: true", "camel: false");
+        assertThat(text(ChartTarget.of(view, List.of(), List.of()))).contains("routes: true", "camel: false");
     }
 
     @Test
     void namesVersionThatChartRefuses() {
         join("a", Tier.cloud, new ServedApi("v1.8.0", PLAIN));
 
-        assertThatThrownBy(() -> render(ChartTarget.of(view, List.of())))
+        assertThatThrownBy(() -> render(ChartTarget.of(view, List.of(), List.of())))
                 .hasMessageContaining("for Kubernetes v1.8.0 (see --kube-version");
     }
 
