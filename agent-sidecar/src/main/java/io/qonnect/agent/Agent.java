@@ -1,11 +1,11 @@
 package io.qonnect.agent;
 
-import io.qonnect.agent.kubernetes.ApiDiscovery;
 import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.kafka.CommandReader;
 import io.qonnect.agent.kafka.CommandTraces;
 import io.qonnect.agent.kafka.ReportProducer;
 import io.qonnect.agent.kubernetes.ActiveAgentStore;
+import io.qonnect.agent.kubernetes.ApiDiscovery;
 import io.qonnect.agent.kubernetes.EventReader;
 import io.qonnect.agent.kubernetes.KubeClients;
 import io.qonnect.agent.kubernetes.KubeLeases;
@@ -17,6 +17,7 @@ import io.qonnect.agent.link.ProbePort;
 import io.qonnect.agent.loop.AgentLoop;
 import io.qonnect.agent.loop.LoopThreads;
 import io.qonnect.agent.reconcile.ApiFailure;
+import io.qonnect.agent.reconcile.HostNamespace;
 import io.qonnect.agent.reconcile.LinkApplier;
 import io.qonnect.agent.reconcile.ObjectLabels;
 import io.qonnect.agent.reconcile.Reconciler;
@@ -131,7 +132,8 @@ final class Agent implements AutoCloseable {
                         threads,
                         reports,
                         reconciler.linkedServices(),
-                        application -> new LinkApplier(api, labels, application), new HostNamespace(api)));
+                        application -> new LinkApplier(api, labels, application),
+                        new HostNamespace(api)));
         InetSocketAddress probeAddress = settings.probeAddress();
         this.probePort = probeAddress == null ? null : new ProbePort(probeAddress, settings.cluster());
         this.commands = new CommandReader(
@@ -276,7 +278,10 @@ final class Agent implements AutoCloseable {
 
     private void reportServedApi(ApiDiscovery discovery) {
         try {
-            discovery.findChange().filter(served -> isActive()).ifPresent(served -> reports.api(heartbeat(false), served));
+            discovery
+                    .findChange()
+                    .filter(served -> isActive())
+                    .ifPresent(served -> reports.api(heartbeat(false), served));
         } catch (ApiFailure failure) {
             LOG.debug("the served kinds cannot be read why={}", failure.getMessage());
         }

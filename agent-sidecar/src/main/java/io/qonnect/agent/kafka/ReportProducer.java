@@ -1,10 +1,10 @@
 package io.qonnect.agent.kafka;
 
-import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.agent.loop.ReportSink;
 import io.qonnect.kb.access.LogThrottle;
 import io.qonnect.kb.access.kafka.AccessRefusal;
 import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.record.Json;

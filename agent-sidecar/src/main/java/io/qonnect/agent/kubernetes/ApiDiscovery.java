@@ -1,17 +1,17 @@
 package io.qonnect.agent.kubernetes;
 
-import io.qonnect.kb.cluster.ServedApi;
-import java.util.HashMap;
-import io.qonnect.kb.record.Json;
-import java.util.List;
-import java.util.Objects;
-import java.io.IOException;
-import java.util.Map;
-import io.qonnect.agent.reconcile.ApiFailure;
-import java.util.ArrayList;
-import java.util.Optional;
-import io.qonnect.kb.record.Sha256;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.agent.reconcile.ApiFailure;
+import io.qonnect.kb.cluster.ServedApi;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.record.Sha256;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import okhttp3.Request;
 import okhttp3.Response;
 import okhttp3.ResponseBody;
@@ -55,8 +55,10 @@ public final class ApiDiscovery {
 
     /** Reads the API groups; empty = they still have the given tag. */
     private Optional<Groups> groups(String tag) throws ApiFailure {
-        Request.Builder request =
-                http.call("GET", "/apis", null, "application/json").request().newBuilder().header("Accept", AGGREGATED);
+        Request.Builder request = http.call("GET", "/apis", null, "application/json")
+                .request()
+                .newBuilder()
+                .header("Accept", AGGREGATED);
         if (!tag.isEmpty()) {
             request.header("If-None-Match", tag);
         }
@@ -70,7 +72,9 @@ public final class ApiDiscovery {
                 throw KubeHttp.refused(response, bytes);
             }
             String now = Objects.requireNonNullElseGet(response.header("ETag"), () -> '"' + Sha256.hex(bytes) + '"');
-            return now.equals(tag) ? Optional.empty() : Optional.of(new Groups(Json.mapper().readTree(bytes), now));
+            return now.equals(tag)
+                    ? Optional.empty()
+                    : Optional.of(new Groups(Json.mapper().readTree(bytes), now));
         } catch (IOException unanswered) {
             throw KubeHttp.unanswered(unanswered);
         }
@@ -82,9 +86,14 @@ public final class ApiDiscovery {
         for (JsonNode group : groups.path("items")) {
             for (JsonNode version : group.path("versions")) {
                 List<String> names = new ArrayList<>();
-                version.path("resources").forEach(resource -> names.add(resource.at("/responseKind/kind").asText()));
+                version.path("resources")
+                        .forEach(resource ->
+                                names.add(resource.at("/responseKind/kind").asText()));
                 names.removeIf(String::isEmpty);
-                kinds.put(group.at("/metadata/name").asText() + "/" + version.path("version").asText(), names);
+                kinds.put(
+                        group.at("/metadata/name").asText() + "/"
+                                + version.path("version").asText(),
+                        names);
             }
         }
         for (JsonNode group : groups.path("groups")) {
@@ -101,7 +110,9 @@ public final class ApiDiscovery {
         try {
             return kindsAt("/apis/" + apiVersion);
         } catch (ApiFailure failure) {
-            if (failure.isNotFound() || failure.reason().equals("ServiceUnavailable") || failure.reason().equals("Refused")) {
+            if (failure.isNotFound()
+                    || failure.reason().equals("ServiceUnavailable")
+                    || failure.reason().equals("Refused")) {
                 return List.of();
             }
             throw failure;

@@ -1,8 +1,5 @@
 package io.qonnect.agent.kubernetes;
 
-import java.util.List;
-import io.qonnect.kb.kubernetes.SecretValues;import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -10,11 +7,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.reconcile.ApiFailure;
+import io.qonnect.kb.kubernetes.SecretValues;
 import io.qonnect.kb.record.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;

@@ -1,10 +1,9 @@
 package io.qonnect.agent.kafka;
 
-import java.util.Map;
-import io.qonnect.kb.cluster.ServedApi;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
@@ -19,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -246,6 +246,7 @@ class ReportProducerTest {
         reports.api(heartbeat, api);
 
         assertThat(kafka.history()).extracting(sent -> sent.key()).containsExactly("api", "heartbeat");
-        assertThat(Json.read(kafka.history().get(0).value(), Report.class)).isEqualTo(Report.of("a", 1, heartbeat, api));
+        assertThat(Json.read(kafka.history().get(0).value(), Report.class))
+                .isEqualTo(Report.of("a", 1, heartbeat, api));
     }
 }

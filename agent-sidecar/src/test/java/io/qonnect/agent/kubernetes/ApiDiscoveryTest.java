@@ -1,11 +1,11 @@
 package io.qonnect.agent.kubernetes;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.agent.reconcile.ApiFailure;
 import io.qonnect.kb.cluster.ServedApi;
 import java.util.List;
 import java.util.Map;
-import io.qonnect.agent.reconcile.ApiFailure;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +24,8 @@ class ApiDiscoveryTest {
     void reportsOnlyChanges() throws ApiFailure {
         serve("Widget");
         assertThat(discovery.findChange())
-                .contains(new ServedApi("v1.33.4+k3s1", Map.of("v1", List.of("Pod"), "example.org/v1", List.of("Widget"))));
+                .contains(new ServedApi(
+                        "v1.33.4+k3s1", Map.of("v1", List.of("Pod"), "example.org/v1", List.of("Widget"))));
 
         server.asked.clear();
         assertThat(discovery.findChange()).isEmpty();
@@ -39,7 +40,9 @@ class ApiDiscoveryTest {
 
     @Test
     void asksForEachGroupWithoutAggregatedDiscovery() throws ApiFailure {
-        server.at("/apis", "{'groups':[{'versions':[{'groupVersion':'apps/v1'}]},{'versions':[{'groupVersion':'gone.io/v1'}]}]}")
+        server.at(
+                        "/apis",
+                        "{'groups':[{'versions':[{'groupVersion':'apps/v1'}]},{'versions':[{'groupVersion':'gone.io/v1'}]}]}")
                 .version("/apis/apps/v1", "deployments", "Deployment");
 
         assertThat(discovery.findChange().orElseThrow().kinds())
@@ -47,7 +50,10 @@ class ApiDiscoveryTest {
     }
 
     private void serve(String kind) {
-        server.at("/apis", "{'kind':'APIGroupDiscoveryList','items':[{'metadata':{'name':'example.org'},'versions':[{'version':'v1',"
-                + "'resources':[{'resource':'things','responseKind':{'group':'','version':'','kind':'" + kind + "'}}]}]}]}");
+        server.at(
+                "/apis",
+                "{'kind':'APIGroupDiscoveryList','items':[{'metadata':{'name':'example.org'},'versions':[{'version':'v1',"
+                        + "'resources':[{'resource':'things','responseKind':{'group':'','version':'','kind':'" + kind
+                        + "'}}]}]}]}");
     }
 }

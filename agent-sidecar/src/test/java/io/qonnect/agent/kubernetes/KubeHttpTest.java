@@ -1,16 +1,16 @@
 package io.qonnect.agent.kubernetes;
 
-import io.qonnect.kb.record.Json;
-import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.qonnect.agent.reconcile.ApiFailure;
+import io.qonnect.kb.record.Json;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -92,7 +92,8 @@ class KubeHttpTest {
         var secret = Json.mapper().createObjectNode().put("kind", "Secret");
         secret.putObject("stringData").put("password", "hunter22");
 
-        assertThat(catchThrowableOfType(ApiFailure.class, () -> http.send("PATCH", "/secrets", secret, "application/json")))
+        assertThat(catchThrowableOfType(
+                        ApiFailure.class, () -> http.send("PATCH", "/secrets", secret, "application/json")))
                 .hasMessage("denied request: *** is weak");
     }
 }

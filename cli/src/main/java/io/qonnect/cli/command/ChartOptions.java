@@ -1,14 +1,14 @@
 package io.qonnect.cli.command;
 
-import io.qonnect.kb.kubernetes.SecretValues;
-import io.qonnect.cli.publish.rendering.ChartTarget;
 import io.qonnect.cli.CommandFailed;
-import java.util.ArrayList;
 import io.qonnect.cli.SuggestedCommands;
-import java.util.stream.Collectors;
-import java.nio.file.Path;
-import java.util.List;
+import io.qonnect.cli.publish.rendering.ChartTarget;
+import io.qonnect.kb.kubernetes.SecretValues;
 import io.qonnect.kb.reader.SafeText;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -42,7 +42,8 @@ final class ChartOptions {
 
     /** Returns the failure for options that were given without a chart. */
     CommandFailed withoutChart() {
-        String given = values.isEmpty() && settings.isEmpty() ? "--kube-version and --api-versions" : "--values and --set";
+        String given =
+                values.isEmpty() && settings.isEmpty() ? "--kube-version and --api-versions" : "--values and --set";
         return CommandFailed.usage(given + " are for charts of Helm, and -f names none.");
     }
 
@@ -77,13 +78,16 @@ final class ChartOptions {
      */
     ChartTarget target(@Nullable Connection connection, List<String> tiers, List<String> clusters) {
         if (kubeVersion != null && !ChartTarget.isVersion(kubeVersion)) {
-            throw CommandFailed.usage(
-                    "--kube-version is " + SafeText.quoted(kubeVersion) + "; it must be a version such as 1.33 or v1.33.4.");
+            throw CommandFailed.usage("--kube-version is " + SafeText.quoted(kubeVersion)
+                    + "; it must be a version such as 1.33 or v1.33.4.");
         }
-        apiVersions.stream().filter(entry -> !ChartTarget.isEntry(entry)).findFirst().ifPresent(entry -> {
-            throw CommandFailed.usage("--api-versions has " + SafeText.quoted(entry)
-                    + "; write such as monitoring.coreos.com/v1 or monitoring.coreos.com/v1/ServiceMonitor.");
-        });
+        apiVersions.stream()
+                .filter(entry -> !ChartTarget.isEntry(entry))
+                .findFirst()
+                .ifPresent(entry -> {
+                    throw CommandFailed.usage("--api-versions has " + SafeText.quoted(entry)
+                            + "; write such as monitoring.coreos.com/v1 or monitoring.coreos.com/v1/ServiceMonitor.");
+                });
         return reported(connection, tiers, clusters).overriddenBy(kubeVersion, apiVersions);
     }
 

@@ -1,8 +1,5 @@
 package io.qonnect.cli.command;
 
-import io.qonnect.cli.publish.rendering.ChartTarget;import io.qonnect.cli.publish.rendering.Chart;
-import picocli.CommandLine.Mixin;
-
 import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.Console;
 import io.qonnect.cli.SuggestedCommands;
@@ -15,6 +12,8 @@ import io.qonnect.cli.publish.Source;
 import io.qonnect.cli.publish.Source.Form;
 import io.qonnect.cli.publish.SpecFile;
 import io.qonnect.cli.publish.SpecFile.Published;
+import io.qonnect.cli.publish.rendering.Chart;
+import io.qonnect.cli.publish.rendering.ChartTarget;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.ReadResult;
@@ -26,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -64,7 +64,8 @@ final class PublishInput {
             names = "--cluster",
             split = ",",
             paramLabel = "NAME",
-            description = "For manifests: the only clusters that it may run in, such as the one whose objects --adopt is to take over.")
+            description =
+                    "For manifests: the only clusters that it may run in, such as the one whose objects --adopt is to take over.")
     List<String> clusters = new ArrayList<>();
 
     @Option(
@@ -168,7 +169,11 @@ final class PublishInput {
     }
 
     private boolean hasOptions() {
-        return name != null || hooks != null || entry != null || chart.areGiven() || !(without.isEmpty() && tiers.isEmpty() && clusters.isEmpty() && weights.isEmpty());
+        return name != null
+                || hooks != null
+                || entry != null
+                || chart.areGiven()
+                || !(without.isEmpty() && tiers.isEmpty() && clusters.isEmpty() && weights.isEmpty());
     }
 
     /** Refuses a folder that has several applications, or nothing to publish. */
@@ -198,7 +203,8 @@ final class PublishInput {
                 : SpecFile.read(source.path());
     }
 
-    private ReadResult<Published> made(List<Source> sources, Console console, @Nullable Connection connection) throws IOException {
+    private ReadResult<Published> made(List<Source> sources, Console console, @Nullable Connection connection)
+            throws IOException {
         boolean hasChart = sources.stream().anyMatch(s -> s.form() == Form.Chart);
         if (!hasChart && chart.areGiven()) {
             throw chart.withoutChart();
@@ -215,7 +221,10 @@ final class PublishInput {
                 bundle.add(source, key, path -> new Chart(path, chart.values, chart.settings, target));
             }
         }
-        return new ApplicationMaker(key, tiers, weighed, without, hooks).in(clusters).withEntry(entry).make(bundle);
+        return new ApplicationMaker(key, tiers, weighed, without, hooks)
+                .in(clusters)
+                .withEntry(entry)
+                .make(bundle);
     }
 
     /** The default name: that of a chart or a Kustomization. A file of manifests rarely has its application's name. */

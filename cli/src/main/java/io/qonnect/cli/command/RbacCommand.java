@@ -1,14 +1,14 @@
 package io.qonnect.cli.command;
 
-import java.util.regex.Pattern;
-import io.qonnect.kb.reader.SafeText;
-import java.util.ArrayList;
-import java.util.List;
 import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.rights.AgentRights;
 import io.qonnect.kb.link.Driver;
 import io.qonnect.kb.reader.DidYouMean;
+import io.qonnect.kb.reader.SafeText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -33,7 +33,8 @@ final class RbacCommand extends BaseCommand {
             names = "--custom-resources",
             split = ",",
             paramLabel = "PLURAL.GROUP",
-            description = "Adds the rights for custom resources of applications, such as externalsecrets.external-secrets.io.")
+            description =
+                    "Adds the rights for custom resources of applications, such as externalsecrets.external-secrets.io.")
     List<String> customResources = new ArrayList<>();
 
     @Override
@@ -45,8 +46,9 @@ final class RbacCommand extends BaseCommand {
         }
         for (String name : customResources) {
             if (!DEFINITION.matcher(name).matches()) {
-                throw CommandFailed.usage("--custom-resources has " + SafeText.quoted(name)
-                        + "; it must be a name that `kubectl get crd` lists, such as externalsecrets.external-secrets.io.");
+                throw CommandFailed.usage(
+                        "--custom-resources has " + SafeText.quoted(name)
+                                + "; it must be a name that `kubectl get crd` lists, such as externalsecrets.external-secrets.io.");
             }
         }
         console().raw(AgentRights.yaml() + AgentRights.yaml(driver) + AgentRights.yaml(customResources));

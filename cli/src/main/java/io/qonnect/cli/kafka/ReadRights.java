@@ -28,8 +28,9 @@ final class ReadRights {
     }
 
     static CommandFailed refusal() {
-        return CommandFailed.notAccepted("This command reads the topics of QONNECT, which this Kafka user may not; nothing"
-                + " was done. The role submitter can only run publish, without --wait and --dry-run=server. For more,"
-                + " use the role publisher: docs/security.md.");
+        return CommandFailed.notAccepted(
+                "This command reads the topics of QONNECT, which this Kafka user may not; nothing"
+                        + " was done. The role submitter can only run publish, without --wait and --dry-run=server. For more,"
+                        + " use the role publisher: docs/security.md.");
     }
 }

@@ -1,15 +1,14 @@
 package io.qonnect.cli.publish;
 
-import io.qonnect.kb.kubernetes.SecretValues;
-import io.qonnect.kb.reader.StrictReader;
-import io.qonnect.kb.reader.LocatedValue;
-import java.util.function.Function;
 import io.qonnect.cli.publish.rendering.Chart;
 import io.qonnect.cli.publish.rendering.Kustomization;
 import io.qonnect.cli.publish.rendering.Rendering;
+import io.qonnect.kb.kubernetes.SecretValues;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.OlderYaml;
 import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.reader.StrictReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** Manifests for one application by file name, with the remarks and problems from reading them. */
 public final class ManifestBundle {

@@ -81,13 +81,23 @@ public final class AgentRights {
                 .forEach(kind -> rules.add(
                         new Rule("Objects of the driver.", List.of(kind.group()), List.of(kind.resource()), WRITE)));
         if (driver == Driver.SERVICE) {
-            rules.add(new Rule("The addresses of headless Services for kube-dns, which reads no EndpointSlices.",
-                    List.of(""), List.of("endpoints"), List.of("get", "create", "patch")));
+            rules.add(new Rule(
+                    "The addresses of headless Services for kube-dns, which reads no EndpointSlices.",
+                    List.of(""),
+                    List.of("endpoints"),
+                    List.of("get", "create", "patch")));
         }
         if (driver == Driver.MCS) {
-            rules.add(new Rule("The same on GKE, which has a group of its own.", List.of("net.gke.io"), List.of("serviceexports"), WRITE));
-            rules.add(new Rule("A move waits until the import has the new cluster.",
-                    List.of("multicluster.x-k8s.io", "net.gke.io"), List.of("serviceimports"), List.of("list")));
+            rules.add(new Rule(
+                    "The same on GKE, which has a group of its own.",
+                    List.of("net.gke.io"),
+                    List.of("serviceexports"),
+                    WRITE));
+            rules.add(new Rule(
+                    "A move waits until the import has the new cluster.",
+                    List.of("multicluster.x-k8s.io", "net.gke.io"),
+                    List.of("serviceimports"),
+                    List.of("list")));
         }
         if (driver == Driver.ISTIO || driver == Driver.ISTIO_MULTICLUSTER) {
             String why = "The entry of an application for its users, which moves with its component.";
@@ -236,7 +246,11 @@ public final class AgentRights {
                 List.of("events"),
                 List.of("list")));
         rules.add(new Rule("How jobs are.", List.of("batch"), List.of("jobs"), List.of("list", "watch")));
-        rules.add(new Rule("A CronJob that moves here is told its last run, so that no run is doubled or skipped.", List.of("batch"), List.of("cronjobs/status"), List.of("patch")));
+        rules.add(new Rule(
+                "A CronJob that moves here is told its last run, so that no run is doubled or skipped.",
+                List.of("batch"),
+                List.of("cronjobs/status"),
+                List.of("patch")));
         pluralsByGroup()
                 .forEach((group, plurals) -> rules.add(new Rule(
                         "The objects of applications, which are put back when others change them.",

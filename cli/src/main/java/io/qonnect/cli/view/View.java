@@ -1,9 +1,9 @@
 package io.qonnect.cli.view;
 
-import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionFold;
 import io.qonnect.kb.event.Event;

@@ -1,9 +1,7 @@
 package io.qonnect.cli.kafka;
 
-import java.util.Set;import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.apache.kafka.common.errors.TopicAuthorizationException;
-
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.qonnect.cli.view.Terms.Term;
 import io.qonnect.cli.view.View;
@@ -16,10 +14,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.MockConsumer;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.junit.jupiter.api.Test;
 
 class FollowerTest {
@@ -71,7 +71,8 @@ class FollowerTest {
             }
         };
         submitter.updatePartitions(Topics.SPECS, List.of(new PartitionInfo(Topics.SPECS, 0, null, null, null)));
-        Follower refused = new Follower(KafkaAccess.open("kafka:9092"), Topics.DECISIONS::equals, view::accept, submitter);
+        Follower refused =
+                new Follower(KafkaAccess.open("kafka:9092"), Topics.DECISIONS::equals, view::accept, submitter);
 
         assertThatThrownBy(refused::toEnd).hasMessageContaining("The role submitter can only run publish");
         assertThat(refused.isReadingForbidden()).isTrue();

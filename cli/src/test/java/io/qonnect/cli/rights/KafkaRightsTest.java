@@ -25,6 +25,7 @@ class KafkaRightsTest {
     @Test
     void letSubmitterOnlyWriteSpecs() {
         assertThat(KafkaRights.script(Role.submitter, "", "User:ci").lines().filter(line -> !line.startsWith("#")))
-                .containsExactly("kafka-acls.sh $KAFKA --add --allow-principal 'User:ci' --operation Write --topic qonnect.specs.v1");
+                .containsExactly(
+                        "kafka-acls.sh $KAFKA --add --allow-principal 'User:ci' --operation Write --topic qonnect.specs.v1");
     }
 }

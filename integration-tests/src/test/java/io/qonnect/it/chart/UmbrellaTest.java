@@ -1,15 +1,18 @@
 package io.qonnect.it.chart;
-import java.io.File;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.cli.rights.AgentRights;
 import io.qonnect.kb.topic.Topics;
+import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -100,14 +103,17 @@ class UmbrellaTest {
 
     @Test
     void makesStrimziEnforceUsersAndLeaveNoFinalizers() {
-        JsonNode spec = only("Kafka", Map.of("kafka.strimzi", "true", "strimzi.topics", "true", "strimzi.users", "true")).path("spec");
+        JsonNode spec = only(
+                        "Kafka", Map.of("kafka.strimzi", "true", "strimzi.topics", "true", "strimzi.users", "true"))
+                .path("spec");
 
         assertThat(spec.at("/entityOperator/userOperator").isObject()).isTrue();
         assertThat(spec.at("/kafka/authorization/type").asText()).isEqualTo("simple");
         assertThat(spec.at("/kafka/listeners/1/authentication/type").asText()).isEqualTo("scram-sha-512");
         assertThat(spec.at("/entityOperator/template/topicOperatorContainer/env/0"))
                 .hasToString("{\"name\":\"STRIMZI_USE_FINALIZERS\",\"value\":\"false\"}");
-        assertThat(only("Kafka", Map.of("kafka.strimzi", "true")).toString()).doesNotContain("authorization", "entityOperator");
+        assertThat(only("Kafka", Map.of("kafka.strimzi", "true")).toString())
+                .doesNotContain("authorization", "entityOperator");
     }
 
     /** Uses the installed Helm, as the library has no flag for API versions. */
@@ -115,15 +121,21 @@ class UmbrellaTest {
     void leavesIdsToOpenShift() throws IOException, InterruptedException {
         assumeThat(Stream.of(System.getenv("PATH").split(File.pathSeparator)).map(folder -> Path.of(folder, "helm")))
                 .anyMatch(Files::isExecutable);
-        List<String> command = new ArrayList<>(List.of("helm", "template", "qonnect", chart.folder().toString()));
+        List<String> command = new ArrayList<>(
+                List.of("helm", "template", "qonnect", chart.folder().toString()));
         command.addAll(List.of("--namespace", AgentRights.NAMESPACE, "--api-versions", "security.openshift.io/v1"));
         IMAGES.forEach((key, value) -> command.addAll(List.of("--set", key + "=" + value)));
-        Process helm = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        Process helm = new ProcessBuilder(command)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
         String rendered = new String(helm.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(helm.waitFor()).isZero();
         assertThat(rendered).contains("runAsNonRoot").doesNotContain("runAsUser", "fsGroup");
-        assertThat(only("Job", Map.of()).at("/spec/template/spec/securityContext/runAsUser").asInt()).isEqualTo(1000);
+        assertThat(only("Job", Map.of())
+                        .at("/spec/template/spec/securityContext/runAsUser")
+                        .asInt())
+                .isEqualTo(1000);
     }
 
     @Test
@@ -142,20 +154,26 @@ class UmbrellaTest {
                 "agent.connectivity.loadBalancer.sourceRanges[0]", "203.0.113.0/24");
 
         assertThat(only("Job", values).toString())
-                .contains("--load-balancer-annotation=scheme=internal", "--load-balancer-class=example.org/private",
+                .contains(
+                        "--load-balancer-annotation=scheme=internal",
+                        "--load-balancer-class=example.org/private",
                         "--load-balancer-source-ranges=203.0.113.0/24");
         assertThat(render(values))
                 .filteredOn(object -> object.at("/metadata/name").asText().equals("qonnect-probe"))
                 .singleElement()
                 .satisfies(probe -> {
-                    assertThat(probe.at("/metadata/annotations/scheme").asText()).isEqualTo("internal");
+                    assertThat(probe.at("/metadata/annotations/scheme").asText())
+                            .isEqualTo("internal");
                     assertThat(probe.at("/spec/loadBalancerClass").asText()).isEqualTo("example.org/private");
-                    assertThat(probe.at("/spec/loadBalancerSourceRanges/0").asText()).isEqualTo("203.0.113.0/24");
+                    assertThat(probe.at("/spec/loadBalancerSourceRanges/0").asText())
+                            .isEqualTo("203.0.113.0/24");
                 });
     }
 
     private static JsonNode only(String kind, Map<String, String> values) {
-        List<JsonNode> found = render(values).stream().filter(object -> object.path("kind").asText().equals(kind)).toList();
+        List<JsonNode> found = render(values).stream()
+                .filter(object -> object.path("kind").asText().equals(kind))
+                .toList();
         assertThat(found).hasSize(1);
         return found.get(0);
     }

@@ -1,10 +1,11 @@
 package io.qonnect.kb.cluster;
 
-import java.util.TreeSet;
-import java.util.Map;
 import java.util.Collections;
-import java.util.TreeMap;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
 /**
  * The Kubernetes version and the kinds that the API server of a cluster serves.
  *

@@ -1,15 +1,15 @@
 package io.qonnect.kb.kubernetes;
 
-import java.nio.charset.StandardCharsets;
-import java.util.regex.Pattern;
-import java.util.List;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.record.Json;
-import java.util.Set;
-import java.util.Comparator;
+import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
-import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
 
 /** The values of some Secrets, to remove them from texts that others wrote: an admission webhook, a container, a user. */
 public final class SecretValues {
@@ -49,7 +49,10 @@ public final class SecretValues {
         forms.add(quoted.substring(1, quoted.length() - 1));
         forms.add(value.strip());
         forms.add(Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8)));
-        value.lines().map(String::strip).filter(line -> line.length() >= DISTINCT_LENGTH).forEach(forms::add);
+        value.lines()
+                .map(String::strip)
+                .filter(line -> line.length() >= DISTINCT_LENGTH)
+                .forEach(forms::add);
     }
 
     private static String decoded(String base64) {

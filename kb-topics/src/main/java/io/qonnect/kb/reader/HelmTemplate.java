@@ -23,7 +23,8 @@ final class HelmTemplate {
                         "",
                         line,
                         action.start() + 1,
-                        "is a template of Helm, as " + (SecretText.mayBeIn(text) ? "{{" : SafeText.plain(action.group(), 40)) + " shows",
+                        "is a template of Helm, as "
+                                + (SecretText.mayBeIn(text) ? "{{" : SafeText.plain(action.group(), 40)) + " shows",
                         "manifests are what Helm makes of it",
                         "Publish what `helm template` prints for its chart"));
             }

@@ -20,7 +20,8 @@ final class KubectlDifferences {
                     SyntaxCodes.YAML_KEY,
                     line,
                     column,
-                    name.map(n -> "is a field that kubectl reads as " + tree.wording(SafeText.quoted(n), "another name"))
+                    name.map(n -> "is a field that kubectl reads as "
+                                    + tree.wording(SafeText.quoted(n), "another name"))
                             .orElse("is a field that kubectl reads as no name at all"),
                     "names must be text for every reader",
                     tree.wording("Write \"" + SafeText.plain(key) + "\" with its quotes", "Put it in quotes"));

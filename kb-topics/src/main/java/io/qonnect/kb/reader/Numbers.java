@@ -22,8 +22,10 @@ final class Numbers {
                         ? "a number with a leading 0 is octal for some readers and decimal for others"
                         : "numbers must be finite and fit 64 bits",
                 octal.matches()
-                        ? tree.wording("Write " + SafeText.plain(octal.group(1)) + ", or 0o" + SafeText.plain(octal.group(1))
-                                + " for octal, or quote it if it is text", "Leave out the 0, or quote it if it is text")
+                        ? tree.wording(
+                                "Write " + SafeText.plain(octal.group(1)) + ", or 0o" + SafeText.plain(octal.group(1))
+                                        + " for octal, or quote it if it is text",
+                                "Leave out the 0, or quote it if it is text")
                         : "Quote it if it is text");
     }
 }

@@ -2,6 +2,7 @@ package io.qonnect.kb.reader;
 
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
+
 /**
  * Decides which input may be quoted. A broken document does not show where its Secrets begin and end, so the decision is
  * made for a whole text, by its words.

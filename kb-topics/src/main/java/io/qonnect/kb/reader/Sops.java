@@ -1,11 +1,11 @@
 package io.qonnect.kb.reader;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.Base64;
 import java.util.stream.Stream;
-import java.nio.charset.StandardCharsets;
-import com.fasterxml.jackson.databind.JsonNode;
 
 /** Detects documents that SOPS encrypted. Nothing in QONNECT decrypts them, so pods would get the ciphertext as their password. */
 public final class Sops {

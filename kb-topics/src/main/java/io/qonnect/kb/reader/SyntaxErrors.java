@@ -1,16 +1,17 @@
 package io.qonnect.kb.reader;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Describes errors of the YAML parser, with the causes that are hard to see in an editor. */
 final class SyntaxErrors {
     private static final String ALLOWED = "YAML 1.2 or JSON is read";
 
-    private static final Pattern WITHOUT_INPUT = Pattern.compile("(mapping (keys|values)|sequence entries) are not allowed here"
-            + "|could not find expected ':'|expected (<block end>|the node content|',' or '.')"
-            + "|found (unexpected (end of stream|document separator)|unknown escape character)|the parser gave up");
+    private static final Pattern WITHOUT_INPUT = Pattern.compile(
+            "(mapping (keys|values)|sequence entries) are not allowed here"
+                    + "|could not find expected ':'|expected (<block end>|the node content|',' or '.')"
+                    + "|found (unexpected (end of stream|document separator)|unknown escape character)|the parser gave up");
 
     private SyntaxErrors() {}
 

@@ -211,11 +211,16 @@ final class YamlEvents {
                     SyntaxCodes.YAML_ALIAS,
                     line,
                     column,
-                    tree.wording("holds the alias " + SafeText.quoted("*" + name), "holds an alias, as it begins with *"),
+                    tree.wording(
+                            "holds the alias " + SafeText.quoted("*" + name), "holds an alias, as it begins with *"),
                     isInManifest
                             ? "it must name an anchor of a value that is complete before it"
                             : "aliases are read in manifests only",
-                    isInManifest ? tree.wording("Correct the name, or write the value out", "Correct the name, or quote the value if it is text") : "Write the value out");
+                    isInManifest
+                            ? tree.wording(
+                                    "Correct the name, or write the value out",
+                                    "Correct the name, or quote the value if it is text")
+                            : "Write the value out");
         }
         if (!tree.expectsKey()) {
             tree.alias(name, line, column);
@@ -236,7 +241,9 @@ final class YamlEvents {
                         SyntaxCodes.YAML_ALIAS,
                         line(event),
                         column(event),
-                        tree.wording("holds the anchor " + SafeText.quoted("&" + anchor.getValue()), "holds an anchor, as it begins with &"),
+                        tree.wording(
+                                "holds the anchor " + SafeText.quoted("&" + anchor.getValue()),
+                                "holds an anchor, as it begins with &"),
                         "anchors and aliases are read in manifests only",
                         "Write the value out where it is used"));
     }

@@ -26,7 +26,7 @@ public record Report(
         @Nullable NodeReport node,
         @Nullable LinkReport links,
         @Nullable NetworkReport network,
- @Nullable ServedApi api) {
+        @Nullable ServedApi api) {
     public static final String HEARTBEAT_KEY = "heartbeat";
 
     /** The component follows. A tombstone says that it has been gone for so long that nobody asks. */

@@ -1,10 +1,10 @@
 package io.qonnect.kb.kubernetes;
 
-import java.util.List;
-import io.qonnect.kb.record.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.record.Json;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SecretValuesTest {

@@ -1,9 +1,9 @@
 package io.qonnect.cli.publish.rendering;
 
-import java.util.Collections;
-import java.util.Set;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -29,8 +29,8 @@ public record Capabilities(@Nullable String kubeVersion, Set<String> apiVersions
         }
         List<String> all = List.copyOf(apiVersions);
         for (int from = 0; from < all.size(); from += PER_ARGUMENT) {
-            arguments.add(
-                    "--api-versions=" + String.join(",", all.subList(from, Math.min(all.size(), from + PER_ARGUMENT))));
+            arguments.add("--api-versions="
+                    + String.join(",", all.subList(from, Math.min(all.size(), from + PER_ARGUMENT))));
         }
         return arguments;
     }

@@ -1,23 +1,23 @@
 package io.qonnect.cli.publish.rendering;
 
-import java.util.Objects;
-import io.qonnect.kb.reader.Sops;
-import java.util.LinkedHashSet;
-import java.io.InputStream;
-import io.qonnect.kb.reader.StrictReader;
-import java.nio.file.Files;
-import java.io.UncheckedIOException;
-import java.util.Set;
-import java.io.IOException;
 import io.qonnect.cli.CommandFailed;
-import java.util.Optional;
 import io.qonnect.cli.SuggestedCommands;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.reader.Sops;
+import io.qonnect.kb.reader.StrictReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -81,7 +81,9 @@ public record Chart(Path path, List<Path> values, List<String> settings, ChartTa
         String version = capabilities.kubeVersion();
         return helm.run(
                 "the chart " + path
-                        + (version == null ? "" : " for Kubernetes " + version + " (see --kube-version and --api-versions)"),
+                        + (version == null
+                                ? ""
+                                : " for Kubernetes " + version + " (see --kube-version and --api-versions)"),
                 arguments);
     }
 
@@ -102,9 +104,10 @@ public record Chart(Path path, List<Path> values, List<String> settings, ChartTa
         } catch (CommandFailed refused) {
             difference = "Helm would refuse the chart";
         }
-        return Optional.of("The members differ, so the chart is rendered for their oldest Kubernetes and the kinds that all"
-                + " of them serve. For some members " + difference
-                + ". Choose with --tier or --cluster, or with --kube-version and --api-versions.");
+        return Optional.of(
+                "The members differ, so the chart is rendered for their oldest Kubernetes and the kinds that all"
+                        + " of them serve. For some members " + difference
+                        + ". Choose with --tier or --cluster, or with --kube-version and --api-versions.");
     }
 
     /** Returns the names of the templates that another run rendered differently, or that only one of the runs has. */
@@ -112,7 +115,8 @@ public record Chart(Path path, List<Path> values, List<String> settings, ChartTa
         Map<String, String> others = templates(other.output());
         Set<String> names = new LinkedHashSet<>(files.keySet());
         names.addAll(others.keySet());
-        names.removeIf(name -> DEFINITIONS.matcher(name).matches() || Objects.equals(files.get(name), others.get(name)));
+        names.removeIf(
+                name -> DEFINITIONS.matcher(name).matches() || Objects.equals(files.get(name), others.get(name)));
         return names;
     }
 

@@ -1,18 +1,18 @@
 package io.qonnect.cli.publish.rendering;
 
-import io.qonnect.kb.application.reading.AllowedKind;
-import java.util.Comparator;
 import io.qonnect.cli.view.View;
-import java.util.stream.Stream;
+import io.qonnect.kb.application.reading.AllowedKind;
 import io.qonnect.kb.cluster.ServedApi;
-import java.util.regex.Pattern;
-import java.util.function.UnaryOperator;
-import java.util.Set;
-import java.util.HashSet;
 import java.util.ArrayList;
-import java.util.stream.Collectors;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +42,8 @@ public record ChartTarget(Capabilities common, Capabilities widest, List<String>
         List<String> silent = new ArrayList<>();
         view.clusters().values().stream()
                 .filter(member -> !member.forgotten())
-                .filter(member -> tiers.isEmpty() || tiers.contains(member.tier().name()))
+                .filter(member ->
+                        tiers.isEmpty() || tiers.contains(member.tier().name()))
                 .filter(member -> clusters.isEmpty() || clusters.contains(member.name()))
                 .forEach(member ->
                         view.servedApi(member.name()).ifPresentOrElse(served::add, () -> silent.add(member.name())));

@@ -1,27 +1,27 @@
 package io.qonnect.cli.publish.rendering;
 
-import io.qonnect.kb.report.Heartbeat;
-import io.qonnect.kb.record.Json;
-import io.qonnect.kb.cluster.ClusterRegistration;
-import java.util.HashMap;
-import io.qonnect.kb.topic.Topics;
-import io.qonnect.cli.view.View;
-import io.qonnect.kb.cluster.Tier;
-import java.io.IOException;
-import java.util.stream.Stream;
-import java.util.Map;
-import io.qonnect.kb.cluster.ServedApi;
-import io.qonnect.kb.name.AppKey;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.qonnect.cli.view.TopicRecord;
+import io.qonnect.cli.view.View;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.ServedApi;
+import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.Report;
+import io.qonnect.kb.topic.Topics;
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,7 +55,8 @@ class ChartTargetTest {
 
     @Test
     void hasAcceptedKindsWithoutMembers() {
-        assertThat(text(ChartTarget.withoutMembers(List.of()))).contains("budgets: true", "routes: false", "camel: false");
+        assertThat(text(ChartTarget.withoutMembers(List.of())))
+                .contains("budgets: true", "routes: false", "camel: false");
     }
 
     @Test
@@ -65,7 +66,10 @@ class ChartTargetTest {
         ChartTarget target = ChartTarget.of(view, List.of(), List.of());
 
         assertThat(text(target)).contains("version: v1.9.11", "budgets: true", "routes: false");
-        assertThat(render(target).remarks()).singleElement().asString().contains("web/templates/all.yaml would be different");
+        assertThat(render(target).remarks())
+                .singleElement()
+                .asString()
+                .contains("web/templates/all.yaml would be different");
     }
 
     @Test
@@ -74,7 +78,7 @@ class ChartTargetTest {
         join("b", Tier.edge, new ServedApi("v1.29.0", PLAIN));
         ChartTarget target = ChartTarget.of(view, List.of("cloud"), List.of());
 
- assertThat(ChartTarget.of(view, List.of(), List.of("a"))).isEqualTo(target);
+        assertThat(ChartTarget.of(view, List.of(), List.of("a"))).isEqualTo(target);
 
         assertThat(text(target)).contains("version: v1.30.2", "routes: true");
         assertThat(render(target).remarks()).isEmpty();
@@ -121,7 +125,8 @@ class ChartTargetTest {
 
     @Test
     void refusesEncryptedValues() throws IOException {
-        Path values = Files.writeString(chart.resolve("secrets.yaml"), "{password: 'ENC[...]', sops: {mac: 'ENC[...]'}}");
+        Path values =
+                Files.writeString(chart.resolve("secrets.yaml"), "{password: 'ENC[...]', sops: {mac: 'ENC[...]'}}");
 
         assertThatThrownBy(() -> new Chart(chart, List.of(values), List.of(), ChartTarget.withoutMembers(List.of()))
                         .render(AppKey.parse("shop")))

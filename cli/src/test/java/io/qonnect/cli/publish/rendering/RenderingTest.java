@@ -1,6 +1,5 @@
 package io.qonnect.cli.publish.rendering;
 
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
@@ -14,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -84,7 +84,9 @@ class RenderingTest {
             printf -- '---\\n# Source: web/templates/service.yaml\\nkind: Service\\n'
             printf -- '---\\n# Source: web/templates/secret.yaml\\npassword: %s\\n' $$
             """);
-        assertThat(new Chart(folder, List.of(), List.of(), NOWHERE).render(helm, SHOP).remarks())
+        assertThat(new Chart(folder, List.of(), List.of(), NOWHERE)
+                        .render(helm, SHOP)
+                        .remarks())
                 .singleElement()
                 .asString()
                 .startsWith("web/templates/secret.yaml differs each time");
@@ -94,8 +96,9 @@ class RenderingTest {
     @Test
     void passesArgumentsUnchanged() throws IOException {
         InstalledProgram helm = program("for one in \"$@\"; do printf '<%s>\\n' \"$one\"; done");
-        Rendering rendering =
-                new Chart(folder, List.of(Path.of("my values.yaml")), List.of("a=$(id);b", "-x=y"), NOWHERE).render(helm, SHOP);
+        Rendering rendering = new Chart(
+                        folder, List.of(Path.of("my values.yaml")), List.of("a=$(id);b", "-x=y"), NOWHERE)
+                .render(helm, SHOP);
         assertThat(rendering.files().values())
                 .containsExactly("<template>\n"
                         + "<--skip-tests>\n<--include-crds>\n"

@@ -1,7 +1,5 @@
 package io.qonnect.kb.application.reading;
 
-import io.qonnect.kb.reader.Sops;
-import io.qonnect.kb.reader.Problem;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,7 +8,9 @@ import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.reader.Checks;
 import io.qonnect.kb.reader.DidYouMean;
 import io.qonnect.kb.reader.LocatedValue;
+import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.reader.Sops;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

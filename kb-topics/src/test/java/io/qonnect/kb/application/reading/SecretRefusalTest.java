@@ -1,15 +1,15 @@
 package io.qonnect.kb.application.reading;
 
-import java.util.Base64;
-import io.qonnect.kb.record.DeadLetter;
-import io.qonnect.kb.reader.Problem;
-import java.util.List;
-import io.qonnect.kb.record.DeadLetters;
-import io.qonnect.kb.reader.OlderYaml;
-import java.nio.charset.StandardCharsets;
-import io.qonnect.kb.reader.StrictReader;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.kb.reader.OlderYaml;
+import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.record.DeadLetter;
+import io.qonnect.kb.record.DeadLetters;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,16 +22,34 @@ class SecretRefusalTest {
     private static final String SOPS = "sops: {mac: '" + CIPHER + "', version: 3.9.0}\n";
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "stringData: {p: 7654321}", "stringData: {p: 07654321}", "stringData: {p: 7654321.5}", "data: {p: 7654321}",
-        "data: {p: x7654321x}", "stringData: x7654321", "data: [x7654321]", "stringData: {p: 76543217654321765432176543217}",
-        "stringData: {p: *x7654321}", "stringData: {p: !x7654321 }", "stringData: {p: !x7654321!y z}",
-        "stringData: {*x7654321 : a}", "stringData: {p: {x7654321: 1, x7654321: 2}}", "stringData: {p: {07654321: a}}",
-        "stringData: {p:7654321, p:7654321}", "stringData: {p=7654321: a}", "stringData:\n  p: {{ x7654321 }}",
-        "stringData:\n  p: \"\\U7654321x\"", "stringData:\n  p: 'x7654321", "stringData:\n  p: a: 7654321",
-        "stringData:\np: *x7654321", "strngData: {p: !x7654321 }", "p=7654321: a", "stringData:\n  p: |x7654321",
-        "stringData: {p: x7654321}\ntype: 3"
-    })
+    @ValueSource(
+            strings = {
+                "stringData: {p: 7654321}",
+                "stringData: {p: 07654321}",
+                "stringData: {p: 7654321.5}",
+                "data: {p: 7654321}",
+                "data: {p: x7654321x}",
+                "stringData: x7654321",
+                "data: [x7654321]",
+                "stringData: {p: 76543217654321765432176543217}",
+                "stringData: {p: *x7654321}",
+                "stringData: {p: !x7654321 }",
+                "stringData: {p: !x7654321!y z}",
+                "stringData: {*x7654321 : a}",
+                "stringData: {p: {x7654321: 1, x7654321: 2}}",
+                "stringData: {p: {07654321: a}}",
+                "stringData: {p:7654321, p:7654321}",
+                "stringData: {p=7654321: a}",
+                "stringData:\n  p: {{ x7654321 }}",
+                "stringData:\n  p: \"\\U7654321x\"",
+                "stringData:\n  p: 'x7654321",
+                "stringData:\n  p: a: 7654321",
+                "stringData:\np: *x7654321",
+                "strngData: {p: !x7654321 }",
+                "p=7654321: a",
+                "stringData:\n  p: |x7654321",
+                "stringData: {p: x7654321}\ntype: 3"
+            })
     void quotesNoValue(String fields) {
         String manifest = HEAD + fields + "\n";
 
@@ -43,12 +61,13 @@ class SecretRefusalTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "'{\"kind\": \"Secret\", \"data\": {\"p\": \"7654321\"}}'",
-        "{apiVersion: v1, kind: secret, metadata: {name: db}, data: {p: 7654321}}",
-        "{apiVersion: v1, kind: Secert, metadata: {name: db}, data: {p: !x7654321 }}",
-        "{apiVersion: v1, kind: List, items: [{apiVersion: v1, kind: Secret, metadata: {name: db}, data: {p: 7654321}}]}"
-    })
+    @ValueSource(
+            strings = {
+                "'{\"kind\": \"Secret\", \"data\": {\"p\": \"7654321\"}}'",
+                "{apiVersion: v1, kind: secret, metadata: {name: db}, data: {p: 7654321}}",
+                "{apiVersion: v1, kind: Secert, metadata: {name: db}, data: {p: !x7654321 }}",
+                "{apiVersion: v1, kind: List, items: [{apiVersion: v1, kind: Secret, metadata: {name: db}, data: {p: 7654321}}]}"
+            })
     void quotesNoValueOfMalformedObject(String manifest) {
         assertRefusedWithoutValue(bytes(application(manifest)));
     }
@@ -60,7 +79,8 @@ class SecretRefusalTest {
 
     @Test
     void stillSaysWhereAndWhat() {
-        assertThat(ApplicationReader.read(bytes(application(HEAD + "stringData: {p: 7654321}"))).sentences())
+        assertThat(ApplicationReader.read(bytes(application(HEAD + "stringData: {p: 7654321}")))
+                        .sentences())
                 .singleElement()
                 .asString()
                 .contains("line 12", "stringData.p is a number; it must be text. Quote it.");
@@ -86,10 +106,12 @@ class SecretRefusalTest {
                 application(HEAD) + SOPS,
                 HEAD + SOPS);
 
-        assertThat(inputs).allSatisfy(input -> assertThat(ApplicationReader.read(bytes(input)).sentences())
-                .singleElement()
-                .asString()
-                .contains("is encrypted by SOPS", "sops --decrypt", "ExternalSecret"));
+        assertThat(inputs)
+                .allSatisfy(
+                        input -> assertThat(ApplicationReader.read(bytes(input)).sentences())
+                                .singleElement()
+                                .asString()
+                                .contains("is encrypted by SOPS", "sops --decrypt", "ExternalSecret"));
     }
 
     @Test
@@ -97,8 +119,10 @@ class SecretRefusalTest {
         String ofOperator = "apiVersion: isindir.github.com/v1alpha3\nkind: SopsSecret\nmetadata: {name: db}\n" + SOPS;
         String ofContainer = HEAD + "stringData:\n  file.yaml: |\n    p: " + CIPHER + "\n    " + SOPS;
 
-        assertThat(ApplicationReader.read(bytes(application(ofOperator))).sentences()).isEmpty();
-        assertThat(ApplicationReader.read(bytes(application(ofContainer))).sentences()).isEmpty();
+        assertThat(ApplicationReader.read(bytes(application(ofOperator))).sentences())
+                .isEmpty();
+        assertThat(ApplicationReader.read(bytes(application(ofContainer))).sentences())
+                .isEmpty();
     }
 
     private static void assertRefusedWithoutValue(byte[] input) {
