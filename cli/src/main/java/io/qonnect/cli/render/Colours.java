@@ -15,7 +15,7 @@ public record Colours(boolean on) {
 
     /** States that need attention. Names are in lower case, so a capitalised word is always a state. */
     private static final Pattern BAD = Pattern.compile(
-            "\\b(Pending|NotAvailable|FailingOver|Stranded|Failed|NotReady|Silent|Unregistered|Warning)\\b");
+            "\\b(Pending|NotAvailable|Stalled|Disconnected|FailingOver|Stranded|Failed|NotReady|Silent|Unregistered|Warning)\\b");
 
     private static final Pattern BUSY =
             Pattern.compile("\\b(Accepted|Placing|Moving|Preparing|Draining|Retiring|Retired|Deleting|Cordoned)\\b");

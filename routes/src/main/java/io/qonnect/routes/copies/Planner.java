@@ -65,6 +65,7 @@ public final class Planner {
         } else {
             RunRule.apply(draft);
         }
+        TurnBackRule.apply(draft);
         BindingRule.apply(draft);
         SuccessionRule.apply(draft);
         EntryOverlap.apply(draft);
