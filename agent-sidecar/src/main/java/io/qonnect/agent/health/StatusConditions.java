@@ -25,7 +25,7 @@ final class StatusConditions {
         return null;
     }
 
-    private static @Nullable JsonNode condition(JsonNode object, String type) {
+    static @Nullable JsonNode condition(JsonNode object, String type) {
         for (JsonNode condition : object.path("status").path("conditions")) {
             if (condition.path("type").asText().equals(type)) {
                 return condition;

@@ -87,4 +87,12 @@ final class KubeUpdateApi implements UpdateApi {
         QueryParameter manager = new QueryParameter("fieldManager", OwnFields.MANAGER + "-replicas");
         return http.send("PATCH", kinds.path(ref), object, APPLY, manager, FORCE);
     }
+
+    @Override
+    public JsonNode setLastScheduleTime(ObjectRef ref, JsonNode read, Instant time) throws ApiFailure {
+        ObjectNode patch = Json.mapper().createObjectNode();
+        patch.putObject("metadata").set("resourceVersion", read.at("/metadata/resourceVersion"));
+        patch.putObject("status").put("lastScheduleTime", time.toString());
+        return http.send("PATCH", kinds.path(ref) + "/status", patch, MERGE, AGENT);
+    }
 }

@@ -324,6 +324,16 @@ public final class AgentLoop {
         if (seen == null && entry != null) {
             seen = reportFromInventory(key, state, entry);
         }
+        if (seen != null && entry != null) {
+            Owner owner = ObjectLabels.owner(key);
+            seen = seen.withWork(
+                    entry.action() == Command.Action.Run
+                            ? ObservedWork.running(watched, owner, entry)
+                            : ObservedWork.stopped(watched, owner));
+            if (ObservedWork.isSettling(watched, entry)) {
+                reporter.checkLater(key, state);
+            }
+        }
         if (seen != null) {
             reporter.report(state, seen);
             droppedObjects.seen(state, entry, seen);
@@ -423,6 +433,7 @@ public final class AgentLoop {
         if (state != null && !state.working) {
             components.remove(key);
             reporter.forget(key);
+            watched.forgetCronJobs(ObjectLabels.owner(key));
         }
     }
 

@@ -74,7 +74,8 @@ final class ComponentReporter {
                 && Objects.equals(report.reason(), last.reason());
     }
 
-    private void checkLater(ComponentKey key, ComponentState state) {
+    /** Looks at the component again soon. */
+    void checkLater(ComponentKey key, ComponentState state) {
         if (!state.lookLater) {
             state.lookLater = true;
             threads.later(PROGRESS_MILLIS, () -> {

@@ -73,10 +73,12 @@ public final class Judge {
             current &= well;
             // Camel K may build for minutes before there is a pod
             scheduled &= well || !ObjectView.isIntegration(ref) || (seen != null && seen.pods() > 0);
-            wanted += seen == null ? 0 : seen.pods();
-            ready += well && seen != null ? seen.pods() : 0;
-            failed |= here && seen != null && seen.health() == ObjectView.Health.Failed;
-            trouble = here && seen != null && !well ? HealthIssue.worse(trouble, trouble(seen)) : trouble;
+            wanted += seen == null ? 0 : wantedPods(seen);
+            ready += here && seen != null ? readyPods(seen) : 0;
+            HealthIssue issue = here && seen != null && !well ? trouble(seen) : null;
+            failed |= (here && seen != null && seen.health() == ObjectView.Health.Failed)
+                    || (issue != null && issue.lasting() && ObjectView.isIntegration(ref));
+            trouble = HealthIssue.worse(trouble, issue);
         }
         CopyCondition condition =
                 failed ? CopyCondition.Failed : current ? verdict.condition() : CopyCondition.Progressing;
@@ -89,6 +91,18 @@ public final class Judge {
      */
     private boolean areIntegrationPodsStable(ObjectRef ref) {
         return podsMadeOf(ref).allMatch(pod -> pod.proven(null, watched.now(), watched.least()));
+    }
+
+    private int wantedPods(ObjectView seen) {
+        return Math.max(seen.pods(), readyPods(seen));
+    }
+
+    /** Returns the ready pods of an integration. As for a Deployment, they count before they are stable. */
+    private int readyPods(ObjectView seen) {
+        if (podsMadeOf(seen.ref()).findAny().isEmpty()) {
+            return seen.health() == ObjectView.Health.Current ? seen.pods() : 0;
+        }
+        return (int) podsMadeOf(seen.ref()).filter(PodView::ready).count();
     }
 
     private Stream<PodView> podsMadeOf(ObjectRef ref) {
@@ -105,9 +119,11 @@ public final class Judge {
             List<EventMessage> events = watched.said(seen.ref());
             return events.isEmpty() ? own : own.and(events.get(0).message());
         }
-        return podsMadeOf(seen.ref())
+        HealthIssue ofPods = podsMadeOf(seen.ref())
                 .map(pod -> PodDiagnosis.of(pod, null, watched))
-                .reduce(own, HealthIssue::worse);
+                .reduce(null, HealthIssue::worse);
+        // Camel K only counts the pods that are not ready, so their own reasons come first
+        return HealthIssue.worse(ofPods, own);
     }
 
     private Verdict judge(List<ObjectRef> refs) {

@@ -29,6 +29,10 @@ public final class ObservedCluster {
     private final Map<String, ReplicaSetView> replicaSets = new HashMap<>();
     private final Map<String, Resources> requestedByNode = new HashMap<>();
     private final Map<ObjectRef, ObjectView> objects = new HashMap<>();
+    /** The last state of every CronJob, also after its deletion. */
+    private final Map<ObjectRef, ObjectView> cronJobs = new TreeMap<>();
+
+    private final Map<ObjectRef, Instant> suspendedSince = new HashMap<>();
     private final Set<String> kinds = new HashSet<>();
     private final Map<String, Instant> readySeen = new HashMap<>();
     private final Map<ObjectRef, List<EventMessage>> events = new HashMap<>();
@@ -147,9 +151,34 @@ public final class ObservedCluster {
 
     public void object(ObjectView seen) {
         objects.put(seen.ref(), seen);
+        CronJobView cronJob = seen.cronJob();
+        if (cronJob != null) {
+            cronJobs.put(seen.ref(), seen);
+            suspendedSince.compute(
+                    seen.ref(), (ref, since) -> !cronJob.suspended() ? null : since == null ? now() : since);
+        }
+    }
+
+    /** Returns since when a CronJob has been seen suspended; null = it is not. */
+    @Nullable
+    Instant suspendedSince(ObjectRef cronJob) {
+        return suspendedSince.get(cronJob);
+    }
+
+    /** Returns the last state of an owner's CronJobs, including deleted ones, ordered by name. */
+    List<ObjectView> lastCronJobs(Owner owner) {
+        return cronJobs.values().stream()
+                .filter(seen -> seen.owner().equals(owner))
+                .toList();
+    }
+
+    /** Removes the last state of an owner's CronJobs. */
+    public void forgetCronJobs(Owner owner) {
+        cronJobs.values().removeIf(seen -> seen.owner().equals(owner));
     }
 
     public @Nullable ObjectView objectGone(ObjectRef ref) {
+        suspendedSince.remove(ref);
         return objects.remove(ref);
     }
 

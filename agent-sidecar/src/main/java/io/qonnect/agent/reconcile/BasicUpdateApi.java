@@ -40,4 +40,9 @@ final class BasicUpdateApi implements UpdateApi {
     public JsonNode applyReplicas(ObjectRef ref, JsonNode read, int replicas) {
         return read;
     }
+
+    @Override
+    public JsonNode setLastScheduleTime(ObjectRef ref, JsonNode read, Instant time) {
+        return read;
+    }
 }

@@ -44,4 +44,12 @@ public interface UpdateApi {
      * @return the workload as stored now
      */
     JsonNode applyReplicas(ObjectRef ref, JsonNode read, int replicas) throws ApiFailure;
+
+    /**
+     * Sets {@code status.lastScheduleTime} of a CronJob.
+     *
+     * @param read the CronJob as read; its version is a precondition
+     * @return the CronJob as stored now
+     */
+    JsonNode setLastScheduleTime(ObjectRef ref, JsonNode read, Instant time) throws ApiFailure;
 }

@@ -52,6 +52,13 @@ final class UpdatePreparation {
      * @param created Jobs and claims that the command creates
      */
     void prepare(Map<ObjectRef, Optional<JsonNode>> live, List<JsonNode> created) throws ApiFailure {
+        CronJobResumer cronJobs = new CronJobResumer(changes, Clock.systemUTC());
+        for (JsonNode object : command.objects()) {
+            Optional<JsonNode> there = at(live, ObjectRef.of(object));
+            if (there.isPresent()) {
+                live.put(ObjectRef.of(object), Optional.of(cronJobs.prepare(object, there.get())));
+            }
+        }
         Map<ObjectRef, ObjectNode> wanted = changedObjects(live);
         boolean update = wanted.keySet().stream().anyMatch(ref -> at(live, ref).isPresent());
         if (!update) {

@@ -51,4 +51,12 @@ final class InMemoryUpdateApi implements UpdateApi {
         api.writes.add("keep " + replicas + " replicas of " + ref.text());
         return live.deepCopy();
     }
+
+    @Override
+    public JsonNode setLastScheduleTime(ObjectRef ref, JsonNode read, Instant time) {
+        ObjectNode live = Objects.requireNonNull(api.objects.get(ref));
+        live.withObject("/status").put("lastScheduleTime", time.toString());
+        api.writes.add("set the last run of " + ref.text() + " to " + time);
+        return live.deepCopy();
+    }
 }

@@ -126,7 +126,7 @@ public final class ClusterCopies {
     private boolean stuck(Entry entry) {
         return entry.copy.state().runs()
                 && !entry.decision.deleted()
-                && pending(entry).isPresent()
+                && pending(entry).filter(p -> !p.has(Pending.JOB_RUNS)).isPresent()
                 && target(entry).map(cluster::equals).orElse(true);
     }
 

@@ -1,5 +1,6 @@
 package io.qonnect.kb.report;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
 import java.util.List;
@@ -52,5 +53,12 @@ public record Work(
     /** Returns the CronJob with this name; null = the copy has none. */
     public @Nullable Schedule schedule(String name) {
         return schedules.stream().filter(s -> s.name().equals(name)).findFirst().orElse(null);
+    }
+
+    /** Whether the copy starts no more runs, and only finishes those that have begun. */
+    @JsonIgnore
+    public boolean isFinishing() {
+        return runs.stream().anyMatch(run -> run.cronJob() != null)
+                && schedules.stream().allMatch(Schedule::suspended);
     }
 }

@@ -56,6 +56,7 @@ final class PickRecorder {
         }
         RetryExhaustedRule.explain(draft, name, pick);
         ClaimRule.explain(draft, scores, pick);
+        RunningJobs.explain(draft, open, pick);
     }
 
     private void stuck(ComponentScores scores, Pick pick, @Nullable CopyDraft present) {
@@ -119,6 +120,12 @@ final class PickRecorder {
         String cluster = pick.cluster();
         if (cluster != null && ClaimRule.isTied(draft, component.name())) {
             return ClaimRule.why(component.name(), cluster);
+        }
+        String job =
+                pick.kind() == Pick.Kind.Stay ? RunningJobs.awaited(draft, draft.targetCopy(component.name())) : null;
+        if (job != null) {
+            return List.of(component.name() + " -> " + cluster + ": its Job " + job
+                    + " was running there, so nothing was compared.");
         }
         return ChoiceReasons.of(
                 scores, pick, draft.failuresOf(scores.component()), other -> isRival(other, component, pick));

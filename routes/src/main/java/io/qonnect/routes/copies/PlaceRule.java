@@ -90,7 +90,10 @@ final class PlaceRule {
     @Nullable
     Open open(ComponentSpec component) {
         ComponentScores all = sheet.component(component.name()).orElse(null);
-        if (all == null || draft.isDone(component.name()) || draft.adopted.contains(component.name())) {
+        if (all == null
+                || draft.isDone(component.name())
+                || draft.adopted.contains(component.name())
+                || EntryRule.decides(draft, component)) {
             return null;
         }
         String home = ClaimRule.home(draft, component.name());
@@ -100,8 +103,10 @@ final class PlaceRule {
         if (home != null && !home.equals(draft.target(component.name()))) {
             draft.choosePlace(component.name(), home, 0, ClaimRule.why(component.name(), home));
         }
-        ComponentScores scores = ClaimRule.scores(home, all);
         CopyDraft present = PresentCopy.of(draft, component.name());
+        boolean awaitsJob = home == null && RunningJobs.awaited(draft, present) != null;
+        ComponentScores scores = EntryWays.reachable(
+                draft, component, ClaimRule.scores(awaitsJob && present != null ? present.cluster : home, all));
         if (present == null && ExclusiveRule.isOnItsWay(draft, component, scores)) {
             draft.pending.remove(component.name());
             return null;
@@ -164,7 +169,7 @@ final class PlaceRule {
         if (RetryExhaustedRule.staysWhereItServes(draft, present)) {
             return pick.kind() == Pick.Kind.Stay ? pick : stuck(present, pick);
         }
-        boolean tied = ClaimRule.isTied(draft, component.name());
+        boolean tied = isTied(present);
         if ((place.leave() != null || tied) && pick.kind() == Pick.Kind.Stuck) {
             ComponentScores counted = tied ? ClaimRule.withoutRejections(scores) : scores;
             Pick otherwise = selector(component, counted).keep(place.staying());
@@ -190,10 +195,15 @@ final class PlaceRule {
         String leaving = input.facts().leaving(present.cluster);
         return leaving != null
                         && (RetryExhaustedRule.staysWhereItServes(draft, present)
-                                || ClaimRule.isTied(draft, present.component)
+                                || isTied(present)
                                 || draft.hasTurn(MoveReason.Drain))
                 ? leaving
                 : null;
+    }
+
+    /** Whether the component stays in its cluster whatever happens, with its data or until its Job has finished. */
+    private boolean isTied(CopyDraft present) {
+        return ClaimRule.isTied(draft, present.component) || RunningJobs.awaited(draft, present) != null;
     }
 
     ClusterSelector selector(ComponentSpec component, ComponentScores scores) {

@@ -112,7 +112,10 @@ final class ClusterStore implements ClusterFacts {
         ComponentReport component = report.component();
         if (component != null) {
             of.put(component, read.old(), nanos);
-            moveLimiter.setPaused(component.component(), cluster, component.deadlinePaused());
+            moveLimiter.setPaused(
+                    component.component(),
+                    cluster,
+                    component.deadlinePaused() || component.workOrNone().isFinishing());
             ledger.component(cluster, report.incarnation(), report.sequence(), component);
             return Change.Copy;
         }
@@ -300,6 +303,7 @@ final class ClusterStore implements ClusterFacts {
         return directory.leaving(cluster);
     }
 
+    @Override
     public boolean forced(String cluster) {
         return directory.forced(cluster);
     }

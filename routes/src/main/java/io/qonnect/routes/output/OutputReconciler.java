@@ -1,5 +1,8 @@
 package io.qonnect.routes.output;
 
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.decision.CopyObjects;
+import io.qonnect.routes.render.CopyCommands;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.command.Command;
@@ -12,11 +15,13 @@ import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.placement.Placement;
 import io.qonnect.kb.record.Json;
 import io.qonnect.routes.render.CommandRenderer;
+import io.qonnect.routes.render.CronJobs;
 import io.qonnect.routes.render.PlacementRenderer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A command is sent if its copy's stamp is above that of the newest record, or if the newest record has the same
  * stamp but other content. A command whose generation is still unknown waits for the wish, and a command of a
- * superseded generation is not sent. A copy that is no longer in the newest decision gets a tombstone.
+ * superseded generation is not sent, except to suspend or resume the CronJobs of the newest record. A copy that is no longer in the newest decision gets a tombstone.
  */
 public final class OutputReconciler {
     private static final int PROVEN_AT_ONCE = 8;
@@ -50,6 +55,9 @@ public final class OutputReconciler {
 
     /** Stamps of commands that are known to be the newest record, or were sent. They need not be rendered again. */
     private final Map<OutputKey, Stamp> verified = new HashMap<>();
+
+    /** The newest commands that have CronJobs. A move changes them even when their wish is superseded. */
+    private final Map<OutputKey, Command> withCronJobs = new HashMap<>();
 
     /** The newest wish and decision of one application. */
     private static final class Subject {
@@ -99,17 +107,27 @@ public final class OutputReconciler {
     public void commandTail(String cluster, ComponentKey key, byte @Nullable [] value) {
         OutputKey place = new OutputKey(key, cluster);
         if (value == null) {
+            withCronJobs.remove(place);
             tail(place, null);
             return;
         }
         String hash = LatestRecord.hash(value);
         LatestRecord awaited = sent.get(place);
         boolean own = awaited != null && awaited.hash().equals(hash);
-        tail(place, own ? awaited : new LatestRecord(stamp(value), hash));
+        if (own) {
+            tail(place, awaited);
+            return;
+        }
+        Optional<Command> command = Json.tryRead(value, Command.class);
+        command.ifPresent(read -> remember(place, read));
+        tail(place, new LatestRecord(command.map(Command::stamp).orElse(Stamp.NONE), hash));
     }
 
-    private static Stamp stamp(byte[] command) {
-        return Json.tryRead(command, Command.class).map(Command::stamp).orElse(Stamp.NONE);
+    private void remember(OutputKey place, Command command) {
+        Command known = withCronJobs.get(place);
+        if (known == null || !command.stamp().isBelow(known.stamp())) {
+            withCronJobs.compute(place, (key, earlier) -> CronJobs.areIn(command) ? command : null);
+        }
     }
 
     /** Handles the newest record of a key of {@code placements}; a null value is a tombstone. */
@@ -281,17 +299,23 @@ public final class OutputReconciler {
     private @Nullable OutgoingRecord command(
             OutputKey place, @Nullable Subject subject, @Nullable Decision decision, @Nullable String trace) {
         Copy copy = decision == null ? null : decision.copy(place.key().component(), place.cluster());
-        if (copy == null) {
+        if (decision == null || copy == null) {
             return tombstone(place, decision, trace);
         }
         LatestRecord seen = seen(place);
         if (copy.stamp().isBelow(seen.stamp()) || copy.stamp().equals(verified.get(place))) {
             return null;
         }
-        Command command = render(place.key().application(), copy, subject == null ? null : subject.wish);
+        CopyObjects objects = decision.objectsOf(copy.component(), copy.cluster());
+        Command command = render(place.key().application(), copy, objects, subject == null ? null : subject.wish);
+        Command last = withCronJobs.get(place);
+        if (command == null && last != null && copy.stamp().isAbove(seen.stamp())) {
+            command = CronJobs.amend(last, copy);
+        }
         if (command == null) {
             return null;
         }
+        remember(place, command);
         byte[] value = Json.bytes(command);
         LatestRecord wanted = new LatestRecord(command.stamp(), LatestRecord.hash(value));
         verified.put(place, wanted.stamp());
@@ -314,23 +338,26 @@ public final class OutputReconciler {
             return null;
         }
         sent.put(place, LatestRecord.NONE);
+        withCronJobs.remove(place);
         verified.remove(place);
         Stamp stamp = decision == null ? seen.stamp() : decision.stamp();
         return new OutgoingRecord(place.clusterOrNull(), place.key(), stamp, null, trace);
     }
 
     /** Renders the command of a copy; null = its generation is not the newest one known here. */
-    private static @Nullable Command render(AppKey key, Copy copy, @Nullable Wish wish) {
+    private static @Nullable Command render(AppKey key, Copy copy, CopyObjects objects, @Nullable Wish wish) {
         if (copy.state() == CopyState.Retired) {
-            return CommandRenderer.stop(key, copy);
+            return CopyCommands.retire(key, copy, objects);
         }
         if (wish == null || wish.spec() == null || wish.generation() != copy.generation()) {
             return null;
         }
-        ComponentSpec component = wish.spec().component(copy.component()).orElse(null);
+        ApplicationSpec spec = wish.spec();
+        ComponentSpec component = spec.component(copy.component()).orElse(null);
         return component == null
                 ? null
-                : CommandRenderer.run(key, copy, component, wish.spec().isExclusive());
+                : CopyCommands.run(
+                        spec, component, objects, whole -> CommandRenderer.run(key, copy, whole, spec.isExclusive()));
     }
 
     private void touch(AppKey key, @Nullable Decision decision) {

@@ -1,5 +1,6 @@
 package io.qonnect.routes.render;
 
+import io.qonnect.kb.application.ExternalDns;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Deployments and StatefulSets get the replicas of the copy, unless each workload has its own number. A workload
  *       that an autoscaler of the same component scales gets none, because the autoscaler owns that field.
  *   <li>A Job is annotated with the wish that it belongs to, because its pods cannot be rolled.
+ *   <li>A CronJob is suspended while another copy has its schedule ({@link CronJobs}).
  * </ul>
  */
 public final class CommandRenderer {
@@ -82,6 +84,10 @@ public final class CommandRenderer {
                 keepClaims(object, exclusive);
                 rollWithConfig(object, component.manifests());
                 nameItsPolicies(object);
+                CronJobs.mark(object, copy);
+                if (copy.unannounced()) {
+                    ExternalDns.hide(object);
+                }
                 if (exclusive && SCALED.contains(object.path("kind").asText())) {
                     child(child(object, "metadata"), "labels").put(Command.EXCLUSIVE, "true");
                 }

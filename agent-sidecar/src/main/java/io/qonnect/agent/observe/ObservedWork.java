@@ -1,0 +1,151 @@
+package io.qonnect.agent.observe;
+
+/**
+ * Finds the CronJobs and the unfinished Jobs of a component. The status of a CronJob is not enough for that: if it is
+ * suspended while its controller creates a Job, the controller fails to record the run. So the Jobs and their pods are
+ * read, too.
+ */
+public final class ObservedWork {
+    /** Time after which the controller has noticed a suspension, and a Job that it created before has been seen. */
+    static final Duration SETTLES_AFTER = Duration.ofSeconds(2);
+
+    /** The controller names a Job after its CronJob and its scheduled time, in minutes since 1970. */
+    private static final Pattern SCHEDULED_NAME = Pattern.compile("(.+)-([0-9]{8})");
+
+    /** A Job whose name gives a time further in the future was not named by the controller. */
+    private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(5);
+
+    private final ObservedCluster watched;
+    private final Owner owner;
+    private final List<ObjectRef> cronJobs;
+
+    /** Every known Job of the component's CronJobs, and whether it is unfinished. */
+    private final Map<String, Boolean> jobs = new TreeMap<>();
+
+    private ObservedWork(ObservedCluster watched, Owner owner, List<ObjectRef> cronJobs) {
+        this.watched = watched;
+        this.owner = owner;
+        this.cronJobs = cronJobs;
+        if (!cronJobs.isEmpty()) {
+            findScheduledJobs();
+        }
+    }
+
+    /** Returns the work of a component that should run. */
+    public static Work running(ObservedCluster watched, Owner owner, ComponentEntry entry) {
+        ObservedWork work = new ObservedWork(
+                watched,
+                owner,
+                entry.objects().stream().filter(ObjectView::isCronJob).sorted().toList());
+        List<Work.Schedule> schedules = work.cronJobs.stream()
+                .map(ref -> {
+                    ObjectView seen = watched.object(ref);
+                    return work.schedule(
+                            ref, seen, seen != null && seen.isAt(entry.stamp().text()) && work.isSettled(ref));
+                })
+                .toList();
+        return new Work(
+                schedules,
+                Stream.concat(work.scheduledRuns(), work.listedRuns(entry))
+                        .sorted(Comparator.comparing(Work.Run::name))
+                        .toList());
+    }
+
+    /** Returns the last state of the CronJobs of a component that should stop, from which another copy continues. */
+    public static Work stopped(ObservedCluster watched, Owner owner) {
+        List<ObjectView> last = watched.lastCronJobs(owner);
+        ObservedWork work = new ObservedWork(
+                watched, owner, last.stream().map(ObjectView::ref).toList());
+        return new Work(
+                last.stream()
+                        .map(seen -> work.schedule(
+                                seen.ref(), seen, watched.object(seen.ref()) == null || work.isSettled(seen.ref())))
+                        .toList(),
+                List.of());
+    }
+
+    /** Returns whether a suspension is about to count. No event arrives when it does. */
+    public static boolean isSettling(ObservedCluster watched, ComponentEntry entry) {
+        return entry.objects().stream()
+                .map(watched::suspendedSince)
+                .anyMatch(since -> since != null && watched.now().isBefore(since.plus(SETTLES_AFTER)));
+    }
+
+    private boolean isSettled(ObjectRef cronJob) {
+        Instant since = watched.suspendedSince(cronJob);
+        return since != null && !watched.now().isBefore(since.plus(SETTLES_AFTER));
+    }
+
+    private void findScheduledJobs() {
+        for (ObjectRef ref : cronJobs) {
+            ObjectView seen = watched.object(ref);
+            if (seen != null && seen.cronJob() != null) {
+                seen.cronJob().active().forEach(job -> jobs.put(job, true));
+            }
+        }
+        for (PodView pod : watched.podsOf(owner)) {
+            if (cronJobOf(pod.controller()) != null) {
+                jobs.merge(pod.controller(), pod.live(), Boolean::logicalOr);
+            }
+        }
+        for (ObjectRef ref : watched.workloadsOf(owner)) {
+            Workload job = watched.workload(ref);
+            // Jobs without a stamp include those that somebody started by hand from a CronJob
+            if (job != null && ref.kind().equals("Job") && job.stamp().isEmpty()) {
+                jobs.put(ref.name(), isUnfinished(job));
+            }
+        }
+    }
+
+    /** A Job that wants no pods and has not finished is suspended, or about to finish. */
+    private static boolean isUnfinished(Workload job) {
+        return !job.finished() && !job.deleting() && (job.wanted() > 0 || job.total() > 0);
+    }
+
+    private @Nullable String cronJobOf(String job) {
+        Matcher name = SCHEDULED_NAME.matcher(job);
+        return name.matches() && cronJobs.stream().anyMatch(ref -> ref.name().equals(name.group(1)))
+                ? name.group(1)
+                : null;
+    }
+
+    private Work.Schedule schedule(ObjectRef ref, @Nullable ObjectView seen, boolean suspended) {
+        CronJobView cronJob = seen == null ? null : seen.cronJob();
+        if (cronJob == null) {
+            return new Work.Schedule(ref.name(), false, null, null);
+        }
+        Stream<Instant> byName = jobs.keySet().stream()
+                .filter(job -> ref.name().equals(cronJobOf(job)))
+                .map(job -> Instant.EPOCH.plus(Duration.ofMinutes(
+                        Long.parseLong(job.substring(ref.name().length() + 1)))))
+                .filter(time -> time.isBefore(watched.now().plus(CLOCK_TOLERANCE)));
+        Instant lastRun = Stream.concat(Stream.ofNullable(cronJob.lastRun()), byName)
+                .max(Comparator.naturalOrder())
+                .orElse(null);
+        return new Work.Schedule(ref.name(), suspended, lastRun, cronJob.created());
+    }
+
+    private Stream<Work.Run> scheduledRuns() {
+        return jobs.entrySet().stream()
+                .filter(Map.Entry::getValue)
+                .map(job -> new Work.Run(job.getKey(), cronJobOf(job.getKey()), null, isStuck(job.getKey())));
+    }
+
+    private Stream<Work.Run> listedRuns(ComponentEntry entry) {
+        return entry.objects().stream().filter(entry::hasMade).flatMap(ref -> {
+            Workload job = watched.workload(ref);
+            CreatedJob made = entry.jobs().get(ref.name());
+            return job != null && made != null && isUnfinished(job)
+                    ? Stream.of(new Work.Run(ref.name(), null, made.manifest(), isStuck(ref.name())))
+                    : Stream.empty();
+        });
+    }
+
+    /** Returns whether a Job has pods, and none of them can start. */
+    private boolean isStuck(String job) {
+        List<PodView> pods = watched.podsOf(owner).stream()
+                .filter(pod -> pod.live() && pod.controller().equals(job))
+                .toList();
+        return !pods.isEmpty() && pods.stream().allMatch(pod -> pod.trouble() != null && !pod.runs());
+    }
+}

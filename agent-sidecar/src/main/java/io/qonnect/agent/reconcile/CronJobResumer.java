@@ -1,0 +1,52 @@
+package io.qonnect.agent.reconcile;
+
+/**
+ * Tells a CronJob that a move resumes up to which time its runs were started elsewhere. When a CronJob is resumed,
+ * Kubernetes starts the newest run that was due after {@code status.lastScheduleTime}, or after its creation if it has
+ * none. Without that time it would repeat a run of the other cluster.
+ */
+final class CronJobResumer {
+    private static final Logger LOG = LoggerFactory.getLogger(CronJobResumer.class);
+
+    private final UpdateApi changes;
+    private final Clock clock;
+
+    CronJobResumer(UpdateApi changes, Clock clock) {
+        this.changes = changes;
+        this.clock = clock;
+    }
+
+    /** Prepares an object that is about to be applied, and returns the live object after that. */
+    JsonNode prepare(JsonNode wish, JsonNode live) throws ApiFailure {
+        if (!isHeld(live) || isHeld(wish)) {
+            return live;
+        }
+        JsonNode told = wish.at("/metadata/annotations").path(Schedules.LAST_RUN);
+        // if the other cluster has not said, everything that was due so far counts as done there
+        Instant lastRun = told.isTextual()
+                ? Instant.parse(told.asText())
+                : clock.instant().truncatedTo(ChronoUnit.SECONDS);
+        JsonNode own = live.at("/status/lastScheduleTime");
+        if (own.isTextual() && !Instant.parse(own.asText()).isBefore(lastRun)) {
+            return live;
+        }
+        ObjectRef ref = ObjectRef.of(wish);
+        try {
+            return changes.setLastScheduleTime(ref, live, lastRun);
+        } catch (ApiFailure failure) {
+            if (!failure.isForbidden()) {
+                throw failure;
+            }
+            LOG.warn(
+                    "a CronJob is resumed without its last run and may repeat it; let the agent patch cronjobs/status,"
+                            + " as `qonnect rbac` does object={} why={}",
+                    ref.text(),
+                    failure.getMessage());
+            return live;
+        }
+    }
+
+    private static boolean isHeld(JsonNode object) {
+        return object.at("/metadata/annotations").has(Schedules.HELD);
+    }
+}
