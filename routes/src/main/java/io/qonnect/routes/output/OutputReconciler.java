@@ -1,12 +1,11 @@
 package io.qonnect.routes.output;
 
 import io.qonnect.kb.application.ApplicationSpec;
-import io.qonnect.kb.decision.CopyObjects;
-import io.qonnect.routes.render.CopyCommands;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
@@ -15,6 +14,7 @@ import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.placement.Placement;
 import io.qonnect.kb.record.Json;
 import io.qonnect.routes.render.CommandRenderer;
+import io.qonnect.routes.render.CopyCommands;
 import io.qonnect.routes.render.CronJobs;
 import io.qonnect.routes.render.PlacementRenderer;
 import java.util.ArrayList;

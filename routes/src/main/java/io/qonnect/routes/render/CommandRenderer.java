@@ -1,11 +1,12 @@
 package io.qonnect.routes.render;
 
-import io.qonnect.kb.application.ExternalDns;
+import io.qonnect.kb.application.ConfigReferences;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.ExternalDns;
 import io.qonnect.kb.application.reading.Kind;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.Copy;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CommandRenderer {
     public static final String BINDINGS_HASH = "qonnect.io/bindings-hash";
-    public static final String CONFIG_HASH = "qonnect.io/config-hash";
+    public static final String CONFIG_HASH = ConfigReferences.CONFIG_HASH;
 
     private static final Set<String> SCALED = Kind.names(Kind::hasReplicas);
     private static final Set<String> ROLLED = Kind.names(Kind::keepsPods);
@@ -187,19 +188,17 @@ public final class CommandRenderer {
     /**
      * Adds the hash of the configuration to the pod template. Pods read their environment only at their start, so
      * without a roll-out a changed wish would be applied but not in effect. Pods also do not notice that an immutable
-     * ConfigMap or Secret was replaced, however they read it.
+     * ConfigMap or Secret was replaced, however they read it. The agent salts a hash that covers a Secret.
      */
     private static void rollWithConfig(ObjectNode object, List<JsonNode> manifests) {
         ObjectNode template = ROLLED.contains(object.path("kind").asText()) ? template(object, "Deployment") : null;
         if (template == null) {
             return;
         }
-        Set<String> environment = ConfigReferences.asEnvironment(template);
-        Set<String> all = ConfigReferences.of(template);
+
         ArrayNode contents = JsonNodeFactory.instance.arrayNode();
         for (JsonNode manifest : manifests) {
-            Set<String> read = manifest.path("immutable").asBoolean() ? all : environment;
-            if (read.contains(name(manifest))) {
+            if (ConfigReferences.isHashed(manifest, template)) {
                 List.of("data", "stringData", "binaryData").forEach(part -> contents.add(manifest.path(part)));
             }
         }

@@ -1,0 +1,32 @@
+package io.qonnect.agent.reconcile;
+
+/**
+ * Completes a command with what depends on the objects that this cluster has already. The lead cannot know them, and
+ * the same addition in every command would restart pods that run well without it.
+ */
+final class LocalAdditions {
+    private LocalAdditions() {}
+
+    /** @param before the component's inventory entry; null = it has none */
+    static Command complete(Command command, @Nullable ComponentEntry before, MemberApi api, ObjectLabels marks)
+            throws ApiFailure {
+        List<ObjectRef> concerned = command.objects().stream()
+                .filter(object ->
+                        ConfigRevisions.isConfiguration(ObjectRef.of(object)) || CamelHealthTrait.isLacking(object))
+                .map(ObjectRef::of)
+                .toList();
+        if (concerned.isEmpty()) {
+            return command;
+        }
+        Map<ObjectRef, JsonNode> live = new HashMap<>();
+        for (ObjectRef ref : concerned) {
+            api.find(ref).ifPresent(there -> live.put(ref, there));
+        }
+        List<JsonNode> objects =
+                command.objects().stream().<JsonNode>map(JsonNode::deepCopy).toList();
+        objects.forEach(object -> CamelHealthTrait.add((ObjectNode) object, live.get(ObjectRef.of(object))));
+        new SaltedHashes(command, api, marks, live).salt(objects);
+        return command.withObjects(
+                new ConfigRevisions(command, before, marks, live).follow(objects), command.shared(), command.keep());
+    }
+}

@@ -1,0 +1,91 @@
+package io.qonnect.agent.reconcile;
+
+/**
+ * Keeps the hash on a pod template from revealing a Secret. Whoever may read the workload could otherwise try passwords
+ * until the hash matches. The salt is an annotation of the Secret, so only those know it who can read the Secret anyway.
+ *
+ * <p>A template that carries the unsalted hash keeps it until its configuration changes, so that its pods keep running.
+ */
+final class SaltedHashes {
+    private static final String SALT = "qonnect.io/salt";
+    private static final int HASH_LENGTH = 16;
+
+    private final Command command;
+    private final MemberApi api;
+    private final ObjectLabels marks;
+    private final Map<ObjectRef, JsonNode> live;
+
+    /** @param live the command's Secrets that exist */
+    SaltedHashes(Command command, MemberApi api, ObjectLabels marks, Map<ObjectRef, JsonNode> live) {
+        this.command = command;
+        this.api = api;
+        this.marks = marks;
+        this.live = live;
+    }
+
+    /** Changes the Secrets and workloads among the objects. */
+    void salt(List<JsonNode> objects) throws ApiFailure {
+        Map<JsonNode, String> salts = new IdentityHashMap<>();
+        for (JsonNode object : objects) {
+            if (ConfigRevisions.isSecret(ObjectRef.of(object))) {
+                salts.put(object, saltOf((ObjectNode) object));
+            }
+        }
+        for (JsonNode object : objects) {
+            String path = ObjectLabels.template(ObjectRef.of(object));
+            if (path != null && !hash(object, path).isEmpty()) {
+                String salt = salts.entrySet().stream()
+                        .filter(secret -> ConfigReferences.isHashed(secret.getKey(), object.at(path)))
+                        .map(Map.Entry::getValue)
+                        .sorted()
+                        .collect(Collectors.joining(" "));
+                if (!salt.isEmpty()) {
+                    saltHash(object, path, salt);
+                }
+            }
+        }
+    }
+
+    /** The uid of an existing Secret is random and as hidden as its data, so its salt is known before it is written. */
+    private String saltOf(ObjectNode secret) {
+        JsonNode there = live.get(ObjectRef.of(secret));
+        JsonNode noted = there == null
+                ? MissingNode.getInstance()
+                : there.at("/metadata/annotations").path(SALT);
+        String salt = there == null
+                ? UUID.randomUUID().toString()
+                : noted.asText(there.at("/metadata/uid").asText());
+        if (there == null || noted.isTextual() || !marks.isAt(there, command.stamp())) {
+            secret.withObject("/metadata/annotations").put(SALT, salt);
+        }
+        return salt;
+    }
+
+    private void saltHash(JsonNode workload, String path, String salt) throws ApiFailure {
+        String plain = hash(workload, path);
+        JsonNode there = api.find(ObjectRef.of(workload)).orElse(MissingNode.getInstance());
+        String running = hash(there, path);
+        if (running.equals(plain) || isAdoptedWith(workload, there, path)) {
+            return;
+        }
+        // a Secret that somebody deleted comes back with another salt, which is no reason for a restart
+        boolean applied = !running.isEmpty() && marks.isAt(there, command.stamp());
+        String salted = Sha256.hex((plain + " " + salt).getBytes(StandardCharsets.UTF_8))
+                .substring(0, HASH_LENGTH);
+        ((ObjectNode) workload.at(path + "/metadata/annotations"))
+                .put(ConfigReferences.CONFIG_HASH, applied ? running : salted);
+    }
+
+    /** Returns whether an adopted workload keeps its pods for the template with the unsalted hash. */
+    private boolean isAdoptedWith(JsonNode workload, JsonNode there, String path) {
+        ObjectNode marked = marks.mark(workload, command.component(), command.stamp());
+        AdoptedTemplate.keep(marked, there);
+        return hash(marked, path).isEmpty();
+    }
+
+    private static String hash(JsonNode workload, String template) {
+        return workload.at(template + "/metadata/annotations")
+                .path(ConfigReferences.CONFIG_HASH)
+                .asText();
+    }
+}

@@ -1,0 +1,108 @@
+package io.qonnect.kb.application;
+
+import java.util.function.Predicate;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.stream.Collectors;
+import java.util.TreeSet;
+import java.util.stream.StreamSupport;
+import java.util.function.Function;
+import java.util.Set;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.stream.Stream;
+import java.util.List;
+/** Finds the ConfigMaps and Secrets that a pod template reads, as {@code ConfigMap/name} and {@code Secret/name}. */
+public final class ConfigReferences {
+    /** Annotation of a pod template that changes with the configuration which its pods read only at their start. */
+    public static final String CONFIG_HASH = "qonnect.io/config-hash";
+
+    private static final String CONFIG_MAP = "ConfigMap";
+    private static final String SECRET = "Secret";
+
+    private ConfigReferences() {}
+
+    /** A field that names a ConfigMap or Secret. */
+    private record Reference(String kind, JsonNode parent, String field) {
+        String id() {
+            return kind + "/" + parent.path(field).asText();
+        }
+    }
+
+    /** Returns what pods read as volumes, as environment, or key by key. */
+    public static Set<String> of(JsonNode template) {
+        return ids(Stream.concat(environment(template), volumes(template, name -> true)));
+    }
+
+    /** Returns whether {@link #CONFIG_HASH} of a template covers a ConfigMap or Secret. */
+    public static boolean isHashed(JsonNode manifest, JsonNode template) {
+        String kind = manifest.path("kind").asText();
+        if (!kind.equals(CONFIG_MAP) && !kind.equals(SECRET)) {
+            return false;
+        }
+        Set<String> read = manifest.path("immutable").asBoolean() ? of(template) : ids(environment(template));
+        return read.contains(kind + "/" + manifest.at("/metadata/name").asText());
+    }
+
+    /** Returns what pods mount with a sub-path. The kubelet never updates such files. */
+    public static Set<String> bySubPath(JsonNode template) {
+        Set<String> mounted = containers(template)
+                .flatMap(container -> items(container.path("volumeMounts")))
+                .filter(mount -> mount.has("subPath") || mount.has("subPathExpr"))
+                .map(mount -> mount.path("name").asText())
+                .collect(Collectors.toSet());
+        return ids(volumes(template, mounted::contains));
+    }
+
+    /**
+     * Lets a template read another object in place of one, also as credentials for its images.
+     *
+     * @return whether the template referred to the object
+     */
+    public static boolean redirect(JsonNode template, String id, String name) {
+        Stream<Reference> pullSecrets =
+                items(template.at("/spec/imagePullSecrets")).map(secret -> new Reference(SECRET, secret, "name"));
+        List<Reference> found = Stream.of(environment(template), volumes(template, volume -> true), pullSecrets)
+                .flatMap(Function.identity())
+                .filter(reference -> reference.id().equals(id))
+                .toList();
+        found.forEach(reference -> ((ObjectNode) reference.parent()).put(reference.field(), name));
+        return !found.isEmpty();
+    }
+
+    private static Stream<Reference> environment(JsonNode template) {
+        return containers(template)
+                .flatMap(container -> Stream.concat(
+                        items(container.path("envFrom"))
+                                .flatMap(source -> Stream.of(
+                                        new Reference(CONFIG_MAP, source.path("configMapRef"), "name"),
+                                        new Reference(SECRET, source.path("secretRef"), "name"))),
+                        items(container.path("env"))
+                                .flatMap(variable -> Stream.of(
+                                        new Reference(CONFIG_MAP, variable.at("/valueFrom/configMapKeyRef"), "name"),
+                                        new Reference(SECRET, variable.at("/valueFrom/secretKeyRef"), "name")))));
+    }
+
+    private static Stream<Reference> volumes(JsonNode template, Predicate<String> named) {
+        return items(template.at("/spec/volumes"))
+                .filter(volume -> named.test(volume.path("name").asText()))
+                .flatMap(volume -> Stream.concat(Stream.of(volume), items(volume.at("/projected/sources"))))
+                .flatMap(source -> Stream.of(
+                        new Reference(CONFIG_MAP, source.path("configMap"), "name"),
+                        new Reference(SECRET, source.path("secret"), "secretName"),
+                        new Reference(SECRET, source.path("secret"), "name")));
+    }
+
+    private static Stream<JsonNode> containers(JsonNode template) {
+        return Stream.concat(items(template.at("/spec/containers")), items(template.at("/spec/initContainers")));
+    }
+
+    private static Stream<JsonNode> items(JsonNode list) {
+        return StreamSupport.stream(list.spliterator(), false);
+    }
+
+    private static Set<String> ids(Stream<Reference> references) {
+        return references
+                .filter(reference -> reference.parent().path(reference.field()).isTextual())
+                .map(Reference::id)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+}
