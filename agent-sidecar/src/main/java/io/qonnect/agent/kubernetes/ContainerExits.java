@@ -28,7 +28,9 @@ final class ContainerExits {
         String words = cut(ended.path("message").asText());
         if (reason.equals("OOMKilled")) {
             return new HealthIssue(
-                    reason, container.text() + " was killed: " + memory(container) + " (OOMKilled)", lasting);
+                    reason,
+                    container.text() + " was killed: " + memory(container) + " (OOMKilled)" + times(container),
+                    lasting);
         }
         if (reason.equals("StartError") || reason.equals("ContainerCannotRun")) {
             return notStarted(container, words, lasting);
@@ -37,7 +39,7 @@ final class ContainerExits {
         return new HealthIssue(
                 "CrashLoopBackOff",
                 container.text() + " ended with exit code " + code(ended) + " after " + seconds + " s"
-                        + (words.isEmpty() ? "" : ": " + words),
+                        + times(container) + (words.isEmpty() ? "" : ": " + words),
                 lasting);
     }
 
@@ -49,6 +51,12 @@ final class ContainerExits {
                 "StartError",
                 container.text() + " cannot be started: " + cut(words),
                 lasting || COMMAND_MISSING.matcher(words).find());
+    }
+
+    /** Returns how often a container has ended, if more than once. Its last end is counted only with the next start. */
+    private static String times(PodContainer container) {
+        int ends = container.status().path("restartCount").asInt() + (container.isRunning() ? 0 : 1);
+        return ends > 1 ? ", " + ends + " times" : "";
     }
 
     private static String memory(PodContainer container) {

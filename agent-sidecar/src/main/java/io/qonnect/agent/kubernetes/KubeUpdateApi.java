@@ -8,6 +8,7 @@ import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.ApiFailure;
 import io.qonnect.agent.reconcile.UpdateApi;
 import io.qonnect.kb.record.Json;
+import java.time.Instant;
 
 /** {@link UpdateApi} of a real API server. */
 final class KubeUpdateApi implements UpdateApi {

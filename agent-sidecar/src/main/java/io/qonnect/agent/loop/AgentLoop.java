@@ -9,6 +9,7 @@ import io.qonnect.agent.observe.Entries;
 import io.qonnect.agent.observe.NodeView;
 import io.qonnect.agent.observe.ObjectView;
 import io.qonnect.agent.observe.ObservedCluster;
+import io.qonnect.agent.observe.ObservedWork;
 import io.qonnect.agent.observe.Owner;
 import io.qonnect.agent.observe.PodView;
 import io.qonnect.agent.reconcile.ApiFailure;

@@ -1,5 +1,20 @@
 package io.qonnect.agent.observe;
 
+import io.qonnect.agent.inventory.ComponentEntry;
+import io.qonnect.agent.inventory.CreatedJob;
+import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.kb.report.Work;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Finds the CronJobs and the unfinished Jobs of a component. The status of a CronJob is not enough for that: if it is
  * suspended while its controller creates a Job, the controller fails to record the run. So the Jobs and their pods are

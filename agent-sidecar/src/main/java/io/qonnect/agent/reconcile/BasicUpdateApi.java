@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
+import java.time.Instant;
 
 /**
  * {@link UpdateApi} without dry runs: updates are simply applied, and a replaced workload is deleted together with its

@@ -1,5 +1,13 @@
 package io.qonnect.agent.reconcile;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.observe.ObjectView;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Switches the trait {@code health} on for new integrations of Camel K. Without it a pod is ready as soon as its JVM
  * starts, which may be many seconds before its routes run or fail. An integration that runs without the trait is left

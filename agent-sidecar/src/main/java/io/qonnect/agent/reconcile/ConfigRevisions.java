@@ -1,5 +1,23 @@
 package io.qonnect.agent.reconcile;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.agent.drift.OwnFields;
+import io.qonnect.agent.inventory.ComponentEntry;
+import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.kb.application.ConfigReferences;
+import io.qonnect.kb.command.Command;
+import io.qonnect.kb.name.Stamp;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Brings a changed ConfigMap or Secret to pods that the kubelet would leave with the old content.
  *

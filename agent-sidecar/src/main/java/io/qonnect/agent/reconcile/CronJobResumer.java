@@ -1,5 +1,14 @@
 package io.qonnect.agent.reconcile;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.kb.decision.Schedules;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * Tells a CronJob that a move resumes up to which time its runs were started elsewhere. When a CronJob is resumed,
  * Kubernetes starts the newest run that was due after {@code status.lastScheduleTime}, or after its creation if it has

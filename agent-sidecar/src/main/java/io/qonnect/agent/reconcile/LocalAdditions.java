@@ -1,5 +1,15 @@
 package io.qonnect.agent.reconcile;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.agent.inventory.ComponentEntry;
+import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.kb.command.Command;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Completes a command with what depends on the objects that this cluster has already. The lead cannot know them, and
  * the same addition in every command would restart pods that run well without it.

@@ -1,5 +1,19 @@
 package io.qonnect.agent.reconcile;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.kb.application.ConfigReferences;
+import io.qonnect.kb.command.Command;
+import io.qonnect.kb.record.Sha256;
+import java.nio.charset.StandardCharsets;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
 /**
  * Keeps the hash on a pod template from revealing a Secret. Whoever may read the workload could otherwise try passwords
  * until the hash matches. The salt is an annotation of the Secret, so only those know it who can read the Secret anyway.
@@ -25,7 +39,7 @@ final class SaltedHashes {
 
     /** Changes the Secrets and workloads among the objects. */
     void salt(List<JsonNode> objects) throws ApiFailure {
-        Map<JsonNode, String> salts = new IdentityHashMap<>();
+        IdentityHashMap<JsonNode, String> salts = new IdentityHashMap<>();
         for (JsonNode object : objects) {
             if (ConfigRevisions.isSecret(ObjectRef.of(object))) {
                 salts.put(object, saltOf((ObjectNode) object));

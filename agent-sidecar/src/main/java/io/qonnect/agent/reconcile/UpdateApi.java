@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
+import java.time.Instant;
 
 /**
  * Operations of the member cluster's API that are needed only when a newer wish changes existing objects. Every call is

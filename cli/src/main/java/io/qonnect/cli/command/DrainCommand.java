@@ -7,6 +7,7 @@ import io.qonnect.kb.cluster.ClusterRegistration;
 import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -14,13 +15,19 @@ import picocli.CommandLine.Parameters;
         description = {
             "Moves everything away from a cluster, and places nothing new on it.",
             "A component serves there until its new copy is available and its consumers use it. What fits"
-                    + " nowhere else stays. Exit code 0: the cluster is empty; 4: copies or data are left, with "
+                    + " nowhere else stays, and running Jobs are left to finish. Exit code 0: the cluster is empty; 4: copies or data are left, with "
                     + "reasons."
         },
         footer = {"", "Example:", "  qonnect drain fog-cost --wait --timeout 10m"})
 final class DrainCommand extends BaseCommand {
     @Parameters(index = "0", paramLabel = "NAME", converter = ClusterName.class, description = "The cluster.")
     String name = "";
+
+    @Option(
+            names = "--force",
+            description =
+                    "End running Jobs instead of waiting for them. A Job begins again in its next cluster; a run of a CronJob does not.")
+    boolean force;
 
     @Mixin
     WaitOptions waiting = new WaitOptions();
@@ -31,7 +38,8 @@ final class DrainCommand extends BaseCommand {
     @Override
     public Integer call() {
         Duration timeout = waiting.timeout();
-        var at = new Registrations(connection).change(name, ClusterRegistration::asDraining);
+        var at = new Registrations(connection)
+                .change(name, force ? ClusterRegistration::asForced : ClusterRegistration::asDraining);
         console().data(name + " drains: " + Registrations.position(at));
         Progress end = waiting.waits()
                 ? ProgressWaiter.until(connection, console(), timeout, this::leaving)

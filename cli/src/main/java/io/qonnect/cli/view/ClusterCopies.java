@@ -119,7 +119,24 @@ public final class ClusterCopies {
         return new Progress(
                 open ? Progress.Outcome.OpenOnLostCluster : Progress.Outcome.Waiting,
                 sentences,
-                held ? Progress.FINALIZER_HELP : null);
+                held
+                        ? Progress.FINALIZER_HELP
+                        : awaitsJob()
+                                ? "It goes on when the Job has finished; drain " + cluster + " --force ends the Job."
+                                : null);
+    }
+
+    /** Whether a drain waits for a running Job. */
+    private boolean awaitsJob() {
+        return entries.stream().anyMatch(this::awaitsJob);
+    }
+
+    private boolean awaitsJob(Entry entry) {
+        boolean finishes = entry.copy.state() == CopyState.Draining
+                && view.report(cluster, entry.application.component(entry.copy.component()))
+                        .filter(report -> !report.workOrNone().runs().isEmpty())
+                        .isPresent();
+        return finishes || pending(entry).filter(p -> p.has(Pending.JOB_RUNS)).isPresent();
     }
 
     /** Whether no other cluster can take the copy now. */
@@ -149,6 +166,13 @@ public final class ClusterCopies {
                                             ? "; resume " + Texts.app(entry.application) + " tries it again"
                                             : ""))
                             .orElse("");
+        }
+        if (awaitsJob(entry)) {
+            return entry.name() + " waits for a Job: "
+                    + pending(entry)
+                            .map(p -> Texts.plain(p.message()))
+                            .orElseGet(
+                                    () -> status(entry.application, entry.copy).trouble());
         }
         return target(entry)
                 .filter(t -> !t.equals(cluster))

@@ -190,7 +190,15 @@ public record ComponentStatus(
                 wanted && done && copies.stream().noneMatch(c -> c.state().runs() && c.state() != CopyState.Stranded);
         AppState finished = has(seen, CopyState.Retired) ? AppState.Retiring : AppState.Serving;
         boolean decided = decision.filter(d -> d.generation() >= generation).isPresent();
-        AppState state = over ? finished : state(wanted, generation, seen, pending);
+        // an old entry passes calls on for minutes after its move is over
+        List<CopyStatus> working = copies.stream()
+                .filter(c -> c.state() != CopyState.Draining || !c.unannounced())
+                .map(c -> copy(view, application, c))
+                .toList();
+        AppState state = over ? finished : state(wanted, generation, wanted ? working : seen, pending);
+        if (state == AppState.Serving && working.size() < seen.size()) {
+            state = AppState.Retiring;
+        }
         if (state == AppState.Accepted && decided) {
             state = AppState.Moving; // exclusive: it stops in the old cluster before it starts in the new one
         }
@@ -212,16 +220,17 @@ public record ComponentStatus(
         }
         List<CopyStatus> serving =
                 copies.stream().filter(c -> c.state() == CopyState.Serving).toList();
+        AppState changing = copies.stream().anyMatch(Obstacles::stalls) ? AppState.Stalled : AppState.Moving;
         if (has(copies, CopyState.Preparing)
                 || has(copies, CopyState.Draining)
                 || serving.stream().anyMatch(c -> c.generation() < generation)) {
-            return AppState.Moving;
+            return changing;
         }
         if (serving.stream().anyMatch(c -> !c.hasReadyPods())) {
             return AppState.NotAvailable;
         }
         if (serving.stream().anyMatch(c -> c.seen() != CopyCondition.Available)) {
-            return AppState.Moving;
+            return changing;
         }
         return has(copies, CopyState.Retired) ? AppState.Retiring : AppState.Serving;
     }
@@ -247,6 +256,7 @@ public record ComponentStatus(
         boolean alone = copy.reason().isBlank() || isFailed(seen);
         String message = report.map(r -> isBlank(r.message()) ? r.reason() : r.message())
                 .filter(m -> !m.isBlank())
+                .or(() -> report.flatMap(r -> awaitedJobs(copy, r)))
                 .orElse(null);
         String reason = Optional.ofNullable(message)
                 .map(m -> alone ? m : copy.reason() + ": " + m)
@@ -265,5 +275,16 @@ public record ComponentStatus(
                 report.filter(r -> r.condition() != CopyCondition.Available)
                         .map(r -> Math.max(0, r.wantedReplicas() - r.readyReplicas()))
                         .orElse(0));
+    }
+
+    /** Returns the Jobs for which an old copy stays. */
+    private static Optional<String> awaitedJobs(Copy copy, ComponentReport report) {
+        List<String> jobs = report.workOrNone().runs().stream()
+                .map(run -> "Job " + run.name() + (run.stuck() ? ", which cannot start," : ""))
+                .toList();
+        return copy.state() != CopyState.Draining || jobs.isEmpty()
+                ? Optional.empty()
+                : Optional.of("it stays until " + String.join(" and ", jobs) + (jobs.size() == 1 ? " has" : " have")
+                        + " finished");
     }
 }

@@ -1,15 +1,16 @@
 package io.qonnect.kb.application;
 
-import java.util.function.Predicate;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.stream.Collectors;
-import java.util.TreeSet;
-import java.util.stream.StreamSupport;
-import java.util.function.Function;
-import java.util.Set;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.stream.Stream;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
 /** Finds the ConfigMaps and Secrets that a pod template reads, as {@code ConfigMap/name} and {@code Secret/name}. */
 public final class ConfigReferences {
     /** Annotation of a pod template that changes with the configuration which its pods read only at their start. */

@@ -158,7 +158,8 @@ public record PlanningInput(
         // the last copy of a queue sees few others beside it, but waited for all of them
         int before = Math.max(seen.history().behind(), facts.busy(copy.cluster())) / STARTS_PER_DEADLINE;
         long queue = Math.min(MAX_DEADLINES - 1, before) * limits.progressDeadline();
-        long start = StartDeadline.of(component, limits.startDeadline());
+        long start = Math.min(
+                StartDeadline.of(component, limits.startDeadline()), StartDeadline.ofRefused(copy, seen, limits));
         return later(later(waitsSince(copy, seen) + queue, start), StartDeadline.pauses(seen));
     }
 

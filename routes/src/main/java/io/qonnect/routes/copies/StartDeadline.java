@@ -2,6 +2,9 @@ package io.qonnect.routes.copies;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +21,25 @@ final class StartDeadline {
     /** Reason code of a paused Deployment, which only an operator can resume. */
     private static final String PAUSED_DEPLOYMENT = "DeploymentPaused";
 
+    /** Matches the API server's refusal of a pod for a quota, by pod security or by a webhook. */
+    private static final Pattern PODS_REFUSED =
+            Pattern.compile("exceeded quota|failed quota|violates PodSecurity|denied (the )?request");
+
+    /** A refusal lasts for this part of the progress deadline, in which pods that are ending free their quota. */
+    private static final int REFUSAL_PART = 4;
+
     private StartDeadline() {}
+
+    /**
+     * Returns the shorter deadline of a new copy whose pods the cluster refuses; Long.MAX_VALUE = it does not. Such a
+     * refusal hardly ever ends by itself, and the next cluster may have no such rule.
+     */
+    static long ofRefused(Copy copy, ObservedCopy seen, CopyLimits limits) {
+        boolean refused = copy.state() == CopyState.Preparing
+                && seen.text() != null
+                && PODS_REFUSED.matcher(seen.text()).find();
+        return refused ? limits.progressDeadline() / REFUSAL_PART : Long.MAX_VALUE;
+    }
 
     /** Returns the deadline in nanoseconds; Long.MAX_VALUE = none. */
     static long of(@Nullable ComponentSpec component, long usual) {

@@ -1,11 +1,11 @@
 package io.qonnect.routes.render;
 
-import io.qonnect.kb.application.ConfigReferences;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.ConfigReferences;
 import io.qonnect.kb.application.ExternalDns;
 import io.qonnect.kb.application.reading.Kind;
 import io.qonnect.kb.command.Command;

@@ -66,6 +66,18 @@ class StartDeadlineTest {
     }
 
     @Test
+    void leavesAClusterWhoseQuotaRefusesThePods() {
+        starts(front("{\"progressDeadlineSeconds\":600}"));
+        stage.says(
+                "front",
+                "a",
+                CopyCondition.Progressing,
+                "FailedCreate",
+                "front: pods \"front-7d9c\" is forbidden: exceeded quota: none, requested: pods=1, used: pods=0, limited: pods=0");
+        waitsFor(stage.progressDeadline().dividedBy(4));
+    }
+
+    @Test
     void usesDeadlineOfManifests() {
         starts(front("{\"progressDeadlineSeconds\":40}"));
         waitsFor(Duration.ofSeconds(40));
