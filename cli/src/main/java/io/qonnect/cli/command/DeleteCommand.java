@@ -4,10 +4,14 @@ import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.render.Texts;
 import io.qonnect.cli.view.Progress;
 import io.qonnect.cli.view.View;
+import io.qonnect.cli.view.WishRemarks;
+import io.qonnect.kb.application.reading.DeleteOptions;
+import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -54,6 +58,9 @@ final class DeleteCommand extends BaseCommand {
             description = "One of ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}.")
     Output output = Output.text;
 
+    @Option(names = "--orphan", description = "Leave all objects running, and stop managing them.")
+    boolean orphan;
+
     @Mixin
     WaitOptions waiting = new WaitOptions();
 
@@ -64,7 +71,26 @@ final class DeleteCommand extends BaseCommand {
     public Integer call() {
         List<AppKey> keys = new What.Converter()
                 .someNames(what, more).stream().map(namespace::app).distinct().toList();
-        View view = connection.view(Connection.Part.Applications, Connection.Part.Decisions, Connection.Part.Profiles);
+        Optional<View> view = connection.viewIfAllowed(
+                Connection.Part.Applications, Connection.Part.Decisions, Connection.Part.Profiles);
+        view.ifPresentOrElse(known -> check(known, keys), this::checkUnseen);
+        Map<AppKey, List<String>> staysOpen = new LinkedHashMap<>();
+        keys.forEach(key -> staysOpen.put(
+                key, view.map(known -> Progress.staysOpen(known, key)).orElse(List.of())));
+        return new SpecPublisher(connection, console(), waiting, output == Output.name)
+                .delete(staysOpen, orphan ? DeleteOptions.orphan() : null);
+    }
+
+    private void checkUnseen() {
+        if (orphan) {
+            throw CommandFailed.notAccepted(
+                    "--orphan needs a Kafka user that may read, to check that the lead knows of it. Nothing was deleted.");
+        }
+        console().say("This Kafka user may not read, so nothing is known of what is deleted.");
+    }
+
+    /** Refuses what cannot be deleted as asked, and names the data that goes. */
+    private void check(View view, List<AppKey> keys) {
         List<String> missing = keys.stream()
                 .filter(key -> view.fold().decision(key).isEmpty()
                         && connection.newest(view, key).isEmpty())
@@ -73,8 +99,26 @@ final class DeleteCommand extends BaseCommand {
         if (!missing.isEmpty()) {
             throw CommandFailed.notAccepted(missing);
         }
-        Map<AppKey, List<String>> staysOpen = new LinkedHashMap<>();
-        keys.forEach(key -> staysOpen.put(key, Progress.staysOpen(view, key)));
-        return new SpecPublisher(connection, console(), waiting, output == Output.name).delete(staysOpen);
+        for (AppKey key : keys) {
+            if (!orphan) {
+                WishRemarks.ofDeletion(key, view.wishes()).ifPresent(console()::say);
+            } else if (view.wishes().containsKey(key)
+                    && WishRemarks.inForce(key, view.wishes()).isEmpty()) {
+                throw CommandFailed.notAccepted(Texts.app(key) + " is deleted already, so --orphan comes too late.");
+            } else if (view.fold()
+                    .decision(key)
+                    .filter(DeleteCommand::isOfOlderLead)
+                    .isPresent()) {
+                throw CommandFailed.notAccepted(
+                        "The lead that decided on " + Texts.app(key)
+                                + " does not know --orphan, and would delete its objects. Upgrade all leads first. Nothing was deleted.");
+            }
+        }
+    }
+
+    /** Only leads that can leave objects running record the objects of copies. */
+    private static boolean isOfOlderLead(Decision decision) {
+        return decision.objects().isEmpty()
+                && !(decision.copies().isEmpty() && decision.kept().isEmpty());
     }
 }

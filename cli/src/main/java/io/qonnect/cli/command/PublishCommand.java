@@ -2,16 +2,22 @@ package io.qonnect.cli.command;
 
 import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.publish.EntryRemarks;
 import io.qonnect.cli.publish.SpecFile.Published;
 import io.qonnect.cli.render.Texts;
 import io.qonnect.cli.view.AppExplanation;
 import io.qonnect.cli.view.Names;
+import io.qonnect.cli.view.View;
+import io.qonnect.cli.view.WishRemarks;
+import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.Conversion;
+import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.topic.Topics;
+import io.qonnect.routes.connectivity.CallRemarks;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -59,7 +65,7 @@ final class PublishCommand extends BaseCommand {
             paramLabel = "client|server",
             description = {
                 "Publish nothing. client: check and show it, without Kafka.",
-                "server: say where each component would go now, and why, and which objects would be recreated."
+                "server: say where each component would go now, and why, which objects would be deleted or recreated, and which calls would end."
             })
     @org.jspecify.annotations.Nullable
     DryRun dryRun;
@@ -77,14 +83,19 @@ final class PublishCommand extends BaseCommand {
     @Override
     public Integer call() throws IOException {
         output.check(dryRun != null);
-        Published published = input.read(console());
+        Published published = input.read(console(), dryRun == DryRun.client ? null : connection);
         published.remarks().forEach(console()::say);
-        EntryRemarks.of(published.application().spec()).forEach(console()::say);
+        WishRemarks.ofDocument(published.application().spec()).forEach(console()::say);
         Conversion converted = published.application().spec().converted();
         if (converted != null) {
             AppExplanation.lines(converted).forEach(console()::say);
         }
         if (dryRun == DryRun.client) {
+            CallRemarks.unlinked(
+                            published.application().key(),
+                            published.application().spec(),
+                            Map.of())
+                    .forEach(console()::say);
             show(published);
             return ExitCode.OK;
         }
@@ -92,8 +103,21 @@ final class PublishCommand extends BaseCommand {
             ask(published);
             return ExitCode.OK;
         }
+        warn(published.application());
         return new SpecPublisher(connection, console(), waiting, output == Output.name)
                 .publish(published.application(), published.bytes());
+    }
+
+    /** Says what the version ends and what cannot be linked, before anything is sent. */
+    private void warn(Application application) {
+        Optional<View> view = connection.viewIfAllowed(Connection.Part.Applications);
+        if (view.isEmpty()) {
+            console().say("This Kafka user may not read, so nothing is known of what this version deletes.");
+            return;
+        }
+        Map<AppKey, Wish> wishes = view.get().wishes();
+        WishRemarks.ofChange(application.key(), application.spec(), wishes).forEach(console()::say);
+        CallRemarks.unlinked(application.key(), application.spec(), wishes).forEach(console()::say);
     }
 
     private void ask(Published published) {
@@ -102,6 +126,7 @@ final class PublishCommand extends BaseCommand {
                 ServerDryRun.ask(connection, key, published.application().spec());
         ServerDryRun.show(console(), output, answer.outlook());
         answer.replacements().forEach(console()::say);
+        answer.unlinked().forEach(console()::say);
         ServerDryRun.unknown(published.application().spec()).ifPresent(console()::say);
         notPublished("Nothing was published.");
     }

@@ -1,6 +1,5 @@
 package io.qonnect.cli.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.Console;
 import io.qonnect.cli.kafka.Follower;
@@ -9,11 +8,14 @@ import io.qonnect.cli.view.DryRunResult;
 import io.qonnect.cli.view.Names;
 import io.qonnect.cli.view.TopicRecord;
 import io.qonnect.cli.view.View;
+import io.qonnect.cli.view.WishRemarks;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.application.WishHash;
 import io.qonnect.kb.change.Replacement;
+import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
@@ -23,6 +25,7 @@ import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.qos.sheet.ScoreRequest;
 import io.qonnect.qos.sheet.Scorer;
+import io.qonnect.routes.connectivity.CallRemarks;
 import io.qonnect.routes.dryrun.DryRunLead;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -45,8 +48,11 @@ final class ServerDryRun {
     private final View view = new View();
     private final List<TopicRecord> decisions = new ArrayList<>();
 
-    /** Components that would stay in their clusters. */
-    private final Set<String> staying = new TreeSet<>();
+    /** The clusters that have a copy now, by component. */
+    private final Map<String, Set<String>> present = new TreeMap<>();
+
+    /** The copies that would run. */
+    private List<Copy> planned = List.of();
 
     /** The last report of each cluster on each subject, oldest first. */
     private final Map<String, TopicRecord> reports = new LinkedHashMap<>();
@@ -66,8 +72,9 @@ final class ServerDryRun {
      * @param outlook where the components would go, and why
      * @param replacements objects that would be deleted and created again in place, and the consequences; one sentence
      *     each
+     * @param unlinked calls that cannot be linked; one sentence each
      */
-    record Answer(DryRunResult outlook, List<String> replacements) {}
+    record Answer(DryRunResult outlook, List<String> replacements, List<String> unlinked) {}
 
     /**
      * Returns what the wish would change if it were accepted now, including its objects.
@@ -84,7 +91,10 @@ final class ServerDryRun {
             connection.toEnd(follower);
         }
         DryRunResult outlook = read.answer(application, wanted);
-        return new Answer(outlook, read.replacements(application, wanted));
+        return new Answer(
+                outlook,
+                read.replacements(application, wanted),
+                CallRemarks.unlinked(application, wanted, read.view.wishes()));
     }
 
     static void show(Console console, PublishCommand.Output output, DryRunResult outlook) {
@@ -133,7 +143,7 @@ final class ServerDryRun {
         }
         Optional<Decision> before = view.fold().decision(application);
         Wish wish = wish(application, wanted, before);
-        Map<String, Set<String>> present = new TreeMap<>();
+        present.clear();
         before.ifPresent(d -> d.copies().stream()
                 .filter(copy -> copy.state() != CopyState.Retired)
                 .forEach(copy -> present.computeIfAbsent(copy.component(), c -> new TreeSet<>())
@@ -154,12 +164,13 @@ final class ServerDryRun {
                     return newest[0];
                 })
                 .orElseThrow(() -> CommandFailed.notAccepted("The lead cannot decide on this wish now."));
-        staying.clear();
-        after.copies().stream()
-                .filter(copy -> copy.state() != CopyState.Retired
-                        && present.getOrDefault(copy.component(), Set.of()).contains(copy.cluster()))
-                .forEach(copy -> staying.add(copy.component()));
-        return DryRunResult.of(before, after, newest[0]);
+        planned = after.copies().stream()
+                .filter(copy -> copy.state() != CopyState.Retired)
+                .toList();
+        DryRunResult result = DryRunResult.of(before, after, newest[0]);
+        return WishRemarks.inForce(application, view.wishes())
+                .map(inForce -> result.replacing(inForce, wanted))
+                .orElse(result);
     }
 
     /** Returns the objects that would be deleted and created again in place; called after {@link #answer}. */
@@ -173,10 +184,10 @@ final class ServerDryRun {
         for (ComponentSpec component : wanted.components()) {
             boolean claims = Replacement.claimsVolumes(component.manifests());
             inForce.components().stream()
-                    .filter(old -> old.name().equals(component.name()) && staying.contains(old.name()))
+                    .filter(old -> meet(old, component))
                     .flatMap(old -> old.manifests().stream())
                     .forEach(old -> component.manifests().stream()
-                            .filter(object -> isSame(old, object))
+                            .filter(object -> ObjectIds.of(old).equals(ObjectIds.of(object)))
                             .flatMap(object -> Replacement.of(
                                     old,
                                     object,
@@ -187,15 +198,11 @@ final class ServerDryRun {
         return sentences;
     }
 
-    private static boolean isSame(JsonNode one, JsonNode other) {
-        return one.path("kind").equals(other.path("kind"))
-                && one.at("/metadata/name").equals(other.at("/metadata/name"))
-                && group(one).equals(group(other));
-    }
-
-    private static String group(JsonNode object) {
-        String version = object.path("apiVersion").asText();
-        return version.substring(0, Math.max(0, version.indexOf('/')));
+    /** Whether a component would run in a cluster where a component of the version in force runs now. */
+    private boolean meet(ComponentSpec old, ComponentSpec wanted) {
+        return planned.stream()
+                .anyMatch(copy -> copy.component().equals(wanted.name())
+                        && present.getOrDefault(old.name(), Set.of()).contains(copy.cluster()));
     }
 
     /** Builds the wish as the Intake processor would accept it. An unchanged wish keeps its generation. */

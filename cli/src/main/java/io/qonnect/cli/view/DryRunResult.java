@@ -1,8 +1,11 @@
 package io.qonnect.cli.view;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.cli.render.Table;
 import io.qonnect.cli.render.Texts;
 import io.qonnect.cli.view.AppExplanation.ComponentExplanation;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.change.Deletion;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
@@ -10,6 +13,7 @@ import io.qonnect.kb.decision.Pending;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.routes.connectivity.CallRemarks;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,13 +31,28 @@ import org.jspecify.annotations.Nullable;
  * @param application {@code ns/name}
  * @param places the place of each component in the order of the wish, followed by components that would be removed
  * @param explanation the reasons
+ * @param deletions the objects that the wish no longer lists, claims first
+ * @param endedCalls the calls that would no longer be linked, a sentence for each Service
  */
-public record DryRunResult(AppKey application, List<Place> places, AppExplanation explanation) {
+public record DryRunResult(
+        AppKey application,
+        List<Place> places,
+        AppExplanation explanation,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Deletion> deletions,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> endedCalls) {
     /** Number of rejected clusters that are listed for a component that finds no place. */
     private static final int MAX_REJECTIONS = 3;
 
     public DryRunResult {
         places = List.copyOf(places);
+        deletions = List.copyOf(deletions);
+        endedCalls = List.copyOf(endedCalls);
+    }
+
+    /** Returns the result with what the wanted version ends of the one in force. */
+    public DryRunResult replacing(ApplicationSpec inForce, ApplicationSpec wanted) {
+        return new DryRunResult(
+                application, places, explanation, Deletion.of(inForce, wanted), CallRemarks.ended(inForce, wanted));
     }
 
     /**
@@ -64,7 +84,7 @@ public record DryRunResult(AppKey application, List<Place> places, AppExplanatio
         List<Place> places = new ArrayList<>();
         wanted.forEach(name -> places.add(new Place(name, now(before, name), then(after, name))));
         ending.forEach(name -> places.add(new Place(name, now(before, name), null)));
-        return new DryRunResult(sheet.application(), places, AppExplanation.of(after, sheet));
+        return new DryRunResult(sheet.application(), places, AppExplanation.of(after, sheet), List.of(), List.of());
     }
 
     private static @Nullable String now(Optional<Decision> decision, String component) {
@@ -103,7 +123,10 @@ public record DryRunResult(AppKey application, List<Place> places, AppExplanatio
                 misses(component).forEach(miss -> why.append("  ").append(miss).append('\n'));
             }
         }
-        return summary() + "\n\n" + table.text() + "\n" + why;
+        String lost = Stream.concat(deletions.stream().map(Deletion::sentence), endedCalls.stream())
+                .map(sentence -> Texts.plain(sentence) + "\n")
+                .collect(Collectors.joining());
+        return summary() + "\n\n" + table.text() + "\n" + why + (lost.isEmpty() ? "" : "\n" + lost);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.qonnect.cli.view;
 import io.qonnect.cli.render.Texts;
 import io.qonnect.cli.view.ComponentStatus.CopyStatus;
 import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
@@ -105,9 +106,17 @@ public record Progress(
                         Outcome.Done,
                         components.stream()
                                 .map(c -> c.component()
-                                        + (c.finished() ? " has done its work" : " serves on " + c.cluster()))
+                                        + (c.finished() ? " has done its work" : " serves on " + c.cluster())
+                                        + nothingAdopted(c))
                                 .toList())
                 : of(Outcome.Waiting, "generation " + generation + ": " + String.join("; ", open));
+    }
+
+    private static String nothingAdopted(ComponentStatus component) {
+        boolean none = component.copies().stream().anyMatch(copy -> Command.NOTHING_ADOPTED.equals(copy.code()));
+        return none
+                ? ", and took over nothing: none of its objects existed there. If they run in another cluster, name it with --cluster, or under placement.clusterAffinity.clusterNames."
+                : "";
     }
 
     /** Puts the component before the reason, unless the reason begins with it. */
@@ -128,6 +137,11 @@ public record Progress(
 
     /** Returns the progress of a delete at an offset of the inbox. */
     public static Progress ofDelete(View view, AppKey key, long offset) {
+        if (view.refusedSpec(offset).isPresent()) {
+            return of(
+                    Outcome.Refused,
+                    "The deletion was refused, because Streams does not know --orphan. Upgrade Streams first.");
+        }
         Wish wish = view.wishes().get(key);
         if (wish == null || (wish.generation() < offset && !wish.deleted())) {
             return of(Outcome.Waiting, "waiting for the delete at offset " + offset + " to be accepted");
@@ -141,7 +155,8 @@ public record Progress(
         List<ComponentStatus> left = ComponentStatus.of(view, key);
         Optional<Decision> decision = view.fold().decision(key);
         if (left.isEmpty()) {
-            return of(Outcome.Done, "nothing is left");
+            return of(
+                    Outcome.Done, wish.orphan() ? "its objects run on, and are no longer managed" : "nothing is left");
         }
         boolean allLost = decision.isPresent()
                 && decision.get().deleted()

@@ -1,10 +1,8 @@
 package io.qonnect.kb.application;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.kb.application.reading.Kind;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -20,6 +18,9 @@ public final class ObjectIds {
     /** Kinds that only hold configuration or an identity, so that several components can use one object. */
     private static final Set<String> SHAREABLE = Set.of("ConfigMap", "Secret", "ServiceAccount", "Role", "RoleBinding");
 
+    /** Groups with a dot whose kinds applications may have without any operator. */
+    private static final Set<String> BUILT_IN_GROUPS = Set.of("networking.k8s.io", "rbac.authorization.k8s.io");
+
     private ObjectIds() {}
 
     public static String of(JsonNode manifest) {
@@ -32,7 +33,7 @@ public final class ObjectIds {
     /** Returns the name of an object. Only a custom kind has its group in it, since groups may share a kind's name. */
     public static String of(String apiVersion, String kind, String name) {
         String group = apiVersion.substring(0, Math.max(0, apiVersion.indexOf('/')));
-        boolean custom = group.contains(".") && Kind.of(apiVersion, kind).equals(Optional.of(Kind.Custom));
+        boolean custom = group.contains(".") && !BUILT_IN_GROUPS.contains(group);
         return (custom ? kind + "." + group : kind) + "/" + name;
     }
 

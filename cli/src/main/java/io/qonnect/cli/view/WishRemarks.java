@@ -1,0 +1,57 @@
+package io.qonnect.cli.view;
+
+import io.qonnect.cli.publish.EntryRemarks;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.application.SharedObjects;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.change.Deletion;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.routes.connectivity.CallRemarks;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What a user must know before a version is published: what it destroys, and what in it will not work as written. */
+public final class WishRemarks {
+    private WishRemarks() {}
+
+    /** Returns the remarks that follow from the document alone. */
+    public static List<String> ofDocument(ApplicationSpec spec) {
+        List<String> remarks = new ArrayList<>(EntryRemarks.of(spec));
+        SharedObjects shared = new SharedObjects(spec.components());
+        for (ComponentSpec component : spec.components()) {
+            for (String id : shared.unshareable(component)) {
+                remarks.add(component.name() + " uses " + ObjectIds.kind(id) + " " + ObjectIds.name(id)
+                        + ", which has placeholders and therefore" + " stays with the component that lists it. Give "
+                        + component.name() + " one of its own.");
+            }
+        }
+        return remarks;
+    }
+
+    /**
+     * Returns what the version ends of the one in force: data first, then calls.
+     *
+     * @param wishes the newest wishes of all applications
+     */
+    public static List<String> ofChange(AppKey application, ApplicationSpec spec, Map<AppKey, Wish> wishes) {
+        List<String> remarks = new ArrayList<>();
+        inForce(application, wishes).ifPresent(before -> {
+            Deletion.dataWarning(Deletion.of(before, spec)).ifPresent(remarks::add);
+            remarks.addAll(CallRemarks.ended(before, spec));
+        });
+        return remarks;
+    }
+
+    /** Returns the line that names the claims which the deletion of an application destroys; empty = it has none. */
+    public static Optional<String> ofDeletion(AppKey application, Map<AppKey, Wish> wishes) {
+        return inForce(application, wishes).flatMap(before -> Deletion.dataWarning(Deletion.of(before, null)));
+    }
+
+    public static Optional<ApplicationSpec> inForce(AppKey application, Map<AppKey, Wish> wishes) {
+        return Optional.ofNullable(wishes.get(application)).flatMap(Wish::wanted);
+    }
+}
