@@ -8,11 +8,11 @@ import java.util.Map;
 import org.apache.kafka.common.utils.AppInfoParser;
 
 /** Describes the machine and software versions of a measurement. */
-final class MachineDescription {
+public final class MachineDescription {
     private MachineDescription() {}
 
     /** Returns the load averages over 1, 5 and 15 minutes; empty if the system has none. */
-    static String load() {
+    public static String load() {
         try {
             String[] parts = Files.readString(Path.of("/proc/loadavg")).split(" ", -1);
             return parts[0] + " " + parts[1] + " " + parts[2];

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The Kubernetes programs of a cluster with real nodes. */
-record RealPrograms(
+public record RealPrograms(
         Path etcd, Path apiServer, Path controllerManager, Path scheduler, Path kubelet, Path proxy, Path dns) {
     private static final List<String> NAMES = List.of(
             "etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy", "coredns");
@@ -36,7 +36,7 @@ record RealPrograms(
     }
 
     /** Finds a program by its name. */
-    static Optional<Path> look(String name) {
+    public static Optional<Path> look(String name) {
         String path = System.getenv().getOrDefault("PATH", "");
         return Stream.concat(Pattern.compile(":").splitAsStream(path).map(Path::of), Stream.of(installed()))
                 .map(folder -> folder.resolve(name))

@@ -45,6 +45,18 @@ public final class Traffic implements AutoCloseable {
         return start(new Page(new DnsLookup(dns), host, port, path), perSecond);
     }
 
+    /** Starts sending requests for a host to one address, without DNS. */
+    public static Traffic at(String address, String host, int port, String path, int perSecond) {
+        return start(new Page(name -> List.of(address), host, port, path), perSecond);
+    }
+
+    /** Starts sending requests from users who keep each answer of the DNS server for that long. */
+    public static Traffic remembering(
+            String dns, Duration timeToLive, String host, int port, String path, int perSecond) {
+        Lookup names = new RememberedLookup(new DnsLookup(dns), timeToLive, System::nanoTime);
+        return start(new Page(names, host, port, path), perSecond);
+    }
+
     static Traffic start(Page page, int perSecond) {
         Traffic traffic = new Traffic(page, perSecond);
         daemon(traffic::ask).start();

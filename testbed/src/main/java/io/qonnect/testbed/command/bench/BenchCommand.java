@@ -22,7 +22,8 @@ import picocli.CommandLine.Option;
             AgentCommand.class,
             JoinLoadCommand.class,
             UsersCommand.class,
-            CallsCommand.class
+            CallsCommand.class,
+            MovesCommand.class
         },
         footer = {
             "",

@@ -119,7 +119,8 @@ final class MeasurementRunner {
         boolean complete = none(measured, "missing", "Not everything was applied in time");
         boolean gone = none(measured, "leftCount", "Not everything was gone in time");
         boolean same = none(measured, "objectsChangedByReplay", "Commands that were given again changed objects");
-        return complete && gone && same ? ExitCode.OK : ExitCode.NOT_ACCEPTED;
+        boolean harmless = none(measured, "harmed", "Moves harmed runs or requests");
+        return complete && gone && same && harmless ? ExitCode.OK : ExitCode.NOT_ACCEPTED;
     }
 
     private boolean none(Map<String, Object> measured, String figure, String otherwise) {

@@ -1,0 +1,169 @@
+package io.qonnect.testbed.bench.moves;
+
+import io.qonnect.kb.application.Entry;
+import io.qonnect.testbed.TestbedException;
+import io.qonnect.testbed.process.Ports;
+import io.qonnect.testbed.process.Proc;
+import io.qonnect.testbed.process.ProcSpec;
+import io.qonnect.testbed.process.Ready;
+import io.qonnect.testbed.real.RealPrograms;
+import io.qonnect.testbed.traffic.Traffic;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The servers between users and an Ingress. Each cluster gets Traefik as its ingress controller, on a loopback address
+ * of its own. For an entry that follows, each also gets external-dns, which writes to the etcd of one CoreDNS.
+ */
+final class EntryServers implements AutoCloseable {
+    private static final String HOST = "store.moves.test";
+    private static final String ZONE = "moves.test";
+    private static final String PAGE = "/stock.txt";
+
+    /** The time-to-live that the application's Ingress asks for. */
+    private static final Duration TTL = Duration.ofSeconds(5);
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Map<String, String> SOURCES = Map.of(
+            "traefik", "micromamba install -p ~/.cache/qonnect/conda -c conda-forge traefik",
+            "external-dns", "GOBIN=~/.cache/qonnect/conda/bin go install sigs.k8s.io/external-dns@v0.20.0");
+
+    private final List<Proc> processes = new ArrayList<>();
+    private final int port = Ports.free();
+    private final int dnsPort = Ports.free();
+    private final Entry.Policy policy;
+    private final String namespace;
+    private final Path folder;
+
+    /** @param folder where logs and configuration go */
+    EntryServers(Entry.Policy policy, String namespace, Path folder) {
+        this.policy = policy;
+        this.namespace = namespace;
+        this.folder = folder;
+    }
+
+    /** Fails with instructions if a program is not installed. */
+    static void checkInstalled(Entry.Policy policy) {
+        program("traefik");
+        if (policy == Entry.Policy.Follows) {
+            program("external-dns");
+        }
+    }
+
+    /** @param kubeconfigs of the clusters; an entry that stays is in the first */
+    void start(List<Path> kubeconfigs) {
+        if (policy == Entry.Policy.Stays) {
+            startTraefik(0, kubeconfigs.get(0));
+            return;
+        }
+        String etcd = startDns();
+        for (int cluster = 0; cluster < kubeconfigs.size(); cluster++) {
+            startTraefik(cluster, kubeconfigs.get(cluster));
+            startExternalDns(cluster, kubeconfigs.get(cluster), etcd);
+        }
+    }
+
+    /** Starts users who know the entry's address if it stays, and else only its name. */
+    Traffic users(int perSecond) {
+        return policy == Entry.Policy.Stays
+                ? Traffic.at(address(0), HOST, port, PAGE, perSecond)
+                : Traffic.remembering("127.0.0.1:" + dnsPort, TTL, HOST, port, PAGE, perSecond);
+    }
+
+    private static String address(int cluster) {
+        return "127.0.0." + (10 + cluster);
+    }
+
+    private void startTraefik(int cluster, Path kubeconfig) {
+        Proc traefik = start(
+                "traefik",
+                cluster,
+                Map.of("KUBECONFIG", kubeconfig.toString()),
+                "--global.checknewversion=false",
+                "--global.sendanonymoususage=false",
+                "--entrypoints.web.address=" + address(cluster) + ":" + port,
+                "--providers.kubernetesingress.namespaces=" + namespace,
+                "--providers.kubernetesingress.ingressendpoint.ip=" + address(cluster));
+        Ready.await(traefik, TIMEOUT, () -> Ports.isServed(address(cluster), port));
+    }
+
+    /** Starts CoreDNS with the etcd that holds its records, and returns the URL of that etcd. */
+    private String startDns() {
+        int etcdPort = Ports.free();
+        String url = "http://127.0.0.1:" + etcdPort;
+        String peer = "http://127.0.0.1:" + Ports.free();
+        Proc etcd = start(
+                "etcd",
+                0,
+                Map.of(),
+                "--data-dir=" + folder.resolve("etcd"),
+                "--listen-client-urls=" + url,
+                "--advertise-client-urls=" + url,
+                "--listen-peer-urls=" + peer,
+                "--initial-advertise-peer-urls=" + peer,
+                "--initial-cluster=default=" + peer,
+                "--unsafe-no-fsync");
+        Ready.await(etcd, TIMEOUT, () -> Ports.isServed(etcdPort));
+        Path corefile = folder.resolve("Corefile");
+        try {
+            Files.writeString(corefile, """
+                %s:%d {
+                    bind 127.0.0.1
+                    etcd {
+                        endpoint %s
+                    }
+                }
+                """.formatted(ZONE, dnsPort, url));
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+        Ready.await(
+                start("coredns", 0, Map.of(), "-conf", corefile.toString()), TIMEOUT, () -> Ports.isServed(dnsPort));
+        return url;
+    }
+
+    /** All instances have one owner id and never delete, so that the name changes its address without a gap. */
+    private void startExternalDns(int cluster, Path kubeconfig, String etcd) {
+        int metrics = Ports.free();
+        Proc externalDns = start(
+                "external-dns",
+                cluster,
+                Map.of("ETCD_URLS", etcd),
+                "--kubeconfig=" + kubeconfig,
+                "--namespace=" + namespace,
+                "--source=ingress",
+                "--provider=coredns",
+                "--domain-filter=" + ZONE,
+                "--txt-owner-id=moves",
+                "--policy=upsert-only",
+                "--interval=5s",
+                "--metrics-address=127.0.0.1:" + metrics);
+        Ready.await(externalDns, TIMEOUT, () -> Ports.isServed(metrics));
+    }
+
+    private Proc start(String program, int number, Map<String, String> environment, String... arguments) {
+        List<String> command = new ArrayList<>(List.of(program(program).toString()));
+        command.addAll(List.of(arguments));
+        String name = program + "-" + number;
+        Proc process = Proc.start(new ProcSpec(name, command, environment, folder.resolve(name + ".log"), false));
+        processes.add(process);
+        return process;
+    }
+
+    private static Path program(String name) {
+        return RealPrograms.look(name)
+                .orElseThrow(() -> new TestbedException("This measurement needs " + name + " on the PATH"
+                        + (SOURCES.containsKey(name) ? ": " + SOURCES.get(name) : "")));
+    }
+
+    @Override
+    public void close() {
+        processes.forEach(Proc::kill);
+    }
+}

@@ -1,0 +1,138 @@
+package io.qonnect.testbed.bench.moves;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.cli.kafka.Sender;
+import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.application.Entry;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.topic.Topics;
+import io.qonnect.testbed.bench.Target;
+import io.qonnect.testbed.bench.observe.NotMeasured;
+import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.Resource;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The application that is moved, as its owner publishes it and sees it in the clusters. Closing deletes it. */
+final class MovingStore implements AutoCloseable {
+    private static final Resource CRON_JOBS = new Resource("batch/v1", "cronjobs");
+    private static final String STORE = "store";
+
+    /** Covers the time-to-live and the interval of external-dns in {@link EntryServers} twice over. */
+    private static final String OVERLAP = "20s";
+
+    private final Map<String, ClusterView> clusters = new TreeMap<>();
+    private final Sender sender;
+    private final AppKey key;
+    private final Entry.Policy policy;
+
+    MovingStore(Target target, AppKey key, Entry.Policy policy) {
+        target.kubeconfigs().forEach((name, file) -> clusters.put(name, ClusterView.of(file)));
+        this.sender = new Sender(KafkaAccess.open(target.bootstrapServers()));
+        this.key = key;
+        this.policy = policy;
+    }
+
+    /** Returns the clusters by name. The first one has the ledger, and an entry that stays. */
+    List<String> clusters() {
+        return List.copyOf(clusters.keySet());
+    }
+
+    void publishIn(String cluster) {
+        byte[] document = Json.bytes(document(key, policy, clusters().get(0), cluster));
+        sender.send(Topics.SPECS, "io.qonnect.spec.v1", key.toString(), document);
+    }
+
+    static JsonNode document(AppKey key, Entry.Policy policy, String first, String cluster) {
+        ObjectNode document;
+        try (InputStream in = Objects.requireNonNull(MovingStore.class.getResourceAsStream("application.yaml"))) {
+            document = (ObjectNode)
+                    StrictReader.read(in.readAllBytes()).orElseThrow().value();
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+        document.withObject("/metadata").put("name", key.name());
+        ObjectNode store = document.withObject("/spec/components/0");
+        store.withObject("/placement/clusterAffinity").putArray("clusterNames").add(cluster);
+        ObjectNode entry = store.putObject("entry").put("policy", policy.name());
+        if (policy == Entry.Policy.Stays) {
+            entry.put("cluster", first);
+        } else {
+            entry.put("overlap", OVERLAP);
+        }
+        document.withObject("/spec/components/1/placement/clusterAffinity")
+                .putArray("clusterNames")
+                .add(first);
+        return document;
+    }
+
+    /** Whether a cluster has taken over: it alone starts the runs, which the old copy gives up last. */
+    boolean hasArrivedIn(String cluster) {
+        return clusters.keySet().stream().filter(this::startsRuns).toList().equals(List.of(cluster));
+    }
+
+    private boolean startsRuns(String cluster) {
+        return get(cluster, CRON_JOBS, "bill")
+                .filter(cronJob -> !cronJob.at("/spec/suspend").asBoolean())
+                .isPresent();
+    }
+
+    /** Whether the store is gone from a cluster, so that a move there starts it anew. */
+    boolean hasLeft(String cluster) {
+        return get(cluster, Resource.DEPLOYMENTS, STORE).isEmpty()
+                && view(cluster)
+                        .list(Resource.PODS, key.namespace(), "app=" + STORE)
+                        .isEmpty();
+    }
+
+    /** Returns what the runs have noted. */
+    String notes() throws InterruptedException {
+        String address = get(clusters().get(0), Resource.SERVICES, "ledger")
+                .orElseThrow(() -> new NotMeasured("the Service ledger is gone"))
+                .at("/spec/clusterIP")
+                .asText();
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + address + "/runs.txt"))
+                .version(HttpClient.Version.HTTP_1_1)
+                .timeout(Duration.ofSeconds(30))
+                .build();
+        try {
+            HttpResponse<String> response =
+                    HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
+            if (response.statusCode() != 200) {
+                throw new NotMeasured("the ledger of the runs answered " + response.statusCode());
+            }
+            return response.body();
+        } catch (IOException failed) {
+            throw new NotMeasured("the ledger of the runs could not be read at " + address, failed);
+        }
+    }
+
+    private Optional<JsonNode> get(String cluster, Resource resource, String name) {
+        return view(cluster).get(resource, key.namespace(), name);
+    }
+
+    private ClusterView view(String cluster) {
+        return Objects.requireNonNull(clusters.get(cluster));
+    }
+
+    @Override
+    public void close() {
+        try (sender) {
+            sender.send(Topics.SPECS, "io.qonnect.spec.v1", key.toString(), null);
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package io.qonnect.testbed.traffic;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.LongSupplier;
+import javax.naming.NamingException;
+
+/** Keeps each answer for one name until its time-to-live is over, as the users' resolver does, even an empty one. */
+final class RememberedLookup implements Lookup {
+    private final Lookup server;
+    private final Duration timeToLive;
+    private final LongSupplier nanos;
+    private List<String> remembered = List.of();
+    private long until;
+
+    RememberedLookup(Lookup server, Duration timeToLive, LongSupplier nanos) {
+        this.server = server;
+        this.timeToLive = timeToLive;
+        this.nanos = nanos;
+        this.until = nanos.getAsLong();
+    }
+
+    @Override
+    public synchronized List<String> addresses(String name) throws NamingException {
+        if (nanos.getAsLong() - until >= 0) {
+            remembered = server.addresses(name);
+            until = nanos.getAsLong() + timeToLive.toNanos();
+        }
+        return remembered;
+    }
+}
