@@ -96,6 +96,9 @@ final class EntryRule {
 
     private static void follow(DecisionDraft draft, String name, String of) {
         String wanted = draft.target(of);
+        if (wanted != null && wouldServeEarly(draft, name, of, wanted)) {
+            return;
+        }
         CopyDraft working = wanted != null && draft.failuresOf(name).containsKey(wanted)
                 ? PresentCopy.fallback(draft, name, draft.copy(name, wanted))
                 : null;
@@ -109,7 +112,18 @@ final class EntryRule {
         }
     }
 
-    /** @param cluster null = its pods have no cluster yet */
+    /** Whether an old copy, which serves again as soon as it is chosen, would get the name before the pods are back. */
+    private static boolean wouldServeEarly(DecisionDraft draft, String name, String of, String cluster) {
+        return is(draft.copy(name, cluster), CopyState.Draining)
+                && is(draft.targetCopy(name), CopyState.Serving)
+                && !is(draft.copy(of, cluster), CopyState.Serving);
+    }
+
+    private static boolean is(@Nullable CopyDraft copy, CopyState state) {
+        return copy != null && copy.is(state);
+    }
+
+    /** Chooses a cluster for an entry; null = its pods have none yet. */
     private static void choose(DecisionDraft draft, String name, @Nullable String cluster, String why) {
         if (cluster == null) {
             draft.choices.remove(name);
@@ -150,7 +164,6 @@ final class EntryRule {
         if (entry == null || entry.policy() != Entry.Policy.Follows || entry.of() == null) {
             return true;
         }
-        CopyDraft pods = draft.copy(entry.of(), copy.cluster);
-        return pods != null && pods.is(CopyState.Serving);
+        return is(draft.copy(entry.of(), copy.cluster), CopyState.Serving);
     }
 }

@@ -105,7 +105,10 @@ final class MoveLimiter {
             return decision.choices().stream().anyMatch(c -> isMoving(c, decision, pinned));
         }
 
-        /** Whether a component is moving. A component with a stranded copy is failing over, which is not a move. */
+        /**
+         * Whether a component is moving. A component with a stranded copy is failing over, which is not a move. An old
+         * entry that only passes calls on has no pods, and would take the turn of others for minutes.
+         */
         private boolean isMoving(Choice choice, Decision decision, Set<Copy> pinned) {
             List<Copy> copies = decision.copiesOf(choice.component());
             if (copies.stream().anyMatch(c -> c.state() == CopyState.Stranded)) {
@@ -114,6 +117,7 @@ final class MoveLimiter {
             boolean arrived = copies.stream()
                     .anyMatch(c -> c.cluster().equals(choice.cluster()) && c.state() == CopyState.Serving);
             return copies.stream()
+                            .filter(c -> !(c.state() == CopyState.Draining && c.unannounced()))
                             .filter(c -> c.state().runs() && !(arrived && pinned.contains(c)))
                             .anyMatch(c -> !c.cluster().equals(choice.cluster()) && from.test(c.cluster()))
                     || isBetweenClusters(choice, copies, decision);

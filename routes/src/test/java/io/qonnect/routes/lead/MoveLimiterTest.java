@@ -62,6 +62,20 @@ class MoveLimiterTest {
     }
 
     @Test
+    void doesNotCountAnOldEntryThatPassesCallsOn() {
+        Copy old = Copy.builder("web", "a", CopyState.Draining, new Stamp(1, 1))
+                .generation(1)
+                .size(1, Resources.ZERO)
+                .unannounced(true)
+                .build();
+        update(ONE, CopyState.Serving, "b");
+
+        limiter.update(TWO, decision(TWO, List.of(old), "a", "b"), Map.of(), "a"::equals);
+
+        assertThat(limiter.mayMove(THREE, MoveReason.Offer)).isTrue();
+    }
+
+    @Test
     void ignoresStayingAndStrandedCopies() {
         update(ONE, CopyState.Serving, "a");
         update(TWO, CopyState.Stranded, "b");
