@@ -4,12 +4,14 @@ import io.qonnect.agent.inventory.ComponentEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.Dropped;
 import io.qonnect.agent.reconcile.Outcome.Phase;
+import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import java.time.Clock;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +67,12 @@ final class DroppedObjectCleanup {
         if (command == null || entry == null || state.removeDropped || !isApplied(state, command, entry)) {
             return;
         }
-        List<ObjectRef> dropped = Dropped.of(command, entry);
+        // the agent adds objects of its own to a command, such as the copy of a changed immutable ConfigMap
+        Set<ObjectRef> applied =
+                state.outcome == null ? Set.of() : state.outcome.left().keySet();
+        List<ObjectRef> dropped = Dropped.of(command, entry).stream()
+                .filter(ref -> !applied.contains(ref))
+                .toList();
         if (dropped.isEmpty()) {
             return;
         }
@@ -89,7 +96,10 @@ final class DroppedObjectCleanup {
     private boolean isOver(ComponentReport seen, List<ObjectRef> dropped, long waited) {
         boolean noRoom =
                 "Unschedulable".equals(seen.reason()) && dropped.stream().anyMatch(Dropped::isWorkload);
-        return seen.condition() == CopyCondition.Available
+        // a Job keeps its pod template, and may start further pods with the old configuration
+        boolean read = !seen.workOrNone().runs().isEmpty()
+                && dropped.stream().allMatch(ref -> ObjectIds.isShareable(ref.id()));
+        return (seen.condition() == CopyCondition.Available && !read)
                 || waited >= (noRoom ? UNSCHEDULABLE_MILLIS : MAX_WAIT_MILLIS)
                 || dropped.stream().anyMatch(ref -> drift.isOfAnother(seen.component(), ref));
     }

@@ -22,14 +22,14 @@ import java.util.stream.Stream;
  *
  * <p>Configuration and accounts are not moved: several components may have them, and the last one removes them.
  */
-final class ObjectHandover {
+public final class ObjectHandover {
     private ObjectHandover() {}
 
     /**
      * Returns the command as it is executed: with its shared objects in front, and without the objects that a newer
      * command has given to another component.
      */
-    static Command effective(Command command, AppInventory inventory) {
+    public static Command effective(Command command, AppInventory inventory) {
         ComponentEntry own = inventory.components().get(command.component().component());
         List<ObjectRef> givenUp = own != null && own.stamp().equals(command.stamp()) ? own.givenUp() : List.of();
         List<JsonNode> objects = Stream.concat(command.shared().stream(), command.objects().stream())
@@ -54,7 +54,7 @@ final class ObjectHandover {
      * Returns all entries after a component has taken the objects of its command from the others, with the records of
      * their Jobs and the claims of their StatefulSets.
      */
-    static Map<String, ComponentEntry> take(Command command, ComponentEntry entry, AppInventory inventory) {
+    public static Map<String, ComponentEntry> take(Command command, ComponentEntry entry, AppInventory inventory) {
         List<ObjectRef> wanted = Reconciler.refs(command);
         Set<String> prefixes = Claims.createdNames(command);
         Map<String, CreatedJob> jobs = new TreeMap<>(entry.jobs());
@@ -78,7 +78,7 @@ final class ObjectHandover {
     }
 
     /** Returns whether another component that runs here has an object, too. */
-    static boolean isUsedByAnother(ObjectRef ref, ComponentKey component, AppInventory inventory) {
+    public static boolean isUsedByAnother(ObjectRef ref, ComponentKey component, AppInventory inventory) {
         return siblings(inventory, component).anyMatch(other -> other.action() == Command.Action.Run && other.has(ref));
     }
 

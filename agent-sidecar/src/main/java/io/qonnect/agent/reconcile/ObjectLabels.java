@@ -43,6 +43,8 @@ public final class ObjectLabels {
             "batch/Job", "/spec/template",
             "batch/CronJob", "/spec/jobTemplate/spec/template");
 
+    private static final String RUN_LABELS = "/spec/jobTemplate/metadata/labels";
+
     private final String systemId;
 
     public ObjectLabels(String systemId) {
@@ -66,6 +68,12 @@ public final class ObjectLabels {
         String template = template(ref);
         if (template != null && marked.at(template).isObject()) {
             label(marked.withObject(template + "/metadata/labels"), component);
+        }
+        // the runs of a CronJob get the labels of its pod template only if they have none of their own
+        if (ref.kind().equals("CronJob")
+                && template != null
+                && !marked.at(RUN_LABELS).isEmpty()) {
+            label(marked.withObject(RUN_LABELS), component);
         }
         return marked;
     }

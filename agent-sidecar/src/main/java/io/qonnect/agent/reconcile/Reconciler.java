@@ -99,6 +99,9 @@ public final class Reconciler {
             }
             boolean namespaceMissing = standing == Standing.Missing;
             Command effective = ObjectHandover.effective(command, known);
+            if (command.action() == Command.Action.Run) {
+                effective = LocalAdditions.complete(effective, before, api, marks);
+            }
             Written written = notes.writeAhead(effective, known, before, namespaceMissing);
             current = written.inventory();
             return command.action() == Command.Action.Run
@@ -119,13 +122,11 @@ public final class Reconciler {
     }
 
     /**
-     * Returns the failure's message, with a remedy if the agent lacks a right. Quotas and webhooks use the same status,
-     * so the authorizer's wording is checked.
+     * Returns the failure's message, with a remedy if the agent lacks a right.
      */
     private static String text(ApiFailure failure) {
         String message = String.valueOf(failure.getMessage());
-        boolean lacksRight = failure.isForbidden() && message.contains(" cannot ") && message.contains(" resource ");
-        return lacksRight
+        return failure.lacksRight()
                 ? message
                         + ". Add the right to the ClusterRole qonnect-agent, as for the kinds that `qonnect rbac` lists"
                 : message;

@@ -109,7 +109,10 @@ public record Progress(
                                         + (c.finished() ? " has done its work" : " serves on " + c.cluster())
                                         + nothingAdopted(c))
                                 .toList())
-                : of(Outcome.Waiting, "generation " + generation + ": " + String.join("; ", open));
+                : new Progress(
+                        Outcome.Waiting,
+                        List.of("generation " + generation + ": " + String.join("; ", open)),
+                        Obstacles.advice(components));
     }
 
     private static String nothingAdopted(ComponentStatus component) {
