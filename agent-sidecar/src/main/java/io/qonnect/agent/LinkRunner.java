@@ -1,26 +1,34 @@
 package io.qonnect.agent;
 
+import io.qonnect.agent.kubernetes.ClusterSetReader;
 import io.qonnect.agent.kubernetes.ExportWatch;
 import io.qonnect.agent.kubernetes.KubeClients;
 import io.qonnect.agent.kubernetes.LinkObjectFinder;
+import io.qonnect.agent.link.ClusterSetState;
 import io.qonnect.agent.link.ExportedServices;
 import io.qonnect.agent.link.LinkKeeper;
 import io.qonnect.agent.link.LinkListener;
 import io.qonnect.agent.link.PeerProber;
+import io.qonnect.agent.link.WayProber;
 import io.qonnect.agent.loop.ReportSink;
 import io.qonnect.agent.loop.Threads;
+import io.qonnect.agent.loop.Workers;
 import io.qonnect.agent.reconcile.ApiFailure;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.link.Peers;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.NetworkReport;
+import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.UnknownHostException;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
@@ -41,12 +49,17 @@ final class LinkRunner implements LinkListener, AutoCloseable {
     /** Mean pause between rounds of probes. Each pause is up to a fifth longer or shorter, so that agents spread out. */
     private static final long ROUND_MILLIS = 10_000;
 
+    private static final int CHECKERS = 8;
+    private static final int CONNECT_MILLIS = 2_000;
+
     private final KubeClients clients;
     private final Threads threads;
     private final ReportSink reports;
     private final LinkKeeper keeper;
     private final ExportedServices exported = new ExportedServices();
     private final ExportWatch watch;
+    private final WayProber ways;
+    private final ExecutorService checkers = Workers.of(CHECKERS, "ways");
 
     /** Runs what may block for seconds: probes in one thread, DNS and lists in the other. */
     private final ScheduledExecutorService probes = executor("peers");
@@ -67,6 +80,31 @@ final class LinkRunner implements LinkListener, AutoCloseable {
         this.reports = reports;
         this.keeper = keeper;
         this.watch = new ExportWatch(clients, threads, exported, this::changed, this::listed);
+        this.ways = new WayProber(threads, this::check, new Outside(), keeper::accept, keeper::report);
+    }
+
+    private synchronized void check(Runnable task) {
+        if (!checkers.isShutdown()) {
+            checkers.execute(() -> runLogged(task));
+        }
+    }
+
+    private final class Outside implements WayProber.Outside {
+        @Override
+        public boolean accepts(String address, int port) {
+            try (Socket socket = new Socket()) {
+                socket.connect(new InetSocketAddress(address, port), CONNECT_MILLIS);
+                return true;
+            } catch (IOException closed) {
+                LOG.debug("no connection is accepted address={} port={} why={}", address, port, closed.getMessage());
+                return false;
+            }
+        }
+
+        @Override
+        public ClusterSetState clusterSet() throws ApiFailure {
+            return ClusterSetReader.read(clients.calls());
+        }
     }
 
     private static ScheduledExecutorService executor(String name) {
@@ -81,7 +119,7 @@ final class LinkRunner implements LinkListener, AutoCloseable {
 
     @Override
     public void links(Links links) {
-        threads.tell(() -> keeper.accept(links));
+        threads.tell(() -> ways.accept(links));
         start();
     }
 
@@ -145,7 +183,7 @@ final class LinkRunner implements LinkListener, AutoCloseable {
         listed = true;
         // load balancers must have their addresses before the first report, which would take them away otherwise
         resolveBalancers(() -> {
-            keeper.listed(exported::of);
+            keeper.listed(application -> ways.addTo(exported.of(application), application));
             reportNetwork();
         });
     }
@@ -208,6 +246,7 @@ final class LinkRunner implements LinkListener, AutoCloseable {
     public synchronized void close() {
         started = true;
         watch.close();
+        checkers.shutdownNow();
         probes.shutdownNow();
         lookUps.shutdownNow();
     }

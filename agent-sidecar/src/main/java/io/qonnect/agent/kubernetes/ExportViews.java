@@ -5,11 +5,12 @@ import io.qonnect.agent.link.ExportedServices;
 import io.qonnect.agent.observe.Owner;
 import io.qonnect.agent.reconcile.ObjectLabels;
 import io.qonnect.kb.link.Endpoint;
+import io.qonnect.kb.link.ExportedPort;
+import io.qonnect.kb.link.LinkLabels;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.DnsLabel;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Converts Services, EndpointSlices and nodes to what {@link ExportedServices} keeps of them. */
 final class ExportViews {
@@ -45,11 +47,20 @@ final class ExportViews {
                 owner.namespace().equals(KubeMemberApi.NAMESPACE) ? null : new AppKey(owner.namespace(), name),
                 service.at("/metadata/labels").path(Links.EXPORT).asText(),
                 ports,
-                balanced ? balancer : null);
+                balanced ? balancer : null,
+                ExportedPort.read(service));
     }
 
-    /** @param identities returns the mesh identity of the pod that a reference names */
-    static ExportedServices.Slice slice(JsonNode slice, Function<JsonNode, Optional<String>> identities) {
+    /**
+     * What links need of a pod.
+     *
+     * @param identity its service account if it has Istio's proxy; null = it has none
+     * @param hostname its name under the headless Service that {@code subdomain} names; empty = none
+     */
+    record Pod(@Nullable String identity, Map<String, String> labels, String hostname, String subdomain) {}
+
+    /** @param podReader returns the pod that a reference names */
+    static ExportedServices.Slice slice(JsonNode slice, Function<JsonNode, Optional<Pod>> podReader) {
         JsonNode labels = slice.at("/metadata/labels");
         Map<String, Integer> ports = new TreeMap<>();
         slice.path("ports")
@@ -58,21 +69,56 @@ final class ExportViews {
         List<Endpoint> pods = new ArrayList<>();
         Set<String> nodes = new TreeSet<>();
         for (JsonNode endpoint : slice.path("endpoints")) {
-            if (endpoint.at("/conditions/ready").asBoolean(true)) {
-                JsonNode pod = endpoint.path("targetRef");
-                pods.add(new Endpoint(
-                        endpoint.at("/addresses/0").asText(),
-                        ports,
-                        pod.path("name").textValue(),
-                        labels.has(Links.WITH_IDENTITIES) && pod.has("name")
-                                ? identities.apply(pod).orElse(null)
-                                : null));
+            if (isReady(endpoint)) {
+                pods.add(endpoint(endpoint, ports, labels, podReader));
                 nodes.add(endpoint.path("nodeName").asText());
             }
         }
         String service = slice.at("/metadata/namespace").asText() + "/"
-                + labels.path("kubernetes.io/service-name").asText();
+                + labels.path(LinkLabels.SERVICE_NAME).asText();
         return new ExportedServices.Slice(id(slice), service, pods, nodes);
+    }
+
+    static boolean isReady(JsonNode endpoint) {
+        return endpoint.at("/conditions/ready").asBoolean(true);
+    }
+
+    /** @param asked the labels of the slice, which Kubernetes copies from the export */
+    private static Endpoint endpoint(
+            JsonNode endpoint,
+            Map<String, Integer> ports,
+            JsonNode asked,
+            Function<JsonNode, Optional<Pod>> podReader) {
+        JsonNode reference = endpoint.path("targetRef");
+        boolean meshed = asked.has(Links.WITH_IDENTITIES);
+        Optional<Pod> pod = reference.has("name") && (meshed || asked.has(LinkLabels.WITH_HOSTNAMES))
+                ? podReader.apply(reference)
+                : Optional.empty();
+        // the export's slices lack the host name, because the pod's subdomain is the provider's own Service
+        String hostname = pod.filter(one -> !one.hostname().isEmpty()
+                        && one.subdomain().equals(asked.path(Links.EXPORT).asText()))
+                .map(Pod::hostname)
+                .orElse(reference.path("name").textValue());
+        Optional<Pod> inMesh = pod.filter(one -> meshed);
+        return new Endpoint(
+                endpoint.at("/addresses/0").asText(),
+                ports,
+                hostname,
+                inMesh.map(Pod::identity).orElse(null),
+                Map.of(),
+                inMesh.map(Pod::labels).orElse(Map.of()));
+    }
+
+    static Pod pod(JsonNode pod) {
+        Map<String, String> labels = new TreeMap<>();
+        pod.at("/metadata/labels")
+                .properties()
+                .forEach(label -> labels.put(label.getKey(), label.getValue().asText()));
+        return new Pod(
+                identity(pod).orElse(null),
+                labels,
+                pod.at("/spec/hostname").asText(),
+                pod.at("/spec/subdomain").asText());
     }
 
     /** Returns the service account of a pod that has Istio's proxy; empty = it has none. */
@@ -86,19 +132,20 @@ final class ExportViews {
     }
 
     static ExportedServices.Node node(JsonNode node) {
-        Map<String, String> addresses = new HashMap<>();
-        node.at("/status/addresses")
-                .forEach(address -> addresses.putIfAbsent(
-                        address.path("type").asText(), address.path("address").asText()));
+        Map<String, String> addresses = new TreeMap<>();
+        for (String type : List.of("InternalIP", "ExternalIP")) {
+            node.at("/status/addresses")
+                    .valueStream()
+                    .filter(address -> address.path("type").asText().equals(type))
+                    .map(address -> address.path("address").asText())
+                    .forEach(address -> addresses.putIfAbsent(Endpoint.family(address), address));
+        }
         List<String> ranges = new ArrayList<>();
         node.at("/spec/podCIDRs").forEach(range -> ranges.add(range.asText()));
-        return new ExportedServices.Node(
-                node.at("/metadata/name").asText(),
-                addresses.getOrDefault("InternalIP", addresses.getOrDefault("ExternalIP", "")),
-                ranges);
+        return new ExportedServices.Node(node.at("/metadata/name").asText(), addresses, ranges);
     }
 
-    private static String id(JsonNode object) {
+    static String id(JsonNode object) {
         return object.at("/metadata/namespace").asText() + "/"
                 + object.at("/metadata/name").asText();
     }

@@ -34,7 +34,7 @@ public final class ExportWatch implements AutoCloseable {
         this.threads = threads;
         this.allListed = allListed;
         KubeHttp http = clients.watches();
-        PodIdentities identities = new PodIdentities(clients.calls());
+        ExportedPods pods = new ExportedPods(clients.calls());
         watches.add(new ListWatch<>(
                 http,
                 "/api/v1/services" + EXPORTED,
@@ -45,7 +45,7 @@ public final class ExportWatch implements AutoCloseable {
         watches.add(new ListWatch<>(
                 http,
                 "/apis/discovery.k8s.io/v1/endpointslices" + EXPORTED,
-                slice -> ExportViews.slice(slice, identities::of),
+                slice -> ExportViews.slice(slice, pods::of),
                 new Relay<ExportedServices.Slice>(
                         ExportedServices.Slice::id,
                         (id, slice) -> exported.slice(id, slice).ifPresent(changed))));

@@ -1,6 +1,7 @@
 package io.qonnect.agent.link;
 
 import io.qonnect.kb.link.Endpoint;
+import io.qonnect.kb.link.ExportedPort;
 import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.kb.name.AppKey;
 import java.util.Comparator;
@@ -36,13 +37,33 @@ public final class ExportedServices {
      * @param standsFor name of the component's Service
      * @param ports the ports of its load balancer, else its node ports, by name; empty = it has neither
      * @param balancer addresses and host names of its load balancer; null = it wants none
+     * @param meant the ports of the component's Service, by their names in this one; empty = the names are the same
      */
     public record Service(
             String id,
             @Nullable AppKey application,
             String standsFor,
             Map<String, Integer> ports,
-            @Nullable List<String> balancer) {}
+            @Nullable List<String> balancer,
+            Map<String, ExportedPort> meant) {
+        /** Returns an endpoint with its ports named and numbered as in the component's Service. */
+        Endpoint translate(Endpoint endpoint) {
+            if (meant.isEmpty()) {
+                return endpoint;
+            }
+            Map<String, Integer> byName = new TreeMap<>();
+            Map<String, Integer> byNumber = new TreeMap<>();
+            endpoint.ports().forEach((name, target) -> {
+                ExportedPort port = meant.get(name);
+                if (port != null) {
+                    byName.put(port.name(), target);
+                    byNumber.put(port.number(), target);
+                }
+            });
+            return new Endpoint(
+                    endpoint.address(), byName, endpoint.hostname(), endpoint.identity(), byNumber, endpoint.labels());
+        }
+    }
 
     /**
      * An EndpointSlice of an exported Service.
@@ -57,10 +78,10 @@ public final class ExportedServices {
     /**
      * A node.
      *
-     * @param address its internal address, else its external one; empty = it has none
+     * @param addresses its internal address, else its external one, by IP family
      * @param podRanges the ranges from which its pods get addresses
      */
-    public record Node(String id, String address, List<String> podRanges) {}
+    public record Node(String id, Map<String, String> addresses, List<String> podRanges) {}
 
     /** Stores or, for null, removes a Service. Returns the Service that changed; empty = none did. */
     public Optional<Service> service(String id, @Nullable Service service) {
@@ -136,6 +157,7 @@ public final class ExportedServices {
                 .toList();
         List<Endpoint> pods = own.stream()
                 .flatMap(slice -> slice.pods().stream())
+                .map(service::translate)
                 .distinct()
                 .sorted(Comparator.comparing(Endpoint::address))
                 .toList();
@@ -145,18 +167,24 @@ public final class ExportedServices {
         List<String> balancer = service.balancer();
         Stream<String> addresses = balancer != null
                 ? balancer.stream().flatMap(host -> resolved.getOrDefault(host, List.of()).stream())
-                : own.stream()
-                        .flatMap(slice -> slice.nodes().stream())
-                        .flatMap(node -> Stream.ofNullable(nodes.get(node)))
-                        .map(Node::address);
+                : own.stream().flatMap(this::nodeAddresses);
         return new ServiceEndpoints(
                 pods,
                 addresses
-                        .filter(address -> !address.isEmpty())
                         .distinct()
                         .sorted()
-                        .map(address -> new Endpoint(address, service.ports()))
+                        .map(address -> service.translate(new Endpoint(address, service.ports())))
                         .toList());
+    }
+
+    /** A node port is open only in the IP families of its Service, and each slice has one of these. */
+    private Stream<String> nodeAddresses(Slice slice) {
+        return slice.pods().stream()
+                .limit(1)
+                .map(pod -> Endpoint.family(pod.address()))
+                .flatMap(family -> slice.nodes().stream()
+                        .flatMap(node -> Stream.ofNullable(nodes.get(node)))
+                        .flatMap(node -> Stream.ofNullable(node.addresses().get(family))));
     }
 
     private static <T> Stream<T> inNamespace(SortedMap<String, T> all, String namespace) {

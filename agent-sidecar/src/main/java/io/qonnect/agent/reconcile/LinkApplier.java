@@ -1,9 +1,13 @@
 package io.qonnect.agent.reconcile;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.agent.inventory.AppInventory;
+import io.qonnect.agent.inventory.ComponentEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.kb.link.LinkKind;
+import io.qonnect.kb.link.LinkSlices;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.name.AppKey;
 import java.util.Arrays;
@@ -27,6 +31,9 @@ public final class LinkApplier {
 
     /** Every object of links that may exist, with what was last applied to it; null = unknown. */
     private final Map<ObjectRef, @Nullable JsonNode> written = new TreeMap<>();
+
+    /** What of its slices each stand-in was last written for. */
+    private final Map<ObjectRef, Object> writtenFor = new TreeMap<>();
 
     public LinkApplier(MemberApi api, ObjectLabels marks, AppKey application) {
         this.api = api;
@@ -53,28 +60,28 @@ public final class LinkApplier {
     public void apply(Links links) throws ApiFailure {
         ApiFailure first = null;
         Set<ObjectRef> wanted = new HashSet<>();
-        for (JsonNode object : links.objects()) {
+        for (JsonNode object : inServedGroups(links.objects())) {
             wanted.add(ObjectRef.of(object));
             try {
-                apply(object);
+                apply(object, links);
             } catch (ApiFailure failure) {
                 if (!failure.isAnswer() || failure.waitMillis() > 0) {
                     throw failure;
                 }
-                first = first == null ? failure : first;
+                first = first == null ? withRemedy(failure, object) : first;
             }
         }
         if (first != null) {
             throw first;
         }
-        for (ObjectRef ref : List.copyOf(written.keySet())) {
-            if (wanted.contains(ref)) {
-                continue;
-            }
+        List<ObjectRef> unwanted =
+                written.keySet().stream().filter(ref -> !wanted.contains(ref)).toList();
+        boolean orphaned = !unwanted.isEmpty() && links.objects().isEmpty() && isOrphaned();
+        for (ObjectRef ref : unwanted) {
             if (isCalledHere(ref, links)) {
                 written.put(ref, null); // its component takes it over, with its address
             } else {
-                remove(ref);
+                remove(ref, orphaned);
             }
         }
     }
@@ -84,18 +91,55 @@ public final class LinkApplier {
                 && links.routes().stream().anyMatch(route -> route.service().equals(ref.name()));
     }
 
-    private void apply(JsonNode object) throws ApiFailure {
+    /** Whether the application was deleted with the wish to leave everything running. */
+    private boolean isOrphaned() throws ApiFailure {
+        AppInventory inventory = api.inventory(application);
+        return !inventory.runs() && inventory.components().values().stream().anyMatch(ComponentEntry::orphaned);
+    }
+
+    /** Returns the objects with GKE's kind of ServiceExport if the cluster serves only that one. */
+    private List<JsonNode> inServedGroups(List<JsonNode> objects) throws ApiFailure {
+        LinkKind usual = LinkKind.SERVICE_EXPORT;
+        LinkKind gke = LinkKind.GKE_SERVICE_EXPORT;
+        if (objects.stream().noneMatch(usual::isKindOf)
+                || api.serves(usual.apiVersion(), usual.kind())
+                || !api.serves(gke.apiVersion(), gke.kind())) {
+            return objects;
+        }
+        return objects.stream()
+                .map(object -> usual.isKindOf(object)
+                        ? object.<ObjectNode>deepCopy().put("apiVersion", gke.apiVersion())
+                        : object)
+                .toList();
+    }
+
+    private static ApiFailure withRemedy(ApiFailure failure, JsonNode object) {
+        return kindOf(object)
+                .filter(kind -> failure.isNotServed())
+                .flatMap(LinkKind::definedBy)
+                .map(source -> failure.saying(". Install its definition from " + source))
+                .orElse(failure);
+    }
+
+    private static Optional<LinkKind> kindOf(JsonNode object) {
+        return Arrays.stream(LinkKind.values())
+                .filter(kind -> kind.isKindOf(object))
+                .findFirst();
+    }
+
+    private void apply(JsonNode object, Links links) throws ApiFailure {
         ObjectRef ref = ObjectRef.of(object);
-        if (object.equals(written.get(ref))) {
+        List<JsonNode> slices = isStandIn(object) ? LinkSlices.of(links, ref.name()) : List.of();
+        Object dependsOn = StandInWriter.dependsOn(object, slices);
+        if (object.equals(written.get(ref)) && dependsOn.equals(writtenFor.get(ref))) {
             return;
         }
-        if (!ref.namespace().equals(application.namespace())
-                || Arrays.stream(LinkKind.values()).noneMatch(kind -> kind.isKindOf(object))) {
+        if (!ref.namespace().equals(application.namespace()) || kindOf(object).isEmpty()) {
             throw new ApiFailure(
                     422, "Invalid", ref.text() + " is no object that links of " + application + " may have");
         }
         Optional<JsonNode> live = api.get(ref);
-        if (live.isPresent() && !marks.isOf(live.get(), application)) {
+        if (live.isPresent() && !marks.isOf(live.get(), application) && !marks.isReleasedBy(live.get(), application)) {
             throw new ApiFailure(
                     422,
                     Outcome.ALREADY_EXISTS,
@@ -104,28 +148,65 @@ public final class LinkApplier {
         }
         written.put(ref, null);
         ObjectNode marked = marks.markLink(object, application);
+        if (LinkKind.ENDPOINT_SLICE.isKindOf(object)) {
+            addLiveNames(marked, links);
+        }
         try {
-            api.apply(marked, true);
+            write(marked, live.orElse(MissingNode.getInstance()), slices);
         } catch (ApiFailure failure) {
-            if (live.isEmpty() || !failure.isInvalid() || isHeadless(live.get()) == isHeadless(object)) {
+            if (live.isEmpty() || !failure.isInvalid() || !mustBeMadeAnew(live.get(), object, failure)) {
                 throw failure;
             }
-            // Kubernetes changes no Service to or from a headless one
             api.delete(ref, live.get());
-            api.apply(marked, true);
+            write(marked, MissingNode.getInstance(), slices);
         }
         written.put(ref, object);
+        writtenFor.put(ref, dependsOn);
     }
 
-    private static boolean isHeadless(JsonNode service) {
-        return service.at("/spec/clusterIP").asText().equals("None");
+    private void write(ObjectNode object, JsonNode live, List<JsonNode> slices) throws ApiFailure {
+        if (isStandIn(object)) {
+            new StandInWriter(api).write(object, live, slices);
+        } else if (LinkKind.SERVICE.isKindOf(object)) {
+            new ExportWriter(api).write(object, live);
+        } else {
+            api.apply(object, true);
+        }
     }
 
-    private void remove(ObjectRef ref) throws ApiFailure {
-        Optional<JsonNode> live = api.find(ref);
-        if (live.isPresent() && marks.isLinkOf(live.get(), application)) {
+    /** Lets a slice fit its stand-in both before and after a change of the stand-in that is still to be written. */
+    private void addLiveNames(ObjectNode slice, Links links) throws ApiFailure {
+        for (JsonNode object : links.objects()) {
+            ObjectRef ref = ObjectRef.of(object);
+            if (isStandIn(object) && ref.name().equals(LinkSlices.service(slice)) && !object.equals(written.get(ref))) {
+                api.get(ref).ifPresent(live -> StandInWriter.addLiveNames(slice, object, live));
+            }
+        }
+    }
+
+    private static boolean isStandIn(JsonNode object) {
+        return LinkKind.SERVICE.isKindOf(object)
+                && !object.at("/metadata/labels").has(Links.EXPORT);
+    }
+
+    /** Kubernetes changes no Service to or from a headless one, and no load balancer's class. */
+    private static boolean mustBeMadeAnew(JsonNode live, JsonNode wanted, ApiFailure failure) {
+        String field = "loadBalancerClass";
+        return StandInWriter.isHeadless(live) != StandInWriter.isHeadless(wanted)
+                || (String.valueOf(failure.getMessage()).contains(field)
+                        && !live.path("spec")
+                                .path(field)
+                                .equals(wanted.path("spec").path(field)));
+    }
+
+    private void remove(ObjectRef ref, boolean orphaned) throws ApiFailure {
+        Optional<JsonNode> live = api.find(ref).filter(object -> marks.isLinkOf(object, application));
+        if (live.isPresent() && orphaned) {
+            api.patchMetadata(ref, live.get(), marks.releasing(live.get(), application));
+        } else if (live.isPresent()) {
             api.delete(ref, live.get());
         }
         written.remove(ref);
+        writtenFor.remove(ref);
     }
 }

@@ -3,8 +3,11 @@ package io.qonnect.agent.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.link.ExportedServices;
 import io.qonnect.kb.link.Endpoint;
+import io.qonnect.kb.link.LinkLabels;
+import io.qonnect.kb.link.Links;
 import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
@@ -72,6 +75,54 @@ class ExportViewsTest {
 
         exported.slice("shop/back-x", null);
         assertThat(endpoints()).isEqualTo(ServiceEndpoints.NONE);
+    }
+
+    private Endpoint podBehindExportWith(String label, String subdomain) {
+        ObjectNode slice = (ObjectNode) json(SLICE);
+        slice.withObject("/metadata/labels").put(Links.EXPORT, "back").put(label, "true");
+        JsonNode pod = json("""
+            {"metadata": {"labels": {"version": "v2"}}, "spec": {"hostname": "broker-a", "subdomain": "%s"}}
+            """.formatted(subdomain));
+        return ExportViews.slice(slice, reference -> Optional.of(ExportViews.pod(pod)))
+                .pods()
+                .get(0);
+    }
+
+    @Test
+    void offersTheHostNameThatAPodHasUnderItsService() {
+        assertThat(podBehindExportWith(LinkLabels.WITH_HOSTNAMES, "back").hostname())
+                .isEqualTo("broker-a");
+        assertThat(podBehindExportWith(LinkLabels.WITH_HOSTNAMES, "other").hostname())
+                .isEqualTo("back-0");
+    }
+
+    @Test
+    void offersLabelsOnlyToAMesh() {
+        assertThat(podBehindExportWith(Links.WITH_IDENTITIES, "").labels()).containsEntry("version", "v2");
+        assertThat(podBehindExportWith(LinkLabels.WITH_HOSTNAMES, "").labels()).isEmpty();
+    }
+
+    @Test
+    void offersPortsAsTheProvidersServiceNamesAndNumbersThem() {
+        exported.service("shop/back-qonnect", ExportViews.service(json("""
+            {"metadata": {"name": "back-qonnect", "namespace": "shop", "annotations": {"qonnect.io/ports": "http=web=80/TCP"},
+              "labels": {"qonnect.io/export": "back", "qonnect.io/application": "shop", "qonnect.io/system": "qonnect"}},
+             "spec": {"type": "NodePort", "ports": [{"name": "http", "port": 80, "nodePort": 30001}]}}
+            """)));
+
+        assertThat(endpoints().pods().get(0).ports()).isEqualTo(Map.of("web", 8080));
+        assertThat(endpoints().exposed().get(0).portsByNumber()).isEqualTo(Map.of("80/TCP", 30001));
+    }
+
+    @Test
+    void offersNodePortsInTheFamilyOfTheService() {
+        service("NodePort", "");
+        exported.node("one", ExportViews.node(json("""
+            {"metadata": {"name": "one"}, "status": {"addresses": [
+              {"type": "InternalIP", "address": "2001:db8::1"}, {"type": "InternalIP", "address": "192.0.2.1"}]}}
+            """)));
+
+        assertThat(endpoints().exposed()).extracting(Endpoint::address).containsExactly("192.0.2.1");
     }
 
     @Test

@@ -6,8 +6,10 @@ import io.qonnect.cli.view.Calls;
 import io.qonnect.cli.view.ClusterStatus;
 import io.qonnect.cli.view.View;
 import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.link.AddressRange;
 import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.LinkKind;
 import io.qonnect.kb.link.Peers;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.Heartbeat;
@@ -19,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -58,6 +61,7 @@ final class ConnectionChecks {
                 .toList();
         for (ClusterNetwork from : linked) {
             linked.stream().filter(to -> !to.equals(from)).forEach(to -> checkWay(from, to));
+            checkDefinitions(from, linked);
         }
         findings.addAll(failed.subList(0, Math.min(MAX_SHOWN, failed.size())));
         if (failed.size() > MAX_SHOWN) {
@@ -82,6 +86,26 @@ final class ConnectionChecks {
                     "Upgrade the agent."));
         }
         return takes;
+    }
+
+    /** Reports the kinds that a cluster's driver writes and the cluster does not serve. */
+    private void checkDefinitions(ClusterNetwork cluster, List<ClusterNetwork> linked) {
+        boolean crosses = linked.stream()
+                .anyMatch(to -> ConnectivityDrivers.way(cluster, to).equals(Optional.of(Way.GATEWAY)));
+        view.servedApi(cluster.cluster())
+                .ifPresent(api -> cluster.driver().kinds().stream()
+                        .filter(kind -> (kind != LinkKind.GATEWAY || crosses) && !serves(api, kind))
+                        .forEach(kind -> kind.definedBy()
+                                .ifPresent(source -> findings.add(problem(
+                                        cluster.cluster() + " has the driver "
+                                                + cluster.driver().id() + ", but does not serve " + kind.kind() + " of "
+                                                + kind.apiVersion() + ".",
+                                        "Install its definition from " + source + ".")))));
+    }
+
+    private static boolean serves(ServedApi api, LinkKind kind) {
+        return api.kinds().getOrDefault(kind.apiVersion(), List.of()).contains(kind.kind())
+                || (kind == LinkKind.SERVICE_EXPORT && serves(api, LinkKind.GKE_SERVICE_EXPORT));
     }
 
     private void checkBalancers(ClusterRegistration cluster) {

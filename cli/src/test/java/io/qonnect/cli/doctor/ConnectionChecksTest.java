@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.cli.publish.ClusterChange;
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.fixture.Bookinfo;
@@ -72,6 +74,57 @@ class ConnectionChecksTest {
         assertThat(fixture.diagnosis().findings())
                 .extracting(Finding::found)
                 .contains("Working: 2 of 2 connections between clusters, in 1.5 to 1.5 ms.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "load-balancer.class, '', true",
+        "load-balancer.source-ranges, 0.0.0.0/0, true",
+        "load-balancer.annotation.example.com/scheme, internet-facing, true",
+        "load-balancer.annotation.example.com/internal, false, true",
+        "load-balancer.annotation.example.com/internal, true, false",
+        "load-balancer.annotation.example.com/type, Internal, false",
+        "load-balancer.source-ranges, 203.0.113.0/24, false"
+    })
+    void warnsOfLoadBalancersThatAnybodyCanReach(String field, String value, boolean warned) {
+        fixture.put(
+                Topics.CLUSTERS,
+                FOG,
+                ClusterChange.apply(
+                        ClusterRegistration.open(FOG, Tier.fog, null, null, Map.of(), Map.of()),
+                        Map.of("network", "flat", "expose", "load-balancer", field, value)));
+
+        assertThat(fixture.complaints())
+                .hasSize(warned ? 1 : 0)
+                .allMatch(complaint ->
+                        complaint.startsWith("warning connections: The load balancers of fog-cost are open"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "istio-multicluster, apps/v1, ServiceExport of multicluster.x-k8s.io/v1alpha1",
+        "istio, apps/v1, Gateway of gateway.networking.k8s.io/v1",
+        "mcs, net.gke.io/v1, ''"
+    })
+    void namesTheDefinitionsThatADriverLacks(String driver, String served, String missing) {
+        for (String cluster : List.of(FOG, EDGE)) {
+            ClusterRegistration open =
+                    ClusterRegistration.open(cluster, Tier.fog, null, "192.0.2.1", Map.of(), Map.of());
+            fixture.put(
+                    Topics.CLUSTERS,
+                    cluster,
+                    ClusterChange.apply(open, Map.of("connectivity", driver, "network", cluster)));
+        }
+        ServedApi api = new ServedApi("v1.33.0", Map.of(served, List.of("ServiceExport")));
+        fixture.put(
+                Topics.reports(FOG),
+                Report.HEARTBEAT_KEY,
+                Report.of("i", 4, new Heartbeat(1000, true, false, null, null, true, null), api));
+
+        assertThat(fixture.complaints())
+                .hasSize(missing.isEmpty() ? 0 : 1)
+                .allMatch(complaint ->
+                        complaint.contains("fog-cost has the driver " + driver + ", but does not serve " + missing));
     }
 
     @Test

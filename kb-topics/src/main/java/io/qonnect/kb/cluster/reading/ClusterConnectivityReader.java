@@ -1,9 +1,11 @@
 package io.qonnect.kb.cluster.reading;
 
 import io.qonnect.kb.cluster.Metric;
+import io.qonnect.kb.link.AddressRange;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.link.Driver;
 import io.qonnect.kb.link.Exposure;
+import io.qonnect.kb.link.LoadBalancerSettings;
 import io.qonnect.kb.quantity.MetricValue;
 import io.qonnect.kb.quantity.ParsedQuantity;
 import io.qonnect.kb.reader.Checks;
@@ -13,10 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Reads the field {@code connectivity} of a registration. Fields of a newer version are ignored. */
 final class ClusterConnectivityReader {
-    private static final List<String> FIELDS = List.of("driver", "network", "expose", "distances");
+    private static final List<String> FIELDS = List.of("driver", "network", "expose", "distances", "loadBalancer");
+    private static final List<String> BALANCER_FIELDS = List.of("annotations", "class", "sourceRanges");
 
     private final Checks checks;
 
@@ -28,7 +32,7 @@ final class ClusterConnectivityReader {
         if (!checks.isObject(at)) {
             return Optional.empty();
         }
-        at.fields().stream().filter(field -> !FIELDS.contains(field.key())).forEach(this::checkSpelling);
+        checkSpelling(at, FIELDS);
         return Optional.of(new Connectivity(
                 at.field("driver")
                         .flatMap(driver -> checks.oneOf(driver, Driver.byId()))
@@ -37,15 +41,50 @@ final class ClusterConnectivityReader {
                 at.field("expose")
                         .flatMap(expose -> checks.oneOf(expose, Exposure.byId()))
                         .orElse(null),
-                at.field("distances").map(this::distances).orElse(Map.of())));
+                at.field("distances").map(this::distances).orElse(Map.of()),
+                at.field("loadBalancer")
+                        .filter(checks::isObject)
+                        .map(this::loadBalancer)
+                        .orElse(null)));
     }
 
-    private void checkSpelling(LocatedValue field) {
-        String guess = DidYouMean.hint(field.key(), FIELDS);
-        if (!guess.isEmpty()) {
-            checks.add(field.problem(
-                    Checks.UNKNOWN_FIELD, "is not known", "fields here are " + String.join(", ", FIELDS), guess));
+    private void checkSpelling(LocatedValue object, List<String> known) {
+        for (LocatedValue field : object.fields()) {
+            String guess = known.contains(field.key()) ? "" : DidYouMean.hint(field.key(), known);
+            if (!guess.isEmpty()) {
+                checks.add(field.problem(
+                        Checks.UNKNOWN_FIELD, "is not known", "fields here are " + String.join(", ", known), guess));
+            }
         }
+    }
+
+    private LoadBalancerSettings loadBalancer(LocatedValue at) {
+        checkSpelling(at, BALANCER_FIELDS);
+        Map<String, String> annotations =
+                at.field("annotations").map(checks::texts).orElse(Map.of());
+        at.field("annotations").stream()
+                .flatMap(all -> all.fields().stream())
+                .filter(field -> !LoadBalancerSettings.isName(field.key()))
+                .forEach(field -> checks.add(field.problem(
+                        Checks.NAME, "is no key of an annotation", LoadBalancerSettings.NAME_RULE, "Correct the key")));
+        return new LoadBalancerSettings(
+                annotations,
+                at.field("class")
+                        .flatMap(name -> text(name, LoadBalancerSettings::isName, LoadBalancerSettings.NAME_RULE))
+                        .orElse(null),
+                at.field("sourceRanges").map(checks::items).orElse(List.of()).stream()
+                        .flatMap(range ->
+                                text(range, one -> AddressRange.parse(one).isPresent(), LoadBalancerSettings.RANGE_RULE)
+                                        .stream())
+                        .toList());
+    }
+
+    private Optional<String> text(LocatedValue at, Predicate<String> valid, String rule) {
+        Optional<String> text = checks.text(at);
+        if (text.isPresent() && !valid.test(text.get())) {
+            checks.add(at.wrong(Checks.VALUE, rule, "Correct the value"));
+        }
+        return text;
     }
 
     private Map<String, String> distances(LocatedValue at) {

@@ -24,21 +24,12 @@ public interface ConnectivityDriver {
      */
     List<ObjectNode> offer(ProvidedService service, ClusterNetwork here, Set<Way> ways, boolean wanted);
 
-    /** Returns the same for a cluster that declares nothing. */
-    default List<ObjectNode> offer(ProvidedService service, Set<Way> ways, boolean wanted) {
-        return offer(service, ClusterNetwork.unknown(""), ways, wanted);
-    }
-
     /**
      * Returns the objects that give the caller's Service its endpoints.
      *
      * @param links one link or more, all for the same Service. A way may be {@link Way#LOCAL}
      */
     List<ObjectNode> lead(List<ServiceLink> links);
-
-    default List<ObjectNode> lead(ServiceLink link) {
-        return lead(List.of(link));
-    }
 
     /**
      * Says why a headless Service cannot be called on a way that carries other Services; empty = it can. Its callers

@@ -8,21 +8,21 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads and remembers the mesh identities of pods. Used by one thread. */
-final class PodIdentities {
-    private static final Logger LOG = LoggerFactory.getLogger(PodIdentities.class);
+/** Reads and remembers what links need of a pod and its EndpointSlice does not say. Used by one thread. */
+final class ExportedPods {
+    private static final Logger LOG = LoggerFactory.getLogger(ExportedPods.class);
     private static final int MAX_PODS = 2_000;
     private static final int ATTEMPTS = 3;
 
     private final KubeHttp http;
-    private final Map<String, Optional<String>> byUid = new HashMap<>();
+    private final Map<String, ExportViews.Pod> byUid = new HashMap<>();
 
-    PodIdentities(KubeHttp http) {
+    ExportedPods(KubeHttp http) {
         this.http = http;
     }
 
-    /** Returns the identity of the pod that a reference names; empty = it has none, or cannot be read. */
-    Optional<String> of(JsonNode reference) {
+    /** Returns the pod that a reference names; empty = it cannot be read. */
+    Optional<ExportViews.Pod> of(JsonNode reference) {
         String uid = reference.path("uid").asText();
         String path = "/api/v1/namespaces/" + reference.path("namespace").asText() + "/pods/"
                 + reference.path("name").asText();
@@ -31,14 +31,14 @@ final class PodIdentities {
         }
         for (int attempt = 0; attempt < ATTEMPTS && !byUid.containsKey(uid); attempt++) {
             try {
-                byUid.put(uid, ExportViews.identity(http.get(path)));
+                byUid.put(uid, ExportViews.pod(http.get(path)));
             } catch (ApiFailure failure) {
                 LOG.warn(
-                        "a pod cannot be read, so its callers may not use mutual TLS pod={} why={}",
+                        "a pod cannot be read, so its callers lack its mesh identity, labels and host name pod={} why={}",
                         path,
                         failure.getMessage());
             }
         }
-        return byUid.getOrDefault(uid, Optional.empty());
+        return Optional.ofNullable(byUid.get(uid));
     }
 }

@@ -1,0 +1,107 @@
+package io.qonnect.agent.kubernetes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.agent.link.ClusterSetState;
+import io.qonnect.agent.reconcile.ApiFailure;
+import io.qonnect.kb.link.LinkKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads the ServiceExports and ServiceImports of the cluster, in the API's own group and in that of GKE. */
+public final class ClusterSetReader {
+    private static final String SERVICE = "multicluster.kubernetes.io/service-name";
+    private static final String SOURCE = "multicluster.kubernetes.io/source-cluster";
+
+    private ClusterSetReader() {}
+
+    public static ClusterSetState read(KubeHttp http) throws ApiFailure {
+        List<JsonNode> exports = new ArrayList<>();
+        List<JsonNode> imports = new ArrayList<>();
+        List<JsonNode> slices = new ArrayList<>();
+        boolean readable = false;
+        boolean forbidden = false;
+        for (LinkKind kind : List.of(LinkKind.SERVICE_EXPORT, LinkKind.GKE_SERVICE_EXPORT)) {
+            String group = "/apis/" + kind.apiVersion() + "/";
+            try {
+                list(http, group + kind.resource(), exports::add);
+                list(http, group + "serviceimports", imports::add);
+                readable = true;
+            } catch (ApiFailure failure) {
+                if (!failure.isNotFound() && !failure.isForbidden()) {
+                    throw failure;
+                }
+                forbidden |= failure.isForbidden();
+            }
+        }
+        if (!imports.isEmpty()) {
+            list(
+                    http,
+                    "/apis/discovery.k8s.io/v1/endpointslices?labelSelector=" + SERVICE.replace("/", "%2F"),
+                    slices::add);
+        }
+        ClusterSetState state = state(exports, imports, slices);
+        return forbidden && !readable ? new ClusterSetState(null, state.refusals()) : state;
+    }
+
+    private static void list(KubeHttp http, String path, Consumer<JsonNode> items) throws ApiFailure {
+        String next = "";
+        do {
+            next = http.page(path, next, items).path("continue").asText();
+        } while (!next.isEmpty());
+    }
+
+    static ClusterSetState state(List<JsonNode> exports, List<JsonNode> imports, List<JsonNode> slices) {
+        Map<String, String> refusals = new TreeMap<>();
+        exports.forEach(export -> refusal(export).ifPresent(message -> refusals.put(ExportViews.id(export), message)));
+        Set<String> exported = exports.stream().map(ExportViews::id).collect(Collectors.toSet());
+        Map<String, List<JsonNode>> slicesByService = slices.stream()
+                .collect(Collectors.groupingBy(
+                        slice -> slice.at("/metadata/namespace").asText() + "/" + label(slice, SERVICE)));
+        Map<String, List<String>> sources = new TreeMap<>();
+        for (JsonNode imported : imports) {
+            String id = ExportViews.id(imported);
+            sources.put(id, sources(imported, slicesByService.getOrDefault(id, List.of()), exported.contains(id)));
+        }
+        return new ClusterSetState(sources, refusals);
+    }
+
+    /**
+     * Returns the clusters whose slices have a ready endpoint. An implementation need not write slices, or writes only
+     * those of an export in this cluster; then the import's own list counts.
+     */
+    private static List<String> sources(JsonNode imported, List<JsonNode> slices, boolean exportedHere) {
+        boolean onlyLocal = exportedHere
+                && slices.stream().map(slice -> label(slice, SOURCE)).distinct().count() == 1;
+        JsonNode listed = imported.at("/status/clusters");
+        Stream<String> clusters = slices.isEmpty() || (onlyLocal && !listed.isEmpty())
+                ? listed.valueStream().map(cluster -> cluster.path("cluster").asText())
+                : slices.stream()
+                        .filter(slice -> slice.path("endpoints").valueStream().anyMatch(ExportViews::isReady))
+                        .map(slice -> label(slice, SOURCE));
+        return clusters.distinct().sorted().toList();
+    }
+
+    /** Implementations name their conditions differently, but all are true when things are well, apart from Conflict. */
+    private static Optional<String> refusal(JsonNode export) {
+        return export.at("/status/conditions")
+                .valueStream()
+                .filter(condition -> condition.path("status").asText().equals("False")
+                        && !condition.path("type").asText().equals("Conflict"))
+                .map(condition -> (condition.path("type").asText() + " is False. "
+                                + condition.path("message").asText())
+                        .strip()
+                        .replaceAll("\\.$", ""))
+                .findFirst();
+    }
+
+    private static String label(JsonNode object, String key) {
+        return object.at("/metadata/labels").path(key).asText();
+    }
+}
