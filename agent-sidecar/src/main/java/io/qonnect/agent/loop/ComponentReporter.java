@@ -1,10 +1,15 @@
 package io.qonnect.agent.loop;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.command.Command;
+import io.qonnect.kb.kubernetes.SecretValues;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +31,8 @@ final class ComponentReporter {
         this.look = look;
     }
 
-    void report(ComponentState state, ComponentReport report) {
+    void report(ComponentState state, ComponentReport observed) {
+        ComponentReport report = withoutSecrets(observed, state.command);
         if (isAwaitingStability(report)) {
             checkLater(report.component(), state);
         }
@@ -45,6 +51,17 @@ final class ComponentReporter {
         if (newlyScheduled) {
             nodes.again();
         }
+    }
+
+    /** Hides the values of the component's Secrets in the message, which may quote a container or the kubelet. */
+    private static ComponentReport withoutSecrets(ComponentReport report, @Nullable Command command) {
+        String message = report.message();
+        if (message == null || command == null) {
+            return report;
+        }
+        List<JsonNode> objects = Stream.concat(command.objects().stream(), command.shared().stream())
+                .toList();
+        return report.withReason(report.reason(), SecretValues.of(objects).hideIn(message));
     }
 
     void forget(ComponentKey component) {

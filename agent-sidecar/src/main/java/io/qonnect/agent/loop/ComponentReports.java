@@ -52,7 +52,7 @@ final class ComponentReports {
         }
         ComponentReport report = report(key, entry.stamp(), entry.generation(), verdict, applied ? null : outcome);
         ComponentReport told = applied ? report : withHolder(report, entry, watched);
-        return note == null || told.reason() != null ? told : noted(told, note.reason(), note.message());
+        return note == null || told.reason() != null ? told : told.withReason(note.reason(), note.message());
     }
 
     /**
@@ -69,7 +69,7 @@ final class ComponentReports {
     private static ComponentReport withHolder(ComponentReport report, ComponentEntry entry, ObservedCluster watched) {
         boolean open = report.reason() == null || report.reason().equals(TERMINATING);
         HealthIssue held = open ? watched.held(entry.objects()) : null;
-        return held == null ? report : noted(report, held.reason(), held.message());
+        return held == null ? report : report.withReason(held.reason(), held.message());
     }
 
     /** Returns the report of a component that should stop. The component is gone once the inventory says so. */
@@ -94,7 +94,7 @@ final class ComponentReports {
                         .map(pod -> "Pod " + pod.id() + " on node " + pod.node())
                         .findFirst()
                         .orElse("something of it"));
-        return noted(stopped(key, null, entry), TERMINATING, what + " is still there after more than a minute");
+        return stopped(key, null, entry).withReason(TERMINATING, what + " is still there after more than a minute");
     }
 
     private static String names(List<ObjectRef> claims) {
@@ -132,28 +132,9 @@ final class ComponentReports {
 
     /** Returns the last report with a note that a stale command arrived. */
     static ComponentReport stale(ComponentReport last, Command stale, Stamp newest) {
-        return noted(
-                last,
+        return last.withReason(
                 "StaleCommand",
                 "a command with stamp " + stale.stamp().text() + " came after " + newest.text() + "; it was dropped");
-    }
-
-    private static ComponentReport noted(ComponentReport report, String reason, String message) {
-        return new ComponentReport(
-                report.component(),
-                report.stamp(),
-                report.generation(),
-                report.condition(),
-                report.podsScheduled(),
-                report.readyReplicas(),
-                report.wantedReplicas(),
-                reason,
-                message,
-                report.completed(),
-                report.kept(),
-                report.deadlinePaused(),
-                report.work(),
-                report.entries());
     }
 
     /** Returns whether a retry cannot succeed until somebody changes something. */

@@ -51,13 +51,29 @@ class PodDiagnosisTest {
             "lastState: {" + last + "}, state: {" + waits + "}",
             "lastState: {" + last + "}, state: {" + again + "}"
         }) {
-            cluster.deployment(0).pod(SPEC, "containerStatuses: [{name: web, restartCount: 1, " + status + "}]");
+            cluster.deployment(0)
+                    .pod(
+                            SPEC,
+                            "containerStatuses: [{name: web, restartCount: " + (status.contains(again) ? 1 : 0) + ", "
+                                    + status + "}]");
 
             Verdict verdict = cluster.verdict();
             assertThat(verdict.condition()).isEqualTo(CopyCondition.Progressing);
             assertThat(verdict.trouble())
                     .isEqualTo(new HealthIssue(reason, "container web of pod x-1-a " + message, false));
         }
+    }
+
+    @Test
+    void countsHowOftenAProgramEnded() {
+        cluster.deployment(0)
+                .pod(
+                        SPEC,
+                        "containerStatuses: [{name: web, restartCount: 4, lastState: {terminated: {exitCode: 3}}, state: {waiting: {reason: CrashLoopBackOff}}}]");
+
+        assertThat(cluster.verdict().trouble())
+                .extracting(HealthIssue::message)
+                .isEqualTo("container web of pod x-1-a ended with exit code 3 after 0 s, 5 times");
     }
 
     /** Waiting does not add the command to the image. */

@@ -76,7 +76,7 @@ class StabilityPeriodTest {
                                     ? null
                                     : new HealthIssue(
                                             "CrashLoopBackOff",
-                                            "container web of pod x-1-a ended with exit code 3 after 6 s",
+                                            "container web of pod x-1-a ended with exit code 3 after 6 s, 3 times",
                                             false));
         }
     }

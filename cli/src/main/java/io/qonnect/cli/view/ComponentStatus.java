@@ -220,7 +220,11 @@ public record ComponentStatus(
         }
         List<CopyStatus> serving =
                 copies.stream().filter(c -> c.state() == CopyState.Serving).toList();
-        AppState changing = copies.stream().anyMatch(Obstacles::stalls) ? AppState.Stalled : AppState.Moving;
+        // a broken copy whose successor starts well is on its way
+        CopyState newest = has(copies, CopyState.Preparing) ? CopyState.Preparing : CopyState.Serving;
+        AppState changing = copies.stream().anyMatch(c -> c.state() == newest && Obstacles.stalls(c))
+                ? AppState.Stalled
+                : AppState.Moving;
         if (has(copies, CopyState.Preparing)
                 || has(copies, CopyState.Draining)
                 || serving.stream().anyMatch(c -> c.generation() < generation)) {

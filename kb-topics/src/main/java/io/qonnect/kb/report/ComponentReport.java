@@ -175,4 +175,23 @@ public record ComponentReport(
                 work,
                 addresses);
     }
+
+    /** Returns a copy with another reason and message. */
+    public ComponentReport withReason(@Nullable String code, String text) {
+        return new ComponentReport(
+                component,
+                stamp,
+                generation,
+                condition,
+                podsScheduled,
+                readyReplicas,
+                wantedReplicas,
+                code,
+                text,
+                completed,
+                kept,
+                deadlinePaused,
+                work,
+                entries);
+    }
 }

@@ -1,0 +1,74 @@
+package io.qonnect.agent.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.agent.inventory.ComponentEntry;
+import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.observe.ObservedWork;
+import io.qonnect.agent.reconcile.ObjectLabels;
+import io.qonnect.kb.command.Command;
+import io.qonnect.kb.report.Work;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A CronJob named x for every minute, whose run of 10:00 is named x-29454360. */
+class ObservedWorkTest {
+    private static final ObjectRef CRON_JOB = new ObjectRef("batch/v1", "CronJob", "shop", "x");
+    private static final Instant TEN = Instant.parse("2026-01-01T10:00:00Z");
+
+    private final ClusterFixture cluster = new ClusterFixture();
+
+    private Work work() {
+        ComponentEntry entry = new ComponentEntry(ClusterFixture.STAMP, 1, Command.Action.Run, List.of(CRON_JOB), null);
+        return ObservedWork.running(cluster.watched, ObjectLabels.owner(ClusterFixture.KEY), entry);
+    }
+
+    @Test
+    void readsTheLastAndTheActiveRunFromTheStatus() {
+        cluster.object(
+                "batch/v1",
+                "CronJob",
+                "lastScheduleTime: '2026-01-01T10:00:00Z', active: [{kind: Job, name: x-29454360}]");
+
+        assertThat(work().schedules()).extracting(Work.Schedule::lastRun).containsExactly(TEN);
+        assertThat(work().runs()).containsExactly(new Work.Run("x-29454360", "x", null, false));
+    }
+
+    /** The controller's write of the status fails if the CronJob was suspended after it had been read. */
+    @Test
+    void findsARunThatTheControllerFailedToRecord() {
+        cluster.object("batch/v1", "CronJob", "lastScheduleTime: '2026-01-01T09:59:00Z'")
+                .pod("x-29454360-a", "x-29454360", "", "", "phase: Running");
+        assertThat(work().schedules()).extracting(Work.Schedule::lastRun).containsExactly(TEN);
+        assertThat(work().runs()).extracting(Work.Run::name).containsExactly("x-29454360");
+
+        cluster.pod("x-29454360-a", "x-29454360", "", "", "phase: Succeeded");
+        assertThat(work().schedules()).extracting(Work.Schedule::lastRun).containsExactly(TEN);
+        assertThat(work().runs()).isEmpty();
+    }
+
+    @Test
+    void marksARunWhoseImageCannotBePulled() {
+        cluster.object("batch/v1", "CronJob", "")
+                .pod(
+                        "x-29454360-a",
+                        "x-29454360",
+                        "",
+                        "",
+                        "containerStatuses: [{name: main, state: {waiting: {reason: ImagePullBackOff}}}]");
+
+        assertThat(work().runs()).extracting(Work.Run::stuck).containsExactly(true);
+    }
+
+    @Test
+    void remembersTheLastRunOfADeletedCronJob() {
+        cluster.object("batch/v1", "CronJob", "lastScheduleTime: '2026-01-01T10:00:00Z'")
+                .watched
+                .objectGone(CRON_JOB);
+
+        assertThat(ObservedWork.stopped(cluster.watched, ObjectLabels.owner(ClusterFixture.KEY))
+                        .schedules())
+                .containsExactly(new Work.Schedule("x", true, TEN, Instant.EPOCH));
+    }
+}

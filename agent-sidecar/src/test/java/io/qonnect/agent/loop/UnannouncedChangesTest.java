@@ -1,0 +1,114 @@
+package io.qonnect.agent.loop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.observe.CronJobView;
+import io.qonnect.agent.observe.ObjectView;
+import io.qonnect.agent.observe.Owner;
+import io.qonnect.agent.observe.PodView;
+import io.qonnect.agent.observe.StabilityPeriod;
+import io.qonnect.agent.reconcile.InMemoryMemberApi;
+import io.qonnect.agent.reconcile.ObjectLabels;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.command.Command;
+import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.report.Work;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** A component changes its state although none of its own objects changes. */
+class UnannouncedChangesTest {
+    private static final ComponentKey METER = ComponentKey.parse("shop/shop/meter");
+    private static final Stamp STAMP = new Stamp(7, 1);
+    private static final ObjectRef INTEGRATION = new ObjectRef("camel.apache.org/v1", "Integration", "shop", "tick");
+    private static final Owner OF_PODS = Owner.ofIntegration("shop", "tick");
+
+    private final SimulatedThreads threads = new SimulatedThreads();
+    private final RecordedReports said = new RecordedReports();
+    private final AgentLoop loop = AgentFixture.started(new InMemoryMemberApi(), threads, said);
+
+    private void run(ObjectRef ref, @Nullable CronJobView cronJob) {
+        ObjectNode object = Json.mapper()
+                .createObjectNode()
+                .put("apiVersion", ref.apiVersion())
+                .put("kind", ref.kind());
+        object.putObject("metadata").put("name", ref.name()).put("namespace", ref.namespace());
+        loop.command(new Command(METER, STAMP, 1, Command.Action.Run, 1, List.of(object)));
+        Owner owner = ObjectLabels.owner(METER);
+        loop.watched()
+                .object(new ObjectView(
+                        ref,
+                        owner,
+                        STAMP.text(),
+                        false,
+                        ObjectView.Health.Current,
+                        cronJob == null ? 1 : 0,
+                        null,
+                        null,
+                        cronJob));
+        loop.changed(owner);
+    }
+
+    private void pod(boolean ready) {
+        List<StabilityPeriod> trials =
+                List.of(StabilityPeriod.ofFirst(threads.clock().instant(), false));
+        loop.watched()
+                .pod(new PodView(
+                        OF_PODS,
+                        "tick-1-a",
+                        "n1",
+                        "tick-1",
+                        "1",
+                        Resources.ZERO,
+                        false,
+                        false,
+                        ready,
+                        null,
+                        trials,
+                        null,
+                        List.of()));
+        loop.changed(OF_PODS);
+    }
+
+    private ComponentReport last() {
+        return said.components.get(said.components.size() - 1);
+    }
+
+    @Test
+    void followsThePodOfAnIntegrationUntilItIsStable() {
+        pod(false);
+        run(INTEGRATION, null);
+        threads.pass(10_000);
+        pod(true);
+        threads.pass(3_000);
+        assertThat(last().condition()).isEqualTo(CopyCondition.Progressing);
+
+        threads.pass(1_500);
+        assertThat(last().condition()).isEqualTo(CopyCondition.Available);
+
+        pod(false);
+        assertThat(last().condition()).isEqualTo(CopyCondition.Progressing);
+    }
+
+    @Test
+    void confirmsASuspensionOnceTheControllerMustHaveSeenIt() {
+        run(
+                new ObjectRef("batch/v1", "CronJob", "shop", "bill"),
+                new CronJobView(true, Instant.EPOCH, null, List.of()));
+        assertThat(last().workOrNone().schedules())
+                .containsExactly(new Work.Schedule("bill", false, null, Instant.EPOCH));
+
+        threads.pass(2_500);
+        assertThat(last().workOrNone().schedules())
+                .containsExactly(new Work.Schedule("bill", true, null, Instant.EPOCH));
+        assertThat(threads.idle()).isTrue();
+    }
+}
