@@ -32,7 +32,7 @@ final class NewWayRule {
     private NewWayRule(DecisionDraft draft, CopyDraft successor) {
         this.draft = draft;
         this.successor = successor;
-        this.graph = new CallGraph(draft.input.spec());
+        this.graph = draft.calls();
         this.ways = ways(draft.input.application());
     }
 
