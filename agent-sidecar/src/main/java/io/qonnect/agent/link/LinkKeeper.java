@@ -45,7 +45,7 @@ public final class LinkKeeper {
     private final ReportSink reports;
     private final LinkedServices linked;
     private final Function<AppKey, LinkApplier> appliers;
-    private final @Nullable HostNamespace namespaces;
+    private final HostNamespace namespaces;
     private final Map<AppKey, State> applications = new TreeMap<>();
 
     /** Endpoints of the exported Services by application; null = they are not listed yet. */
@@ -81,7 +81,7 @@ public final class LinkKeeper {
             ReportSink reports,
             LinkedServices linked,
             Function<AppKey, LinkApplier> appliers,
-            @Nullable HostNamespace namespaces) {
+            HostNamespace namespaces) {
         this.loop = loop;
         this.threads = threads;
         this.reports = reports;
@@ -89,16 +89,6 @@ public final class LinkKeeper {
         this.appliers = appliers;
         this.namespaces = namespaces;
         loop.listen(this::changed);
-    }
-
-    /** Creates a keeper that makes no namespaces. */
-    public LinkKeeper(
-            AgentLoop loop,
-            Threads threads,
-            ReportSink reports,
-            LinkedServices linked,
-            Function<AppKey, LinkApplier> appliers) {
-        this(loop, threads, reports, linked, appliers, null);
     }
 
     /** Accepts the links of an application. Those of an older decision than the newest known are dropped. */
@@ -189,9 +179,7 @@ public final class LinkKeeper {
 
     private @Nullable ApiFailure apply(LinkApplier applier, Links links) {
         try {
-            if (namespaces != null
-                    && !links.guests().isEmpty()
-                    && !links.objects().isEmpty()) {
+            if (!links.guests().isEmpty() && !links.objects().isEmpty()) {
                 namespaces.open(links.application());
             }
             applier.apply(links);
@@ -235,7 +223,7 @@ public final class LinkKeeper {
 
     private boolean isRemoved(AppKey application) {
         try {
-            return namespaces == null || namespaces.remove(application);
+            return namespaces.remove(application);
         } catch (ApiFailure failure) {
             LOG.info("a namespace could not be removed name={} why={}", application.namespace(), failure.getMessage());
             return false;

@@ -1,6 +1,5 @@
 package io.qonnect.routes.copies;
 
-import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.Binding;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.link.Route;
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Retires old copies once their successor serves: Serving becomes Draining when the successor is confirmed and nothing
- * uses the old copy any more; Stranded becomes Retired. A Draining copy serves again if its successor stops serving.
+ * uses the old copy any more; Stranded becomes Retired.
  *
  * <p>Copies in use are found like live objects by a garbage collector: starting from the copies that stay, along their
  * bindings. A consumer that was Available and has not yet reported its present bindings may still use any copy of its
@@ -33,26 +32,10 @@ final class SuccessionRule {
 
     static void apply(DecisionDraft draft) {
         SuccessionRule rule = new SuccessionRule(draft);
-        for (ComponentSpec component : draft.input.spec().components()) {
-            rule.turnBack(component.name());
-        }
         Set<CopyDraft> used = rule.used();
         for (CopyDraft copy : draft.all()) {
             if (rule.succeeded(copy)) {
                 rule.go(copy, used);
-            }
-        }
-    }
-
-    private void turnBack(String component) {
-        if (draft.copiesOf(component).stream().anyMatch(c -> c.is(CopyState.Serving))) {
-            return;
-        }
-        for (CopyDraft copy : draft.copiesOf(component)) {
-            if (copy.is(CopyState.Draining) && draft.reachable(copy) && ClaimRule.hasData(draft, copy)) {
-                copy.become(CopyState.Serving, "its successor no longer serves");
-                draft.addCause(Cause.ClusterLost, "the successor of " + component + " no longer serves");
-                return;
             }
         }
     }
