@@ -4,11 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.publish.WishToApplication;
 import io.qonnect.cli.view.View;
+import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.reading.ClusterReader;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.reader.InspectedDocument;
 import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.reader.Sops;
 import io.qonnect.kb.reader.StrictReader;
 import io.qonnect.kb.record.Json;
 import java.nio.charset.StandardCharsets;
@@ -91,13 +94,20 @@ public record Backup(List<ClusterRegistration> clusters, Map<AppKey, JsonNode> a
                 clusters.add(
                         valid(number, ClusterReader.read(document.path("name").asText(), line)));
             } else {
-                applications.put(
-                        valid(number, ApplicationReader.read(StrictReader.inspect(line)))
-                                .key(),
-                        document);
+                applications.put(keyOf(number, StrictReader.inspect(line)), document);
             }
         }
         return new Backup(clusters, applications);
+    }
+
+    /** Older versions accepted what SOPS encrypted. Such an application is no damage, and must not block the others. */
+    private static AppKey keyOf(int line, InspectedDocument document) {
+        ReadResult<Application> read = ApplicationReader.read(document);
+        boolean encrypted =
+                read.problems().stream().anyMatch(problem -> problem.code().equals(Sops.ENCRYPTED));
+        return ApplicationReader.keyOf(document)
+                .filter(key -> encrypted)
+                .orElseGet(() -> valid(line, read).key());
     }
 
     private static <T> T valid(int line, ReadResult<T> read) {

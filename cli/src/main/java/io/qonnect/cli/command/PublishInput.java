@@ -137,10 +137,6 @@ final class PublishInput {
         return String.join(" ", words.subList(1, words.size()));
     }
 
-    Published read(Console console) throws IOException {
-        return read(console, null);
-    }
-
     /**
      * Reads the application; fails with all of its problems.
      *

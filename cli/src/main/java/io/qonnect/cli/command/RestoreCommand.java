@@ -1,10 +1,11 @@
 package io.qonnect.cli.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.ExitCode;
+import io.qonnect.cli.SuggestedCommands;
 import io.qonnect.cli.backup.Backup;
 import io.qonnect.cli.backup.RestoreConditions;
+import io.qonnect.cli.backup.RestorePlan;
 import io.qonnect.cli.kafka.Sender;
 import io.qonnect.cli.kafka.TopicMaker;
 import io.qonnect.cli.render.Texts;
@@ -23,8 +24,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,9 +32,14 @@ import picocli.CommandLine.Option;
         name = "restore",
         description = {
             "Restores a backup into a new Kafka: registers the clusters, waits until their agents have reported what runs, then publishes the applications, which stay where they are.",
-            "Clusters and applications that Kafka knows already are left alone."
+            "Clusters and applications that Kafka knows already are left alone. Deleted applications stay deleted, unless --app names them."
         },
-        footer = {"", "Example:", "  qonnect restore -f federation.jsonl"})
+        footer = {
+            "",
+            "Examples:",
+            "  qonnect restore -f federation.jsonl",
+            "  qonnect restore -f federation.jsonl --app shop   # deleted by mistake"
+        })
 final class RestoreCommand extends BaseCommand {
     @Option(
             names = {"-f", "--file"},
@@ -43,6 +47,13 @@ final class RestoreCommand extends BaseCommand {
             paramLabel = "FILE",
             description = "The output of `backup`; - for standard input.")
     String file = "";
+
+    @Option(
+            names = "--app",
+            paramLabel = "APP",
+            split = ",",
+            description = "Restore only this application, even if it was deleted after the backup; repeatable.")
+    List<String> apps = new ArrayList<>();
 
     @Option(
             names = "--without",
@@ -64,35 +75,43 @@ final class RestoreCommand extends BaseCommand {
     @Override
     public Integer call() {
         Duration patience = Arguments.span("--timeout", timeout);
+        List<AppKey> named = apps.stream().map(Arguments::app).toList();
         Backup backup = Backup.parse(read());
         List<String> awaited = awaited(backup);
         View known = connection.view(Connection.Part.Clusters, Connection.Part.Applications);
+        RestorePlan plan = RestorePlan.of(backup, known.wishes(), named);
+        try (Sender sender = connection.sender()) {
+            if (plan.rebuilds()) {
+                register(backup, known, sender);
+                if (!plan.published().isEmpty()) {
+                    await(awaited, patience);
+                }
+            }
+            plan.published()
+                    .forEach((key, document) ->
+                            sender.send(Topics.SPECS, SpecPublisher.TYPE, key.toString(), Json.bytes(document)));
+        }
+        console().data(plan.published().size() + " of " + Texts.count(plan.size(), "application") + " published.");
+        plan.reasons().forEach(console()::say);
+        console()
+                .next(
+                        plan.deleted().isEmpty()
+                                ? "get apps -w"
+                                : "restore -f " + SuggestedCommands.word(file) + " --app " + plan.deletedNames());
+        return plan.refused().isEmpty() ? ExitCode.OK : ExitCode.REFUSED;
+    }
+
+    /** Creates the topics, and registers the clusters that Kafka does not know. */
+    private void register(Backup backup, View known, Sender sender) {
         List<TopicSpec> topics = new ArrayList<>(Topics.shared());
         backup.clusters().forEach(cluster -> topics.addAll(Topics.ofCluster(cluster.name())));
         TopicMaker.ensure(connection.kafka(), topics);
-        try (Sender sender = connection.sender()) {
-            List<ClusterRegistration> clusters = backup.clusters().stream()
-                    .filter(cluster -> !known.clusters().containsKey(cluster.name()))
-                    .toList();
-            clusters.forEach(cluster ->
-                    sender.send(Topics.CLUSTERS, SetClusterCommand.TYPE, cluster.name(), Json.bytes(cluster)));
-            console()
-                    .data(clusters.size() + " of "
-                            + Texts.count(backup.clusters().size(), "cluster") + " registered.");
-
-            Map<AppKey, JsonNode> applications = new TreeMap<>(backup.applications());
-            applications.keySet().removeAll(known.wishes().keySet());
-            if (!applications.isEmpty()) {
-                await(awaited, patience);
-            }
-            applications.forEach((key, document) ->
-                    sender.send(Topics.SPECS, SpecPublisher.TYPE, key.toString(), Json.bytes(document)));
-            console()
-                    .data(applications.size() + " of "
-                            + Texts.count(backup.applications().size(), "application") + " published.");
-        }
-        console().next("get apps -w");
-        return ExitCode.OK;
+        List<ClusterRegistration> clusters = backup.clusters().stream()
+                .filter(cluster -> !known.clusters().containsKey(cluster.name()))
+                .toList();
+        clusters.forEach(
+                cluster -> sender.send(Topics.CLUSTERS, SetClusterCommand.TYPE, cluster.name(), Json.bytes(cluster)));
+        console().data(clusters.size() + " of " + Texts.count(backup.clusters().size(), "cluster") + " registered.");
     }
 
     private String read() {

@@ -102,10 +102,6 @@ final class SpecPublisher {
         return code;
     }
 
-    int delete(Map<AppKey, List<String>> staysOpen) {
-        return delete(staysOpen, null);
-    }
-
     private int waitForDelete(AppKey key, long offset, Duration timeout) {
         Progress end = ProgressWaiter.until(connection, console, timeout, view -> Progress.ofDelete(view, key, offset));
         if (end.outcome() == Progress.Outcome.Refused) {

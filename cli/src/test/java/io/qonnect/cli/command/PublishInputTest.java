@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.Main;
+import io.qonnect.kb.kubernetes.SecretValues;
+import io.qonnect.kb.record.Json;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -225,5 +227,33 @@ class PublishInputTest {
         Path file = folder.resolve(name);
         Files.createDirectories(file.getParent());
         Files.writeString(file, text);
+    }
+
+    @Test
+    void acceptsExampleOfExternalSecrets() {
+        assertThat(run("-f", "../examples/external-secrets", "-o", "json"))
+                .as(err.toString())
+                .isZero();
+        assertThat(out.toString()).contains("\"kind\":\"ExternalSecret\"").doesNotContain("\"kind\":\"Secret\"");
+    }
+
+    @Test
+    void suggestsCommandWithoutValuesOfSecrets() {
+        ChartOptions options = new ChartOptions();
+        options.settings.add("replicas=2,password=hunter22");
+        var secret = Json.mapper().createObjectNode().put("kind", "Secret");
+        secret.putObject("stringData").put("url", "postgres://shop:hunter22@db");
+
+        assertThat(String.join(" ", options.words(SecretValues.of(List.of(secret)))))
+                .contains("replicas=2,password=***");
+    }
+
+    @Test
+    void refusesFlagsOfHelmWithoutChart() throws IOException {
+        write("web.yaml", DEPLOYMENT);
+
+        assertThat(run("-f", path("web.yaml"), "--name", "web", "--kube-version", "1.33"))
+                .isEqualTo(ExitCode.USAGE);
+        assertThat(err.toString()).contains("--kube-version and --api-versions are for charts");
     }
 }

@@ -54,7 +54,8 @@ final class SecuredFederation implements AutoCloseable {
     SecuredFederation(Path folder) throws InterruptedException, ExecutionException {
         this.folder = folder;
         authority = CertificateAuthority.create("authority", folder.resolve("certificates"));
-        users = new KafkaUsers(folder, authority, List.of("qonnect-lead", "qonnect-streams", "operator", CLUSTER));
+        users = new KafkaUsers(
+                folder, authority, List.of("qonnect-lead", "qonnect-streams", "operator", "submitter", CLUSTER));
         var simulated = CompletableFuture.supplyAsync(
                 () -> SimProcess.start(List.of(CLUSTER), folder.resolve("members"), PodBehaviour.USUAL, false));
         etcd = Etcd.start(
@@ -66,6 +67,7 @@ final class SecuredFederation implements AutoCloseable {
         allow("User:qonnect-lead", Role.lead);
         allow("User:qonnect-streams", Role.streams);
         allow("User:operator", Role.operator);
+        allow("User:submitter", Role.submitter);
         allow("User:" + CLUSTER, Role.agent);
         members = simulated.get();
         member().setNode(new PaperCluster(CLUSTER, Tier.edge, PaperCluster.Profile.energy).node());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.Main;
 import io.qonnect.cli.etcd.EtcdGateway;
 import io.qonnect.cli.etcd.EtcdInspector;
@@ -115,6 +116,27 @@ class SecuredIT {
                 .hasValueSatisfying(web ->
                         assertThat(DeploymentAvailability.isAvailable(web)).isTrue());
         assertThat(runAs("operator", "doctor")).as(() -> out.toString()).isZero();
+    }
+
+    @Test
+    void submitterPublishesAndReadsNothing() throws Exception {
+        String spec = Files.writeString(folder.resolve("blind.yaml"), SPEC.replace("shop", "blind"))
+                .toString();
+
+        assertThat(runAs("submitter", "publish", "-f", spec, "--wait")).isEqualTo(ExitCode.NOT_ACCEPTED);
+        assertThat(runAs("submitter", "publish", "-f", spec, "--dry-run=server"))
+                .isEqualTo(ExitCode.NOT_ACCEPTED);
+        assertThat(runAs("submitter", "backup")).isEqualTo(ExitCode.NOT_ACCEPTED);
+        assertThat(err.toString().lines().filter(line -> line.contains("The role submitter can only")))
+                .hasSize(3);
+        assertThat(out.toString()).isEmpty();
+
+        assertThat(runAs("submitter", "publish", "-f", spec))
+                .as(() -> err.toString())
+                .isZero();
+        assertThat(out.toString()).startsWith("blind published");
+        KafkaAccess submitter = guarded.users.access(guarded.broker.bootstrapServers(), "submitter");
+        assertThatThrownBy(() -> read(submitter, Topics.SPECS)).isInstanceOf(TopicAuthorizationException.class);
     }
 
     @Test
