@@ -15,6 +15,10 @@ import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.report.Report;
+import io.qonnect.kb.report.Work;
 import io.qonnect.kb.topic.Topics;
 import java.time.Instant;
 import java.util.List;
@@ -56,6 +60,43 @@ class ClusterCopiesTest {
                                 "shop api goes to fog-energy (Serving there, Draining here)",
                                 "shop web waits for its turn",
                                 "zoo web is being removed")));
+    }
+
+    @Test
+    void namesTheJobsThatItWaitsFor() {
+        profile();
+        barrier();
+        decide(
+                "shop",
+                List.of(
+                        copy("batch", "fog-cost", CopyState.Serving),
+                        copy("bill", "fog-cost", CopyState.Draining),
+                        copy("bill", "fog-energy", CopyState.Serving)),
+                List.of(choice("batch", "fog-cost"), choice("bill", "fog-energy")),
+                List.of(new Pending(
+                        "batch",
+                        Map.of(Pending.JOB_RUNS, 1),
+                        "batch stays in fog-cost until its Job load has finished")));
+        ComponentReport report = new ComponentReport(
+                        AppKey.parse("shop").component("bill"),
+                        new Stamp(5, 1),
+                        1,
+                        CopyCondition.Available,
+                        true,
+                        0,
+                        0,
+                        null,
+                        null)
+                .withWork(new Work(List.of(), List.of(new Work.Run("bill-29454360", "bill", null, false))));
+        put(Topics.reports("fog-cost"), "component/" + report.component(), Report.of("i", 1, report));
+
+        assertThat(leaving())
+                .isEqualTo(new Progress(
+                        Progress.Outcome.Waiting,
+                        List.of(
+                                "shop batch waits for a Job: batch stays in fog-cost until its Job load has finished",
+                                "shop bill waits for a Job: it stays until Job bill-29454360 has finished"),
+                        "It goes on when the Job has finished; drain fog-cost --force ends the Job."));
     }
 
     @Test

@@ -37,6 +37,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ViewGoldenTest {
     private static final Instant AT = Instant.parse("2026-01-02T03:04:05Z");
@@ -99,6 +101,47 @@ class ViewGoldenTest {
 
         decide(1, List.of(serving, copy("details", "fog-energy", CopyState.Preparing, 1, 2)), List.of());
         assertThat(component("details").state()).isEqualTo(AppState.Moving);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CrashLoopBackOff, Stalled, only once that cause is removed",
+        "ImagePullBackOff, Stalled, only once that cause is removed",
+        "DeploymentPaused, Stalled, without spec.paused",
+        "Pulling, Moving,"
+    })
+    void rollOutThatNeedsHelpIsStalled(String reason, AppState state, @Nullable String advice) {
+        put(Topics.APPLICATIONS, "bookinfo/bookinfo", wishOfDetails());
+        barrier();
+        decide(1, List.of(copy("details", "fog-cost", CopyState.Serving, 1, 1)), List.of());
+        reportReason("fog-cost", CopyCondition.Progressing, reason);
+
+        assertThat(component("details").state()).isEqualTo(state);
+        String said = Obstacles.advice(List.of(component("details")));
+        if (advice == null) {
+            assertThat(said).isNull();
+        } else {
+            assertThat(said).contains(advice);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NamespaceNotAllowed, must allow the namespace", "AlreadyExists, publish --adopt"})
+    void blockedCopyDoesNotGoOnByItself(String reason, String advice) {
+        put(Topics.APPLICATIONS, "bookinfo/bookinfo", wishOfDetails());
+        barrier();
+        decide(1, List.of(copy("details", "fog-cost", CopyState.Preparing, 1, 1)), List.of());
+        reportReason("fog-cost", CopyCondition.Blocked, reason);
+
+        assertThat(Progress.ofSpec(view, Bookinfo.KEY, 0, "").help())
+                .startsWith("It does not go on by itself")
+                .contains(advice);
+    }
+
+    private void reportReason(String cluster, CopyCondition condition, String reason) {
+        ComponentReport body = new ComponentReport(
+                Bookinfo.KEY.component("details"), new Stamp(5, 1), 1, condition, true, 1, 1, reason, null);
+        put(Topics.reports(cluster), "component/" + body.component(), Report.of("i", 1, body));
     }
 
     /** The agent's problem is shown while it lasts, not only after the lead has given up. */
