@@ -58,7 +58,7 @@ final class OwnServices {
         for (Map.Entry<String, JsonNode> service : due.entrySet()) {
             ObjectRef ref = serviceRef(service.getKey());
             Optional<String> address =
-                    leadsToOwnPods(service.getValue()) ? applySecond(ref, service.getValue()) : Optional.empty();
+                    canLead(marked, service.getValue()) ? applySecond(ref, service.getValue()) : Optional.empty();
             if (address.isPresent()) {
                 String qualified = ref.name() + "." + ref.namespace();
                 marked.withArray("/spec/template/spec/hostAliases")
@@ -127,10 +127,18 @@ final class OwnServices {
         return new MentionedHosts(read).names(service);
     }
 
-    /** Whether one address can stand for the pods of this copy. The name of a headless Service has one for each pod. */
-    private boolean leadsToOwnPods(JsonNode service) {
-        return !service.at("/spec/clusterIP").asText().equals("None")
+    /**
+     * Whether one address can stand for the pods of this copy. The name of a headless Service has one for each pod,
+     * which only a Job can do without: other workloads would never see them again.
+     */
+    private boolean canLead(JsonNode workload, JsonNode service) {
+        boolean job = JobRuns.isJob(ObjectRef.of(workload));
+        return (!isHeadless(service) || (job && !service.at("/spec/ports").isEmpty()))
                 && objects.stream().anyMatch(object -> SelectedPods.selects(service, object));
+    }
+
+    private static boolean isHeadless(JsonNode service) {
+        return service.at("/spec/clusterIP").asText().equals("None");
     }
 
     /**
@@ -155,7 +163,13 @@ final class OwnServices {
                 .put("uid", owner.get().at("/metadata/uid").asText());
         ObjectNode spec = service.path("spec").deepCopy();
         spec.retain("selector", "ports", "sessionAffinity", "sessionAffinityConfig", "publishNotReadyAddresses");
-        spec.path("ports").forEach(port -> ((ObjectNode) port).remove("nodePort"));
+        for (JsonNode port : spec.path("ports")) {
+            ((ObjectNode) port).remove("nodePort");
+            // callers of a headless Service use the ports of the pods
+            if (isHeadless(service) && port.path("targetPort").isInt()) {
+                ((ObjectNode) port).set("port", port.path("targetPort"));
+            }
+        }
         second.set("spec", spec);
         ObjectRef ref = ObjectRef.of(second);
         if (api.get(ref).filter(live -> !marks.isOf(live, application)).isPresent()) {

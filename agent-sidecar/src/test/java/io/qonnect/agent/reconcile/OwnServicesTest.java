@@ -142,4 +142,15 @@ class OwnServicesTest {
         linked.follow(Links.none(SHOP));
         assertThat(pinned(web, Optional.of(created))).isEqualTo(created);
     }
+
+    @Test
+    void leadsOnlyJobsPastHeadlessService() throws ApiFailure {
+        service.withObject("/spec").put("clusterIP", "None");
+        service.withObject("/spec/ports/0").put("targetPort", 8080);
+
+        assertThat(pinned(web, Optional.empty())).isEqualTo(web);
+        assertThat(pinned(fill, Optional.empty()).at(ALIASES)).hasSize(1);
+        assertThat(api.find(SECOND).orElseThrow().at("/spec/ports/0/port").asInt())
+                .isEqualTo(8080);
+    }
 }
