@@ -40,9 +40,7 @@ final class SpecPublisher {
     int publish(Application application, byte[] bytes) {
         AppKey key = application.key();
         Duration timeout = waiting.timeout();
-        if (waiting.waits()) {
-            var unused = connection.view(); // a user who may not read is refused before anything is published
-        }
+        refuseWaitingWithoutRights();
         RecordMetadata at = send(key, bytes);
         sent(
                 key,
@@ -79,6 +77,7 @@ final class SpecPublisher {
      */
     int delete(Map<AppKey, List<String>> staysOpen, byte @Nullable [] options) {
         Duration timeout = waiting.timeout();
+        refuseWaitingWithoutRights();
         Map<AppKey, Long> sent = new LinkedHashMap<>();
         staysOpen.forEach((key, open) -> {
             RecordMetadata at = send(key, options);
@@ -100,6 +99,13 @@ final class SpecPublisher {
         AppKey first = staysOpen.keySet().iterator().next();
         console.next(waiting.waits() ? "get apps" : "get components " + Texts.app(first) + " -w");
         return code;
+    }
+
+    /** Fails for a user who may not read, before anything is sent. */
+    private void refuseWaitingWithoutRights() {
+        if (waiting.waits()) {
+            var unused = connection.view();
+        }
     }
 
     private int waitForDelete(AppKey key, long offset, Duration timeout) {

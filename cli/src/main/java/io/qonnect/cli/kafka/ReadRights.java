@@ -30,7 +30,7 @@ final class ReadRights {
     static CommandFailed refusal() {
         return CommandFailed.notAccepted(
                 "This command reads the topics of QONNECT, which this Kafka user may not; nothing"
-                        + " was done. The role submitter can only run publish, without --wait and --dry-run=server. For more,"
+                        + " was done. The role submitter can only run publish and delete, without --wait and --dry-run=server. For more,"
                         + " use the role publisher: docs/security.md.");
     }
 }

@@ -126,9 +126,10 @@ class SecuredIT {
         assertThat(runAs("submitter", "publish", "-f", spec, "--wait")).isEqualTo(ExitCode.NOT_ACCEPTED);
         assertThat(runAs("submitter", "publish", "-f", spec, "--dry-run=server"))
                 .isEqualTo(ExitCode.NOT_ACCEPTED);
+        assertThat(runAs("submitter", "delete", "app", "blind", "--wait")).isEqualTo(ExitCode.NOT_ACCEPTED);
         assertThat(runAs("submitter", "backup")).isEqualTo(ExitCode.NOT_ACCEPTED);
         assertThat(err.toString().lines().filter(line -> line.contains("The role submitter can only")))
-                .hasSize(3);
+                .hasSize(4);
         assertThat(out.toString()).isEmpty();
 
         assertThat(runAs("submitter", "publish", "-f", spec))
