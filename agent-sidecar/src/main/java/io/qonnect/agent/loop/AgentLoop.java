@@ -329,7 +329,8 @@ public final class AgentLoop {
             Owner owner = ObjectLabels.owner(key);
             seen = seen.withWork(
                     entry.action() == Command.Action.Run
-                            ? ObservedWork.running(watched, owner, entry)
+                            ? ObservedWork.running(
+                                    watched, owner, entry, state.command == null ? List.of() : state.command.keep())
                             : ObservedWork.stopped(watched, owner));
             if (ObservedWork.isSettling(watched, entry)) {
                 reporter.checkLater(key, state);

@@ -46,8 +46,12 @@ public final class ObservedWork {
         }
     }
 
-    /** Returns the work of a component that should run. */
-    public static Work running(ObservedCluster watched, Owner owner, ComponentEntry entry) {
+    /**
+     * Returns the work of a component that should run.
+     *
+     * @param kept ids of objects that the command keeps for another component, and that stay at an earlier stamp
+     */
+    public static Work running(ObservedCluster watched, Owner owner, ComponentEntry entry, List<String> kept) {
         ObservedWork work = new ObservedWork(
                 watched,
                 owner,
@@ -56,7 +60,11 @@ public final class ObservedWork {
                 .map(ref -> {
                     ObjectView seen = watched.object(ref);
                     return work.schedule(
-                            ref, seen, seen != null && seen.isAt(entry.stamp().text()) && work.isSettled(ref));
+                            ref,
+                            seen,
+                            seen != null
+                                    && (seen.isAt(entry.stamp().text()) || kept.contains(ref.id()))
+                                    && work.isSettled(ref));
                 })
                 .toList();
         return new Work(

@@ -21,7 +21,7 @@ class ObservedWorkTest {
 
     private Work work() {
         ComponentEntry entry = new ComponentEntry(ClusterFixture.STAMP, 1, Command.Action.Run, List.of(CRON_JOB), null);
-        return ObservedWork.running(cluster.watched, ObjectLabels.owner(ClusterFixture.KEY), entry);
+        return ObservedWork.running(cluster.watched, ObjectLabels.owner(ClusterFixture.KEY), entry, List.of());
     }
 
     @Test

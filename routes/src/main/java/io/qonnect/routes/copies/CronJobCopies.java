@@ -51,8 +51,18 @@ final class CronJobCopies {
                     .forEach(s -> names.add(s.name()));
         }
         return names.stream()
+                .filter(name -> takers(draft, component.name(), name).isEmpty())
                 .map(name -> new CronJobCopies(draft, component, name))
                 .toList();
+    }
+
+    /** Returns the components to which the newest wish has given a CronJob that it no longer lists for this one. */
+    static List<String> takers(DecisionDraft draft, String component, String name) {
+        List<String> listing = draft.input.spec().components().stream()
+                .filter(other -> cronJobs(other).anyMatch(wished -> name(wished).equals(name)))
+                .map(ComponentSpec::name)
+                .toList();
+        return listing.contains(component) ? List.of() : listing;
     }
 
     private static Stream<JsonNode> cronJobs(ComponentSpec component) {
@@ -89,12 +99,7 @@ final class CronJobCopies {
     }
 
     private boolean isFormerOwner(String other, String cluster) {
-        return !other.equals(component.name())
-                && !manifest.isMissingNode()
-                && reported(other, cluster) != null
-                && draft.input.spec().component(other).stream()
-                        .flatMap(CronJobCopies::cronJobs)
-                        .noneMatch(wished -> name(wished).equals(name));
+        return reported(other, cluster) != null && takers(draft, other, name).contains(component.name());
     }
 
     private Work.@Nullable Schedule reported(String of, String cluster) {

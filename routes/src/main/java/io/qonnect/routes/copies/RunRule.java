@@ -93,7 +93,10 @@ final class RunRule {
         boolean fitsNowhere = draft.pending.containsKey(component.name()) && !draft.staysForNow(component.name());
         boolean kept = copy.is(CopyState.Serving) && fitsNowhere;
         boolean bump = renderable && !kept;
-        if (bump && copy.generation < newest && (copy.is(CopyState.Preparing) || copy.is(CopyState.Serving))) {
+        if (bump
+                && copy.generation < newest
+                && (copy.is(CopyState.Preparing) || copy.is(CopyState.Serving))
+                && !new ScheduleRule(draft).suspendsFirst(copy)) {
             copy.updateTo(component, newest);
             // a copy that takes over after a failure also gets the newest wish, but the failure is the cause
             if (draft.causes().isEmpty()) {

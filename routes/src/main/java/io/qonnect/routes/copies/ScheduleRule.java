@@ -1,6 +1,7 @@
 package io.qonnect.routes.copies;
 
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.report.Work;
 import java.util.Comparator;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps each CronJob active in one copy. A new copy starts with its CronJobs suspended. The old copy keeps them until
@@ -65,7 +67,13 @@ final class ScheduleRule {
     }
 
     private void passTo(CopyDraft keeper, CronJobCopies cronJob, List<CopyDraft> copies) {
-        for (CopyDraft copy : copies) {
+        List<CopyDraft> former = cronJob.formerOwners(keeper);
+        // the command of a former owner lists the CronJob only until it gets the newest wish
+        Stream<CopyDraft> listing = former.stream()
+                .filter(c -> c.state.runs()
+                        && !isGivenUp(draft, c)
+                        && c.generation < draft.input.wish().generation());
+        for (CopyDraft copy : Stream.concat(copies.stream(), listing).toList()) {
             if (copy != keeper && cronJob.isActiveIn(copy)) {
                 copy.suspend(cronJob.name);
                 if (!isNew(copy)) {
@@ -73,7 +81,6 @@ final class ScheduleRule {
                 }
             }
         }
-        List<CopyDraft> former = cronJob.formerOwners(keeper);
         boolean suspended = keeper.suspended().contains(cronJob.name);
         boolean gains = !former.isEmpty() && keeper.changed() && !cronJob.isReportedBy(keeper);
         if (!suspended && !((isNew(keeper) || gains) && cronJob.isActiveIn(keeper))) {
@@ -138,5 +145,40 @@ final class ScheduleRule {
                 .anyMatch(run -> run.manifest() == null
                         ? !replaced.contains(run.cronJob())
                         : RunningJobs.isWished(draft, copy, run));
+    }
+
+    /**
+     * Whether a copy keeps its generation for a moment, to suspend a CronJob that the newest wish gives to a component
+     * in another cluster.
+     */
+    boolean suspendsFirst(CopyDraft copy) {
+        boolean first = false;
+        for (Work.Schedule schedule : RunningJobs.lastReported(draft, copy).schedules()) {
+            boolean leaves = CronJobCopies.takers(draft, copy.component, schedule.name()).stream()
+                    .map(draft::target)
+                    .anyMatch(target -> target != null && !target.equals(copy.cluster));
+            first |= leaves && (draft.input.newGeneration() || isSuspending(copy, schedule.name()));
+        }
+        if (first && draft.input.newGeneration()) {
+            draft.wakeAt(draft.input.facts().nanos() + 1);
+        }
+        return first;
+    }
+
+    /** Whether a copy must keep a CronJob that another component has now, because a run goes on or may still begin. */
+    boolean isFinishing(@Nullable CopyDraft copy, String id) {
+        String name = ObjectIds.name(id);
+        return copy != null
+                && ObjectIds.kind(id).equals("CronJob")
+                && (isSuspending(copy, name) || awaitedRuns(copy).anyMatch(run -> name.equals(run.cronJob())));
+    }
+
+    private boolean isSuspending(CopyDraft copy, String name) {
+        Work.Schedule last = RunningJobs.lastReported(draft, copy).schedule(name);
+        return copy.suspended().contains(name)
+                && last != null
+                && !last.suspended()
+                && !isGivenUp(draft, copy)
+                && !hasWaited(copy, draft.input.limits().progressDeadline());
     }
 }

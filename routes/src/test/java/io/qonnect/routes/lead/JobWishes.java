@@ -45,12 +45,16 @@ public final class JobWishes {
 
     /** Reports a copy at its present stamp: Available, or Gone if it is Retired. */
     static void reports(LeadFixture stage, String cluster, Work work) {
-        Copy copy = stage.the("front", cluster);
+        reports(stage, "front", cluster, work);
+    }
+
+    static void reports(LeadFixture stage, String component, String cluster, Work work) {
+        Copy copy = stage.the(component, cluster);
         CopyCondition condition = copy.state().runs() ? CopyCondition.Available : CopyCondition.Gone;
         stage.report(
                 cluster,
                 new ComponentReport(
-                                LeadFixture.APP.component("front"),
+                                LeadFixture.APP.component(component),
                                 copy.stamp(),
                                 copy.generation(),
                                 condition,
