@@ -37,7 +37,7 @@ final class StandInWriter {
     void write(ObjectNode standIn, JsonNode live, List<JsonNode> slices) throws ApiFailure {
         if (!isHeadless(standIn)) {
             writeWithFamilies(standIn, live, families(slices));
-        } else if (mayWrite(endpointsOf(standIn))) {
+        } else if (standIn.at("/spec/selector").has(LinkLabels.STANDS_IN_FOR) && mayWrite(endpointsOf(standIn))) {
             writeWithEndpoints(standIn, live, slices);
         } else {
             api.apply(standIn, true);

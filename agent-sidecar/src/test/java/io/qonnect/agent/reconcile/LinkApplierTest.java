@@ -231,6 +231,17 @@ class LinkApplierTest {
     }
 
     @Test
+    void headlessServiceForLocalPodsKeepsItsSelector() throws ApiFailure {
+        ObjectNode forLocalPods = standIn("'clusterIP': 'None'");
+        forLocalPods.withObject("/spec").putObject("selector").put("app", "api");
+
+        apply(forLocalPods);
+
+        assertThat(live(STAND_IN).at("/spec/selector/app").asText()).isEqualTo("api");
+        assertThat(api.find(ENDPOINTS)).isEmpty();
+    }
+
+    @Test
     void standInGetsTheFamilyOfItsEndpoints() throws ApiFailure {
         families = List.of("IPv4", "IPv6");
         ObjectNode standIn = standIn("'ports': [{'port': 80}]");

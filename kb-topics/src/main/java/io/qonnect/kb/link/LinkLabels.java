@@ -1,7 +1,13 @@
 package io.qonnect.kb.link;
 
-/** Labels by which a driver asks the agent for more than applying an object. An agent that knows none ignores them. */
+/** Labels of links that both drivers and agents read. An agent ignores those that it does not know. */
 public final class LinkLabels {
+    /**
+     * The only label that a stand-in selects, and no pod has it. Without any selector, Kubernetes would keep the
+     * endpoints that the Service had last.
+     */
+    public static final String STANDS_IN_FOR = "qonnect.io/stands-in-for";
+
     /** Label of an exported Service that asks for the host names that its pods have in DNS. */
     public static final String WITH_HOSTNAMES = "qonnect.io/hostnames";
 

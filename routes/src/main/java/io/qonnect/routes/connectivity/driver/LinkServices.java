@@ -2,16 +2,11 @@ package io.qonnect.routes.connectivity.driver;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.link.LinkKind;
+import io.qonnect.kb.link.LinkLabels;
 import java.util.List;
 
 /** Renders the Service that stands in for a provider's Service in a caller's cluster. */
 public final class LinkServices {
-    /**
-     * The only label that a stand-in selects, and no pod has it. Without any selector, Kubernetes would keep the
-     * endpoints that the Service had last.
-     */
-    public static final String STANDS_IN_FOR = "qonnect.io/stands-in-for";
-
     /** Annotations with this prefix tell the proxies of callers how to treat a Service. */
     private static final String ISTIO_ANNOTATIONS = "networking.istio.io/";
 
@@ -50,7 +45,7 @@ public final class LinkServices {
                 spec.put("clusterIP", "None");
             }
         }
-        spec.putObject("selector").put(STANDS_IN_FOR, service.name());
+        spec.putObject("selector").put(LinkLabels.STANDS_IN_FOR, service.name());
         return standIn;
     }
 }

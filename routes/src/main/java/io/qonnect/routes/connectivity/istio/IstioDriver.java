@@ -5,12 +5,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.link.Endpoint;
 import io.qonnect.kb.link.ExportedPort;
 import io.qonnect.kb.link.LinkKind;
+import io.qonnect.kb.link.LinkLabels;
 import io.qonnect.kb.link.Links;
 import io.qonnect.routes.connectivity.driver.Addresses;
 import io.qonnect.routes.connectivity.driver.ClusterNetwork;
 import io.qonnect.routes.connectivity.driver.ConnectivityDriver;
 import io.qonnect.routes.connectivity.driver.LinkExports;
-import io.qonnect.routes.connectivity.driver.LinkServices;
 import io.qonnect.routes.connectivity.driver.ProvidedService;
 import io.qonnect.routes.connectivity.driver.ServiceLink;
 import io.qonnect.routes.connectivity.driver.Way;
@@ -78,7 +78,7 @@ public final class IstioDriver implements ConnectivityDriver {
                 labels.put(key, value);
             }
         });
-        labels.put(LinkServices.STANDS_IN_FOR, service.name());
+        labels.put(LinkLabels.STANDS_IN_FOR, service.name());
         service.spec().path("selector").properties().forEach(label -> labels.set(label.getKey(), label.getValue()));
         for (JsonNode port : service.spec().path("ports")) {
             // Istio looks a port up by the name of its target if that has one, else by its own name
