@@ -55,6 +55,7 @@
       <dependency><groupId>io.qonnect</groupId><artifactId>telemetry</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.qonnect</groupId><artifactId>streams</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.qonnect</groupId><artifactId>routes</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.qonnect</groupId><artifactId>routes</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.qonnect</groupId><artifactId>agent-sidecar</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.qonnect</groupId><artifactId>agent-sidecar</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.qonnect</groupId><artifactId>testbed</artifactId><version>${project.version}</version></dependency>

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.cli.view.DryRunResult;
 import io.qonnect.cli.view.TopicRecord;
+import io.qonnect.cli.view.WishRemarks;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Edge;
@@ -20,6 +21,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.PaperTestbed;
+import io.qonnect.kb.fixture.ShopObjects;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.link.Peers;
 import io.qonnect.kb.link.ServiceEndpoints;
@@ -56,6 +58,30 @@ class ServerDryRunTest {
         assertThat(asked.answer(Bookinfo.KEY, details(Objective.performance).build())
                         .places())
                 .containsExactly(new DryRunResult.Place("details", "fog-cost", "fog-performance"));
+    }
+
+    @Test
+    void namesWhatWouldBeDeletedButNotWhatIsHandedOver() {
+        PaperTestbed.registrations().forEach(cluster -> take(Topics.CLUSTERS, cluster.name(), cluster));
+        PaperTestbed.profiles().forEach(this::lives);
+        Wish wish = ShopObjects.spec(ShopObjects.component(
+                        "details",
+                        ShopObjects.deployment("web"),
+                        ShopObjects.service("old"),
+                        ShopObjects.claim("data")))
+                .wish(Bookinfo.KEY, 7);
+        take(Topics.APPLICATIONS, "bookinfo", wish);
+        placed("fog-cost", wish.generation());
+        ApplicationSpec renamed = ShopObjects.spec(ShopObjects.component("web", ShopObjects.deployment("web")))
+                .build();
+
+        assertThat(asked.answer(Bookinfo.KEY, renamed).text()).endsWith("""
+
+                PersistentVolumeClaim data of details would be deleted, with its data.
+                Service old of details would be deleted.
+                """);
+        assertThat(WishRemarks.ofChange(Bookinfo.KEY, renamed, Map.of(Bookinfo.KEY, wish)))
+                .containsExactly("Warning: this deletes the claim data, with the data.");
     }
 
     @Test

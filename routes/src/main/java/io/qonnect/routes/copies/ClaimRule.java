@@ -56,7 +56,7 @@ final class ClaimRule {
      */
     private static boolean wantsClaims(DecisionDraft draft, String component) {
         return draft.input.waitsForSheet()
-                || draft.undividedData.contains(component)
+                || draft.heldUpByData.contains(component)
                 || draft.input
                         .spec()
                         .component(component)

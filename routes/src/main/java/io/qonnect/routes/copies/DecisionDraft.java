@@ -45,8 +45,8 @@ final class DecisionDraft {
     /** Components that were found running or take objects over, and that stay where they are in this decision. */
     final Set<String> adopted = new TreeSet<>();
 
-    /** Components whose homes stay as they are, because the newest wish would unite claims of several clusters. */
-    final Set<String> undividedData = new TreeSet<>();
+    /** Components that stay as they are, with their homes, because the newest wish would unite claims of several clusters. */
+    final Set<String> heldUpByData = new TreeSet<>();
 
     final ObjectLedger objects;
 

@@ -4,15 +4,11 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.CopyState;
-import io.qonnect.kb.decision.Pending;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.qos.filter.Codes;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -27,32 +23,28 @@ final class InheritanceRule {
     /** The entries with objects that go to other components. */
     private final List<CopyObjects> donors;
 
-    /** The clusters of the data when the step began: two components may swap their claims. */
-    private final Map<String, String> homesBefore;
-
     private InheritanceRule(DecisionDraft draft) {
         this.draft = draft;
         this.objects = draft.objects;
         this.donors = objects.all().stream()
                 .filter(entry -> !entry.orphaned() && !objects.passedOn(entry).isEmpty())
                 .toList();
-        this.homesBefore = Map.copyOf(draft.homes);
     }
 
     static void apply(DecisionDraft draft, ScoreSheet sheet) {
         InheritanceRule rule = new InheritanceRule(draft);
         if (!rule.donors.isEmpty()) {
+            HandedClaimRule.apply(draft, rule.donors);
             for (ComponentSpec component : draft.input.spec().components()) {
-                sheet.component(component.name()).ifPresent(scores -> rule.place(component, scores));
+                if (!draft.heldUpByData.contains(component.name())) {
+                    sheet.component(component.name()).ifPresent(scores -> rule.place(component, scores));
+                }
             }
         }
     }
 
     private void place(ComponentSpec component, ComponentScores scores) {
         String name = component.name();
-        if (!followData(component)) {
-            return;
-        }
         String home = ClaimRule.home(draft, name);
         boolean isNew = draft.copiesOf(name).stream().noneMatch(copy -> copy.state.runs());
         donors.stream()
@@ -66,58 +58,6 @@ final class InheritanceRule {
                         .thenComparing(
                                 copy -> inherited(objects.of(copy), component).size()))
                 .ifPresent(donor -> inherit(component, donor, isNew));
-    }
-
-    /**
-     * Ties a component to the cluster of the claims that it is given. Returns false if its data would be in several
-     * clusters: the component is then left as it is, because it would start with an empty claim in any of them.
-     */
-    private boolean followData(ComponentSpec component) {
-        String name = component.name();
-        String own = homesBefore.get(name);
-        List<String> atHome = own == null ? List.of() : objects.of(name, own).all();
-        Map<String, String> donorByCluster = new TreeMap<>();
-        for (CopyObjects donor : donors) {
-            if (donor.cluster().equals(homesBefore.get(donor.component()))
-                    && inherited(donor, component).stream()
-                            .anyMatch(id -> ObjectIds.isClaim(id) && !atHome.contains(id))) {
-                donorByCluster.put(donor.cluster(), donor.component());
-            }
-        }
-        if (donorByCluster.isEmpty()) {
-            return true;
-        }
-        TreeSet<String> clusters = new TreeSet<>(donorByCluster.keySet());
-        if (own != null
-                && atHome.stream()
-                        .anyMatch(id ->
-                                ObjectIds.isClaim(id) && objects.wantedBy(name).contains(id))) {
-            clusters.add(own);
-        }
-        List<String> allowed = clusters.stream()
-                .filter(cluster -> ClaimRule.allows(component.affinity(), cluster))
-                .toList();
-        if (allowed.size() > 1) {
-            draft.adopted.add(name);
-            draft.undividedData.addAll(donorByCluster.values());
-            draft.undividedData.add(name);
-            draft.pending.put(
-                    name,
-                    new Pending(
-                            name,
-                            Map.of(Pending.DATA_KEPT, 1),
-                            "the claims of " + name + " have their data in " + String.join(" and in ", allowed)
-                                    + ", and a component runs in one cluster, so nothing is changed. Keep the claims in separate components, or name one"
-                                    + " cluster under the clusterAffinity of " + name
-                                    + ": its other claims then start empty"));
-            return false;
-        }
-        String home = allowed.isEmpty() ? clusters.first() : allowed.get(0);
-        draft.homes.put(name, home);
-        if (!allowed.isEmpty() && !home.equals(draft.target(name))) {
-            draft.choosePlace(name, home, 0, ClaimRule.why(name, home));
-        }
-        return true;
     }
 
     /** Returns the objects of an entry that go to a component. Configuration counts only if it has nothing else. */

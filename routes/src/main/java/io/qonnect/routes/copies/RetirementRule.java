@@ -55,7 +55,7 @@ final class RetirementRule {
         draft.pending.keySet().removeIf(c -> draft.input.spec().component(c).isEmpty());
         draft.homes
                 .keySet()
-                .removeIf(c -> draft.input.spec().component(c).isEmpty() && !draft.undividedData.contains(c));
+                .removeIf(c -> draft.input.spec().component(c).isEmpty() && !draft.heldUpByData.contains(c));
     }
 
     private static void retire(CopyDraft copy, boolean withData, String why) {

@@ -379,7 +379,7 @@ public final class LeadFixture {
     }
 
     /** Lets time pass, with heartbeats of every cluster that is not silent. */
-    void pass(Duration time) {
+    public void pass(Duration time) {
         long end = now + time.toNanos();
         while (now < end) {
             now = Math.min(end, now + 100_000_000L);
@@ -492,7 +492,7 @@ public final class LeadFixture {
                 APP.component(component), stamp, generation(), condition, true, ready, 2, reason, message);
     }
 
-    void report(String cluster, ComponentReport body) {
+    public void report(String cluster, ComponentReport body) {
         report(cluster, Report.of(incarnation(cluster), next(cluster), body));
         drain();
     }

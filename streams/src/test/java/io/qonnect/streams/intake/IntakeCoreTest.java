@@ -4,12 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.application.WishHash;
+import io.qonnect.kb.application.reading.DeleteOptions;
+import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecord;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.streams.core.Effect;
 import io.qonnect.streams.core.IncomingRecord;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -126,6 +130,27 @@ class IntakeCoreTest {
                 .extracting(IntakeCoreTest::text)
                 .containsExactly("SpecUnchanged: shop/shop is deleted already.");
         assertThat(published(put(4, "shop", spec("shop", "web", 1))).deleted()).isFalse();
+    }
+
+    @Test
+    void acceptsADeletionThatOrphans() {
+        put(1, null, spec("shop", "web", 1));
+
+        Wish wish = published(put(2, "shop", new String(DeleteOptions.orphan(), StandardCharsets.UTF_8)));
+
+        assertThat(wish).isEqualTo(new Wish(AppKey.parse("shop"), 2, WishHash.DELETED, true, null, true));
+    }
+
+    @Test
+    void deletesNothingForAMisspeltOrphan() {
+        put(1, null, spec("shop", "web", 1));
+
+        assertThat(refused(put(
+                                2,
+                                "shop",
+                                "{apiVersion: qonnect.io/v1alpha1, kind: DeleteOptions, propagationPolicy: orphan}"))
+                        .problems())
+                .isNotEmpty();
     }
 
     @Test
