@@ -31,7 +31,7 @@ public final class ObjectHandover {
      */
     public static Command effective(Command command, AppInventory inventory) {
         ComponentEntry own = inventory.components().get(command.component().component());
-        List<ObjectRef> givenUp = own != null && own.stamp().equals(command.stamp()) ? own.givenUp() : List.of();
+        List<ObjectRef> givenUp = own != null && own.generation() == command.generation() ? own.givenUp() : List.of();
         List<JsonNode> objects = Stream.concat(command.shared().stream(), command.objects().stream())
                 .filter(object -> {
                     ObjectRef ref = ObjectRef.of(object);

@@ -51,6 +51,18 @@ class ObjectHandoverTest {
         assertThat(last("old").condition()).isEqualTo(CopyCondition.Gone);
     }
 
+    /** An old copy gets a new stamp at its old generation when its CronJobs are suspended. */
+    @Test
+    void takesNothingBackForALaterStampOfTheOldGeneration() {
+        loop.command(run("old", 1, service("db")));
+        loop.command(run("db", 2, service("db")));
+
+        loop.command(
+                new Command(SHOP.component("old"), new Stamp(7, 3), 1, Command.Action.Run, 1, List.of(service("db"))));
+
+        assertThat(ObjectLabels.ownerOf(live(service("db"))).component()).isEqualTo("db");
+    }
+
     @Test
     void namesTheNewComponentInThePodsOnceTheyChangeAnyway() {
         loop.command(run("old", 1, deployment("db")));

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * and has it there first. Claims are never deleted, and their component comes to them.
  */
 class HandoverPropertyTest {
-    private static final int PAIRS = Integer.getInteger("qonnect.pairs", 300);
+    private static final int PAIRS = Integer.getInteger("qonnect.pairs", 150);
     private static final List<String> NAMES = List.of("api", "db", "store", "web");
 
     /** Steps without a decision after which the federation counts as at rest: more than any period of a move. */

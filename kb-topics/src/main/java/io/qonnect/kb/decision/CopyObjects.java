@@ -1,6 +1,7 @@
 package io.qonnect.kb.decision;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
  * @param listed objects that the copy's generation lists; sorted
  * @param held objects that the copy's generation no longer lists, and that stay as they are until the component that
  *     lists them now has them; sorted
+ * @param inherited listed objects that the copy took over from another component in this cluster; sorted
  * @param orphaned whether the copy was retired by a deletion that leaves its objects running
  */
 public record CopyObjects(
@@ -20,10 +22,25 @@ public record CopyObjects(
         String cluster,
         List<String> listed,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> held,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> inherited,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean orphaned) {
     public CopyObjects {
         listed = listed == null ? List.of() : listed.stream().sorted().toList();
         held = held == null ? List.of() : held.stream().sorted().toList();
+        inherited = inherited == null ? List.of() : inherited.stream().sorted().toList();
+    }
+
+    /** Creates the entry of a copy that took nothing over. */
+    public CopyObjects(String component, String cluster, List<String> listed, List<String> held, boolean orphaned) {
+        this(component, cluster, listed, held, List.of(), orphaned);
+    }
+
+    /** Returns the entry with other objects. An object counts as inherited only while it is listed. */
+    public CopyObjects with(List<String> nowListed, List<String> nowHeld, Collection<String> moreInherited) {
+        List<String> still = nowListed.stream()
+                .filter(id -> inherited.contains(id) || moreInherited.contains(id))
+                .toList();
+        return new CopyObjects(component, cluster, nowListed, nowHeld, still, false);
     }
 
     /** Returns the entry of a copy whose objects are unknown, because an older lead decided it. */

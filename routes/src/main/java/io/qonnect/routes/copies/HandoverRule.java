@@ -7,8 +7,10 @@ import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.report.CopyCondition;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,16 +35,24 @@ final class HandoverRule {
     /** Runs after all other rules: takes back the retirement of donors, and updates the objects of every copy. */
     static void apply(DecisionDraft draft) {
         Map<CopyDraft, List<String>> held = new HashMap<>();
+        Map<String, Set<String>> offeredByCluster = new HashMap<>();
         // what a copy holds follows from its objects before this step, and from the other copies after it
         for (CopyDraft copy : draft.all()) {
-            held.put(copy, draft.objects.passedOn(draft.objects.of(copy)));
+            List<String> passedOn = draft.objects.passedOn(draft.objects.of(copy));
+            held.put(copy, passedOn);
+            if (copy.before != null && copy.before.state().runs()) {
+                passedOn.stream()
+                        .filter(id -> !ObjectIds.isShareable(id))
+                        .forEach(offeredByCluster.computeIfAbsent(copy.cluster, none -> new HashSet<>())::add);
+            }
+        }
+        for (CopyDraft copy : draft.all()) {
             if (isOfNewestWish(draft, copy)) {
-                draft.objects.put(new CopyObjects(
-                        copy.component,
-                        copy.cluster,
+                CopyObjects entry = draft.objects.of(copy);
+                draft.objects.put(entry.with(
                         draft.objects.wantedBy(copy.component),
-                        draft.objects.of(copy).held(),
-                        false));
+                        entry.held(),
+                        offeredByCluster.getOrDefault(copy.cluster, Set.of())));
             }
         }
         for (CopyDraft copy : draft.all()) {
@@ -69,12 +79,7 @@ final class HandoverRule {
                             .filter(id -> isTaken(draft, entry, id))
                             .toList();
             if (!taken.isEmpty()) {
-                draft.objects.put(new CopyObjects(
-                        entry.component(),
-                        entry.cluster(),
-                        without(entry.listed(), taken),
-                        without(entry.held(), taken),
-                        entry.orphaned()));
+                draft.objects.put(entry.with(without(entry.listed(), taken), without(entry.held(), taken), Set.of()));
                 draft.addCause(Cause.CopyReported, handedOver(entry));
             }
         }
@@ -94,7 +99,9 @@ final class HandoverRule {
             return;
         }
         boolean lostAtStart = before.state() == CopyState.Preparing && !draft.reachable(copy);
-        boolean stays = draft.input.spec().isExclusive() ? isBeingTakenOver(draft, copy) : isNeeded(draft, copy);
+        boolean stays = draft.input.spec().isExclusive()
+                ? isBeingTakenOver(draft, copy)
+                : isNeeded(draft, copy) || hasOnlyInstance(draft, copy);
         if (stays && !lostAtStart) {
             copy.become(before.state(), before.reason());
         }
@@ -107,7 +114,7 @@ final class HandoverRule {
                 .sorted()
                 .toList();
         if (!held.equals(entry.held())) {
-            draft.objects.put(new CopyObjects(copy.component, copy.cluster, entry.listed(), held, false));
+            draft.objects.put(entry.with(entry.listed(), held, Set.of()));
             copy.restamp();
             draft.addCause(Cause.CopyReported, handedOver(entry));
         }
@@ -118,6 +125,22 @@ final class HandoverRule {
         CopyObjects entry = draft.objects.of(donor);
         return !draft.input.facts().forgotten(donor.cluster)
                 && draft.objects.passedOn(entry).stream().anyMatch(id -> isAwaited(draft, entry, id));
+    }
+
+    /**
+     * Whether a copy took over an object that no other serving copy has. An older copy of its component may serve
+     * elsewhere, and so seem to make this one dispensable.
+     */
+    private static boolean hasOnlyInstance(DecisionDraft draft, CopyDraft heir) {
+        return draft.reachable(heir)
+                && !draft.isDone(heir.component)
+                && draft.objects.of(heir).inherited().stream()
+                        .filter(draft.objects.wantedBy(heir.component)::contains)
+                        .anyMatch(id -> draft.copiesOf(heir.component).stream()
+                                .noneMatch(other -> other != heir
+                                        && other.is(CopyState.Serving)
+                                        && draft.confirmed(other)
+                                        && draft.objects.of(other).listed().contains(id)));
     }
 
     /** Whether a copy in the same cluster is about to take over objects of a copy. */
@@ -152,6 +175,9 @@ final class HandoverRule {
             return !(donor.all().stream().anyMatch(ObjectIds::isClaim) && hasBegun(draft, beside));
         }
         if (donor.cluster().equals(draft.target(taker)) && !draft.isDone(taker)) {
+            return true;
+        }
+        if (new ScheduleRule(draft).isFinishing(draft.copy(donor.component(), donor.cluster()), id)) {
             return true;
         }
         return !draft.isDone(taker) && (!servesElsewhere(draft, taker, id) || isCalled(draft, donor, id));

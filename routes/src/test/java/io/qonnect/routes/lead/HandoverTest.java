@@ -73,6 +73,21 @@ class HandoverTest {
     }
 
     @Test
+    void keepsAFailedCopyThatHasTheOnlyInstanceOfWhatItTookOver() {
+        serve(
+                spec(component("shop", deployment("db")), component("old", deployment("web"))),
+                "shop a=0.9",
+                "old b=0.9");
+        publish(spec(component("shop", deployment("db"), deployment("web"))), "shop b=0.9 a=TierMismatch");
+        lead.says("shop", "b", CopyCondition.Available);
+        lead.says("old", "b", CopyCondition.Gone);
+
+        lead.says("shop", "b", CopyCondition.Failed);
+
+        assertThat(lead.state("shop", "b").runs()).isTrue();
+    }
+
+    @Test
     void changesNothingWhenAComponentWouldHaveDataInTwoClusters() {
         serve(spec(component("one", claim("x")), component("two", claim("y"))), "one a=0.9", "two b=0.9");
 
