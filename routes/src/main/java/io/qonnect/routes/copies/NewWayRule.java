@@ -79,13 +79,17 @@ final class NewWayRule {
                 .findFirst();
     }
 
-    /** Returns the clusters from which other applications call, as far as they are not lost. */
+    /**
+     * Returns the clusters from which other applications call, unless these are lost. A cluster that left is not
+     * monitored and never counts as lost, so its silence is enough.
+     */
     static List<String> guestClusters(DecisionDraft draft) {
         ClusterFacts facts = draft.input.facts();
         return facts.links().of(draft.input.application()).entrySet().stream()
                 .filter(report -> report.getValue().routes().stream().anyMatch(Route::foreign))
                 .map(Map.Entry::getKey)
-                .filter(cluster -> facts.state(cluster).reachable())
+                .filter(cluster -> facts.state(cluster).heard()
+                        || (facts.state(cluster).reachable() && facts.leaving(cluster) == null))
                 .toList();
     }
 

@@ -278,4 +278,17 @@ class NewWayTest {
         stage.pass(Duration.ofSeconds(2));
         assertThat(stage.state("front", "c")).isEqualTo(CopyState.Serving);
     }
+
+    @Test
+    void lastReportOfRemovedClusterHoldsNoMove() {
+        stage.cluster("d");
+        links("d", null, new Route("back", "back", "b", "load balancer", false, true));
+        stage.hush("d");
+        stage.remove("d");
+        links("c", BALANCED);
+        moveBack();
+        links("a", null, route("c", false));
+
+        assertThat(stage.state("back", "b")).isEqualTo(CopyState.Draining);
+    }
 }
