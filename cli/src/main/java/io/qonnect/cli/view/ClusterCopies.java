@@ -64,11 +64,17 @@ public final class ClusterCopies {
      */
     public boolean canAllBeForgotten() {
         return entries.stream()
-                .allMatch(e -> e.copy.state() == CopyState.Retired
+                .allMatch(e -> isReplaced(e)
                         || isDone(e)
                         || (e.copy.state() == CopyState.Stranded
                                 && (e.copy.heard() != null
                                         || pending(e).filter(Blockers::isKept).isPresent())));
+    }
+
+    /** Whether only the removal of a copy is left. An old entry passes calls on until then. */
+    private static boolean isReplaced(Entry entry) {
+        return entry.copy.state() == CopyState.Retired
+                || (entry.copy.state() == CopyState.Draining && entry.copy.unannounced());
     }
 
     /** Whether the copy had finished its work when its cluster was lost, so that it is not replaced. */
@@ -112,8 +118,7 @@ public final class ClusterCopies {
         if (entries.stream().allMatch(this::stuck)) {
             return new Progress(Progress.Outcome.Pending, sentences);
         }
-        boolean open =
-                !ready && entries.stream().allMatch(e -> stuck(e) || isDone(e) || e.copy.state() == CopyState.Retired);
+        boolean open = !ready && entries.stream().allMatch(e -> stuck(e) || isDone(e) || isReplaced(e));
         boolean held = ready
                 && entries.stream().anyMatch(e -> status(e.application, e.copy).blockedByFinalizer());
         return new Progress(

@@ -120,7 +120,9 @@ final class CronJobCopies {
                 && before.suspended().contains(name)) {
             return last == null || last.suspended(); // it was created suspended
         }
-        ObservedCopy seen = before == null || copy.changed() ? null : draft.input.seen(before);
+        // a stop does not take back a suspension that the cluster has confirmed
+        boolean stopsSuspended = before != null && before.suspended().contains(name) && !copy.state.runs();
+        ObservedCopy seen = before == null || (copy.changed() && !stopsSuspended) ? null : draft.input.seen(before);
         if (seen == null || (copy.state.runs() && isActiveIn(copy) && copy.component.equals(component.name()))) {
             return false;
         }

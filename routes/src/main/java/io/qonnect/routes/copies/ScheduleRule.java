@@ -72,7 +72,8 @@ final class ScheduleRule {
         Stream<CopyDraft> listing = former.stream()
                 .filter(c -> c.state.runs()
                         && !isGivenUp(draft, c)
-                        && c.generation < keeper.generation && keeper.generation == draft.input.wish().generation());
+                        && c.generation < keeper.generation
+                        && keeper.generation == draft.input.wish().generation());
         for (CopyDraft copy : Stream.concat(copies.stream(), listing).toList()) {
             if (copy != keeper && cronJob.isActiveIn(copy)) {
                 copy.suspend(cronJob.name);

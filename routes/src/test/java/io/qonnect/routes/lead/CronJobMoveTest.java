@@ -2,13 +2,18 @@ package io.qonnect.routes.lead;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Schedules;
+import io.qonnect.kb.fixture.Bookinfo;
+import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
@@ -24,6 +29,8 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A component with a CronJob moves from a to b. */
 class CronJobMoveTest {
@@ -261,6 +268,40 @@ class CronJobMoveTest {
 
         assertThat(stage.states()).containsExactly("front@a:Stranded", "front@b:Preparing");
         assertThat(stage.the("front", "b").schedules()).isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void passesToAnotherComponentInAnotherCluster(boolean frontStays) {
+        stage.cluster("a");
+        stage.cluster("b");
+        JsonNode bill = JobWishes.cronJob("bill", "Forbid");
+        stage.wish(JobWishes.wish(1, bill));
+        stage.sheet("front a=0.9 b=0.5");
+        reports("a", LAST_RUN, RUN);
+        SpecBuilder split = new SpecBuilder()
+                .component(Bookinfo.component("back", Tier.edge).withManifests(List.of(bill)));
+        stage.wish(ShopWishes.wish(
+                (frontStays ? split.component(Bookinfo.component("front", Tier.edge)) : split).only(Objective.energy),
+                2));
+        stage.sheet("back b=0.9 a=NotInAffinity", "front a=0.9");
+        assertThat(active()).isEmpty();
+        assertThat(stage.the("front", "a").generation()).isEqualTo(1);
+
+        reports("a", LAST_RUN, RUN);
+        reports("a", LAST_RUN, RUN);
+        JobWishes.reports(
+                stage, "back", "b", new Work(List.of(new Work.Schedule("bill", true, null, CREATED)), List.of()));
+        passGrace();
+        assertThat(active()).isEmpty();
+        assertThat(stage.the("front", "a").generation()).isEqualTo(frontStays ? 2 : 1);
+        assertThat(stage.state("front", "a")).isEqualTo(CopyState.Serving);
+        assertThat(stage.decision().objectsOf("front", "a").all()).contains("CronJob/bill");
+
+        reports("a", LAST_RUN);
+        assertThat(active()).containsExactly("b");
+        assertThat(Objects.requireNonNull(stage.the("back", "b").schedules()).lastRuns())
+                .containsExactly(Map.entry("bill", LAST_RUN));
     }
 
     /** The wish of the old copy is superseded, and a new lead never reads it. */
