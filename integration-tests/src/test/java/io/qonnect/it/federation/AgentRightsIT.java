@@ -56,6 +56,7 @@ class AgentRightsIT {
                 apps/statefulsets: create delete get list patch watch
                 autoscaling/horizontalpodautoscalers: create delete get list patch watch
                 batch/cronjobs: create delete get list patch watch
+                batch/cronjobs/status: patch
                 batch/jobs: create delete get list patch watch
                 camel.apache.org/integrations: create delete get list patch watch
                 camel.apache.org/kamelets: create delete get list patch watch
