@@ -22,15 +22,46 @@ final class EntryOverlap {
             return;
         }
         for (ComponentSpec component : draft.input.spec().components()) {
+            if (component.entry() != null && !draft.input.spec().isExclusive()) {
+                draft.copiesOf(component.name()).forEach(copy -> drainAfterLoss(draft, copy));
+            }
             List<CopyDraft> copies = draft.copiesOf(component.name()).stream()
                     .filter(copy -> copy.state.runs() && !copy.is(CopyState.Stranded))
                     .sorted(Comparator.comparing((CopyDraft copy) -> !copy.is(CopyState.Serving))
                             .thenComparing(copy -> !draft.isTarget(copy)))
                     .toList();
             for (CopyDraft copy : copies) {
-                announce(draft, component, copy, component.entry() == null || copy == copies.get(0));
+                announce(
+                        draft,
+                        component,
+                        copy,
+                        component.entry() == null || (copy == copies.get(0) && isReady(draft, copy)));
             }
         }
+    }
+
+    /**
+     * Lets an entry in a Lost cluster drain when it is replaced, instead of ending. If only the agent was away, the entry
+     * has claimed the name all the time, and users still come to it when the agent returns.
+     */
+    private static void drainAfterLoss(DecisionDraft draft, CopyDraft copy) {
+        if (copy.is(CopyState.Retired)
+                && copy.before != null
+                && copy.before.state() == CopyState.Stranded
+                && !draft.input.facts().forgotten(copy.cluster)) {
+            copy.become(CopyState.Draining, "it is replaced, and passes calls on if " + copy.cluster + " returns");
+        }
+    }
+
+    /**
+     * Whether a copy may have the name. In a failover, the name waits for the new pods: a cluster counts as Lost when
+     * its agent is silent, and its entry may still answer.
+     */
+    private static boolean isReady(DecisionDraft draft, CopyDraft copy) {
+        boolean hasName = copy.before != null
+                && !copy.before.unannounced()
+                && copy.before.state().runs();
+        return hasName || draft.copiesOf(copy.component).size() == 1 || EntryRule.mayTakeOver(draft, copy);
     }
 
     private static void announce(DecisionDraft draft, ComponentSpec component, CopyDraft copy, boolean announced) {
@@ -57,8 +88,14 @@ final class EntryOverlap {
         Duration overlap = entry.overlapSeconds() == null
                 ? ExternalDns.remembered(component.manifests())
                 : Duration.ofSeconds(entry.overlapSeconds());
-        long over = draft.input.clocks().since(copy.before) + overlap.toNanos();
-        boolean remembered = draft.reachable(copy) && draft.input.facts().nanos() < over;
+        ClusterFacts facts = draft.input.facts();
+        if (facts.forgotten(copy.cluster) || !draft.reachable(copy)) {
+            return !facts.forgotten(copy.cluster);
+        }
+        // a cluster that was away hides its entry only when it returns
+        long over =
+                Math.max(draft.input.clocks().since(copy.before), facts.stateSince(copy.cluster)) + overlap.toNanos();
+        boolean remembered = facts.nanos() < over;
         if (remembered) {
             draft.wakeAt(over);
         }

@@ -96,7 +96,12 @@ final class EntryRule {
 
     private static void follow(DecisionDraft draft, String name, String of) {
         String wanted = draft.target(of);
-        if (wanted != null && wouldServeEarly(draft, name, of, wanted)) {
+        String present = servingCluster(draft, name);
+        if (wanted != null
+                && present != null
+                && !present.equals(wanted)
+                && waitsForPods(draft, name, of, present, wanted)) {
+            choose(draft, name, present, "it passes calls on until " + of + " serves in " + wanted);
             return;
         }
         CopyDraft working = wanted != null && draft.failuresOf(name).containsKey(wanted)
@@ -112,11 +117,14 @@ final class EntryRule {
         }
     }
 
-    /** Whether an old copy, which serves again as soon as it is chosen, would get the name before the pods are back. */
-    private static boolean wouldServeEarly(DecisionDraft draft, String name, String of, String cluster) {
-        return is(draft.copy(name, cluster), CopyState.Draining)
-                && is(draft.targetCopy(name), CopyState.Serving)
-                && !is(draft.copy(of, cluster), CopyState.Serving);
+    /**
+     * Whether an entry follows only once its pods serve in their new cluster, so that a move that is given up costs no
+     * address. Without a way between the clusters it starts with them, since they may call its Services; but an old
+     * copy there would serve again at once.
+     */
+    private static boolean waitsForPods(DecisionDraft draft, String name, String of, String from, String to) {
+        return !is(draft.copy(of, to), CopyState.Serving)
+                && (EntryWays.reaches(draft, name, from, of, to) || is(draft.copy(name, to), CopyState.Draining));
     }
 
     private static boolean is(@Nullable CopyDraft copy, CopyState state) {

@@ -27,7 +27,7 @@ final class MoveLimiter {
     private final Map<MoveReason, Queue> queues = new EnumMap<>(MoveReason.class);
 
     /**
-     * Copies whose start waits for an image, a build, a node or a person, by application. Such a wait may be long, so
+     * Copies whose start waits for an image, a build, a node or a person, and copies that finish their last runs, by application. Such a wait may be long, so
      * these applications do not count against the limit.
      */
     private final Map<AppKey, Set<String>> paused = new HashMap<>();

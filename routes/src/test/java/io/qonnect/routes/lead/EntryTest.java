@@ -147,8 +147,19 @@ class EntryTest {
     }
 
     @Test
-    void passesItsNameOnOnlyWhenThePodsServeBesideTheNewCopy() {
+    void followsOnlyWhenThePodsServe() {
         connect("a", "b", "c");
+        serveInA(FOLLOWS);
+
+        stage.sheet(IN_B, ENTRY);
+        assertThat(stage.states()).containsExactly("web@a:Serving", "web@b:Preparing", "web-entry@a:Serving");
+
+        settle("b");
+        assertThat(announced()).containsExactly("b");
+    }
+
+    @Test
+    void startsWithThePodsWithoutAWayAndGetsTheNameWhenTheyServe() {
         serveInA(FOLLOWS);
         assertThat(announced()).containsExactly("a");
 
@@ -210,6 +221,7 @@ class EntryTest {
         serveInA(FOLLOWS);
 
         stage.sheet(IN_B, ENTRY);
+        stage.lasts("web", "b");
         stage.says("web-entry", "b", CopyCondition.Failed);
         settle("b");
 
@@ -224,8 +236,39 @@ class EntryTest {
         lose("a");
 
         assertThat(stage.states())
-                .containsExactly("web@a:Retired", "web@b:Serving", "web-entry@a:Retired", "web-entry@b:Serving");
+                .containsExactly("web@a:Retired", "web@b:Serving", "web-entry@a:Draining", "web-entry@b:Serving");
         assertThat(announced()).containsExactly("b");
+
+        stage.declare("a", ClusterRegistration::asForgotten);
+        stage.settle();
+        assertThat(stage.states()).containsExactly("web@b:Serving", "web-entry@b:Serving");
+    }
+
+    @Test
+    void beginsItsOverlapWhenItsLostClusterReturns() {
+        serveInA(FOLLOWS);
+        lose("a");
+        stage.pass(Duration.ofMinutes(6));
+
+        stage.heal("a");
+        stage.pass(Duration.ofMinutes(4));
+        assertThat(stage.state("web-entry", "a")).isEqualTo(CopyState.Draining);
+
+        stage.pass(Duration.ofMinutes(2));
+        assertThat(stage.state("web-entry", "a")).isEqualTo(CopyState.Retired);
+    }
+
+    @Test
+    void isNotAnnouncedInAFailoverBeforeItsPodsServe() {
+        serveInA(FOLLOWS);
+
+        stage.silence("a");
+        stage.pass(stage.lostAfter());
+        stage.says("web-entry", "b", CopyCondition.Available);
+        assertThat(announced()).doesNotContain("b");
+
+        stage.says("web", "b", CopyCondition.Available);
+        assertThat(announced()).contains("b");
     }
 
     private void serveInA(String entry) {

@@ -87,6 +87,7 @@ public final class HarmlessMoves {
         users.seen();
         moveAll(store, users);
         Duration took = Duration.ofNanos(System.nanoTime() - begun);
+        say.accept("the old copies are gone; waiting for the last run");
         RunLedger runs = awaitRuns(store, firstMinute, minute());
         TrafficSummary seen = users.between(begun, System.nanoTime());
 
@@ -130,13 +131,14 @@ public final class HarmlessMoves {
                 () -> clusters.stream().filter(store::hasLeft).count() == clusters.size() - 1);
     }
 
-    /** Returns the ledger once every run that was due has ended, or has had enough time for it. */
+    /** Returns the ledger once the runs of the last two minutes have ended, or have had enough time for it. */
     private static RunLedger awaitRuns(MovingStore store, long first, long last) throws InterruptedException {
         long end = System.nanoTime() + LAST_RUN_TIMEOUT.toNanos();
         while (true) {
-            RunLedger runs = new RunLedger(store.notes(), first, last);
-            if ((runs.skipped().isEmpty() && runs.cut().isEmpty()) || System.nanoTime() - end > 0) {
-                return runs;
+            String notes = store.notes();
+            RunLedger newest = new RunLedger(notes, Math.max(first, last - 1), last);
+            if ((newest.skipped().isEmpty() && newest.cut().isEmpty()) || System.nanoTime() - end > 0) {
+                return new RunLedger(notes, first, last);
             }
             TimeUnit.SECONDS.sleep(2);
         }
