@@ -153,7 +153,7 @@ public final class CallGraph {
     }
 
     /** Returns the objects that make the pods of a Service, as {@link ObjectIds} names them. */
-    Set<String> workloads(ProvidedService service) {
+    public Set<String> workloads(ProvidedService service) {
         return parts.values().stream()
                 .flatMap(part -> part.spec().manifests().stream())
                 .filter(object -> SelectedPods.selects(service.manifest(), object))

@@ -69,6 +69,10 @@ final class NewWayRule {
     static Optional<String> needs(DecisionDraft draft, String cluster, CopyDraft old, CopyDraft successor) {
         List<Route> routes = draft.input.facts().routes(cluster, draft.input.application()).stream()
                 .filter(route -> route.component().equals(old.component))
+                .filter(route -> draft.calls()
+                        .service(route.service())
+                        .filter(service -> provides(draft, old.component, service))
+                        .isPresent())
                 .toList();
         if (routes.isEmpty()) {
             return Optional.empty();
@@ -77,6 +81,28 @@ final class NewWayRule {
         return routes.stream()
                 .flatMap(route -> rule.notSwitched(cluster, route, old).stream())
                 .findFirst();
+    }
+
+    /**
+     * Whether the newest wish has pods that can take over the calls of a route. If not, the route stays with the old
+     * copy for as long as that runs, so waiting for it to change would never end.
+     */
+    static boolean canSwitch(DecisionDraft draft, Route route) {
+        CallGraph graph = draft.calls();
+        return graph.service(route.service())
+                .filter(service -> graph.providers(service).contains(route.component())
+                        ? provides(draft, route.component(), service)
+                        : !graph.workloads(service).isEmpty()
+                                && graph.providers(service).stream().anyMatch(other -> provides(draft, other, service)))
+                .isPresent();
+    }
+
+    /** Whether a component is meant to have running pods of a Service. An autoscaler may add some to zero replicas. */
+    private static boolean provides(DecisionDraft draft, String component, ProvidedService service) {
+        CopyDraft target = draft.targetCopy(component);
+        ObservedCopy seen = target == null || target.before == null ? null : draft.input.seen(target.before);
+        boolean scaledToZero = target != null && target.replicas == 0 && seen != null && seen.wanted() == 0;
+        return !scaledToZero && draft.calls().providers(service).contains(component);
     }
 
     /**
@@ -145,10 +171,8 @@ final class NewWayRule {
 
     /** Returns the calls that reach the old copy and would not reach the new one. */
     private Stream<String> missingCallers(CopyDraft old) {
-        ObservedCopy seen = observed(successor);
-        boolean scaledToZero = successor.replicas == 0 && seen != null && seen.wanted() == 0;
         return graph.services().stream()
-                .filter(service -> !scaledToZero && graph.providers(service).contains(successor.component))
+                .filter(service -> provides(draft, successor.component, service))
                 .flatMap(service -> callerClusters(service)
                         .filter(from -> leadsTo(from, service, old))
                         .flatMap(from -> (ways.findsEndpoints(from)

@@ -136,6 +136,9 @@ final class SuccessionRule {
     private Set<CopyDraft> calledFrom(String cluster) {
         Set<CopyDraft> called = new LinkedHashSet<>();
         for (Route route : draft.input.facts().routes(cluster, draft.input.application())) {
+            if (!NewWayRule.canSwitch(draft, route)) {
+                continue;
+            }
             CopyDraft target = draft.targetCopy(route.component());
             for (CopyDraft copy : draft.copiesOf(route.component())) {
                 if (copy.is(CopyState.Serving)

@@ -17,6 +17,7 @@ import io.qonnect.kb.link.Exposure;
 import io.qonnect.kb.link.Route;
 import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
@@ -39,6 +40,7 @@ class NewWayTest {
 
     private final LeadFixture stage = new LeadFixture();
     private ComponentSpec front = Bookinfo.component("front", Tier.edge);
+    private ComponentSpec back = Bookinfo.component("back", Tier.edge);
     private long generation;
 
     @BeforeEach
@@ -59,11 +61,7 @@ class NewWayTest {
 
     private void place(String... sheet) {
         stage.wish(ShopWishes.wish(
-                new SpecBuilder()
-                        .component(front)
-                        .component(Bookinfo.component("back", Tier.edge))
-                        .only(Objective.energy),
-                ++generation));
+                new SpecBuilder().component(front).component(back).only(Objective.energy), ++generation));
         stage.sheet(sheet);
     }
 
@@ -88,10 +86,10 @@ class NewWayTest {
         return new Route("back", "back", to, "load balancer", empty, false);
     }
 
-    private void links(String cluster, @Nullable ServiceEndpoints back, Route... routes) {
+    private void links(String cluster, @Nullable ServiceEndpoints seen, Route... routes) {
         report(
                 cluster,
-                new LinkReport(LeadFixture.APP, List.of(routes), back == null ? Map.of() : Map.of("back", back), null));
+                new LinkReport(LeadFixture.APP, List.of(routes), seen == null ? Map.of() : Map.of("back", seen), null));
     }
 
     private void report(String cluster, LinkReport links) {
@@ -290,5 +288,38 @@ class NewWayTest {
         links("a", null, route("c", false));
 
         assertThat(stage.state("back", "b")).isEqualTo(CopyState.Draining);
+    }
+
+    @Test
+    void serviceThatNewVersionDropsHoldsNoMove() {
+        back = back.withManifests(back.manifests().subList(2, 3));
+        moveBack();
+
+        assertThat(stage.state("back", "c")).isEqualTo(CopyState.Serving);
+        assertThat(stage.state("back", "b")).isNotEqualTo(CopyState.Serving);
+    }
+
+    @Test
+    void copyWithoutReplicasWaitsForNoEndpoints() {
+        back = new ComponentSpec("back", back.tiers(), 0, back.request(), back.affinity(), List.of(), back.manifests());
+        moveBack();
+        assertThat(stage.state("back", "c")).as("an autoscaler wants a pod").isEqualTo(CopyState.Preparing);
+
+        Stamp stamp = stage.the("back", "c").stamp();
+        stage.report(
+                "c",
+                new ComponentReport(
+                        LeadFixture.APP.component("back"),
+                        stamp,
+                        generation,
+                        CopyCondition.Available,
+                        true,
+                        0,
+                        0,
+                        null,
+                        null));
+
+        assertThat(stage.state("back", "c")).isEqualTo(CopyState.Serving);
+        assertThat(stage.state("back", "b")).isNotEqualTo(CopyState.Serving);
     }
 }
