@@ -85,15 +85,23 @@ public final class CallGraph {
                         .anyMatch(name -> (name.contains("/") ? name : name + "/" + name).equals(caller.toString()));
     }
 
-    /** Returns the components whose pods a Service selects; its own one if an operator makes pods that are unknown. */
+    /**
+     * Returns the components whose pods a Service selects; its own one if an operator makes pods that are unknown. Jobs
+     * count only if nothing else is selected, because charts give them the labels of the server that they prepare.
+     */
     private static Set<String> withPods(ProvidedService service, ApplicationSpec spec) {
         String lister = service.component().name();
-        Set<String> providers = spec.components().stream()
-                .filter(c ->
-                        c.manifests().stream().anyMatch(object -> SelectedPods.selects(service.manifest(), object)))
-                .filter(c -> c.name().equals(lister) || !listsName(c, service.name()))
-                .map(ComponentSpec::name)
-                .collect(Collectors.toCollection(TreeSet::new));
+        Set<String> servers = new TreeSet<>();
+        Set<String> jobs = new TreeSet<>();
+        for (ComponentSpec component : spec.components()) {
+            if (component.name().equals(lister) || !listsName(component, service.name())) {
+                component.manifests().stream()
+                        .filter(object -> SelectedPods.selects(service.manifest(), object))
+                        .map(object -> object.path("apiVersion").asText().startsWith("batch/") ? jobs : servers)
+                        .forEach(components -> components.add(component.name()));
+            }
+        }
+        Set<String> providers = servers.isEmpty() ? jobs : servers;
         return providers.isEmpty() || service.isAlias() ? Set.of(lister) : providers;
     }
 

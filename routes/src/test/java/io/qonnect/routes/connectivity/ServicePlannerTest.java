@@ -191,4 +191,16 @@ class ServicePlannerTest {
         world.guests.add(new Guest(AppKey.parse("sales/shop"), "c", "reviews"));
         assertThat(addresses(world.links("c", "reviews@b:Serving"))).containsExactly("10.2.0.5");
     }
+
+    @Test
+    void leadsNotToJobThatOnlySharesLabels() {
+        ObjectNode job =
+                pods("reviews", "migrate").put("apiVersion", "batch/v1").put("kind", "Job");
+        world.wish(FRONT, component("reviews", service("reviews"), pods("reviews", "v1")), component("migrate", job));
+
+        assertThat(world.links("a", CALLER, "reviews@b:Serving", "migrate@c:Serving")
+                        .routes())
+                .extracting(Route::component)
+                .containsExactly("reviews");
+    }
 }
