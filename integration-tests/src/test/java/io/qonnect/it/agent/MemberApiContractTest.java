@@ -235,23 +235,26 @@ abstract class MemberApiContractTest {
         assertThat(api().hasPods(shop.component("db"))).isFalse();
     }
 
-@Test
-void patchesOnlyTheMetadataOfAnObjectAsRead() throws ApiFailure {
-ObjectNode object = config("released", "1");
-object.withObject("/metadata/labels").put("ours", "a").put("theirs", "b");
-JsonNode read = apply(object);
-ObjectRef ref = ObjectRef.of(read);
-ObjectNode patch = Json.mapper().createObjectNode();
-patch.putObject("labels").putNull("ours");
+    @Test
+    void patchesOnlyTheMetadataOfAnObjectAsRead() throws ApiFailure {
+        ObjectNode object = config("released", "1");
+        object.withObject("/metadata/labels").put("ours", "a").put("theirs", "b");
+        JsonNode read = apply(object);
+        ObjectRef ref = ObjectRef.of(read);
+        ObjectNode patch = Json.mapper().createObjectNode();
+        patch.putObject("labels").putNull("ours");
 
-api().patchMetadata(ref, read, patch);
+        api().patchMetadata(ref, read, patch);
 
-JsonNode now = api().get(ref).orElseThrow();
-assertThat(now.at("/metadata/labels").has("ours")).isFalse();
-assertThat(now.path("data")).isEqualTo(read.path("data"));
-assertThat(api().list("v1", "ConfigMap", namespace, "theirs=b")).hasSize(1);
-assertThatThrownBy(() -> api().patchMetadata(ref, read, patch)).isInstanceOfSatisfying(ApiFailure.class, failure -> assertThat(failure.isConflict()).isTrue());
-}
+        JsonNode now = api().get(ref).orElseThrow();
+        assertThat(now.at("/metadata/labels").has("ours")).isFalse();
+        assertThat(now.path("data")).isEqualTo(read.path("data"));
+        assertThat(api().list("v1", "ConfigMap", namespace, "theirs=b")).hasSize(1);
+        assertThatThrownBy(() -> api().patchMetadata(ref, read, patch))
+                .isInstanceOfSatisfying(
+                        ApiFailure.class,
+                        failure -> assertThat(failure.isConflict()).isTrue());
+    }
 
     @Test
     void deletesObjectAsRead() throws ApiFailure {

@@ -45,12 +45,31 @@ final class HandedClaimRule {
         }
     }
 
+    /** Gives a component its home back when a version returns its claims before their lost cluster could hand them over. */
+    static void takeBack(DecisionDraft draft) {
+        for (CopyDraft copy : draft.all()) {
+            List<String> wanted = draft.objects.wantedBy(copy.component);
+            if (isCutOff(draft, copy)
+                    && !draft.homes.containsKey(copy.component)
+                    && draft.objects.of(copy).all().stream()
+                            .anyMatch(id -> ObjectIds.isClaim(id) && wanted.contains(id))
+                    && !draft.input.facts().forgotten(copy.cluster)) {
+                tie(draft, copy.component, copy.cluster);
+            }
+        }
+    }
+
+    /** Whether a copy has served, and its cluster cannot be reached now. */
+    private static boolean isCutOff(DecisionDraft draft, CopyDraft copy) {
+        return copy.is(CopyState.Stranded) || (copy.is(CopyState.Serving) && !draft.reachable(copy));
+    }
+
     /** Whether an entry has the data of a claim that a component lists, and does not have at its own home. */
     private static boolean givesData(DecisionDraft draft, CopyObjects donor, String taker) {
         CopyDraft copy = draft.copy(donor.component(), donor.cluster());
         // in a lost cluster nothing is handed over, so the home has passed on without the claim
         boolean hasData = donor.cluster().equals(draft.homes.get(donor.component()))
-                || (copy != null && copy.is(CopyState.Stranded) && draft.homes.containsValue(donor.cluster()));
+                || (copy != null && isCutOff(draft, copy) && draft.homes.containsValue(donor.cluster()));
         return hasData
                 && draft.objects.passedOn(donor).stream()
                         .anyMatch(id -> ObjectIds.isClaim(id)

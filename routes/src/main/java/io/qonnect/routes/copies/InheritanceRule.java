@@ -32,6 +32,7 @@ final class InheritanceRule {
     }
 
     static void apply(DecisionDraft draft, ScoreSheet sheet) {
+        HandedClaimRule.takeBack(draft);
         InheritanceRule rule = new InheritanceRule(draft);
         if (!rule.donors.isEmpty()) {
             HandedClaimRule.apply(draft, rule.donors);

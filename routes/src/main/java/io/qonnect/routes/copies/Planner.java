@@ -43,11 +43,11 @@ public final class Planner {
         return finish(draft, stamp);
     }
 
-/**
- * Runs the rules in the order in which they depend on each other: what the new wish takes away or hands over, what the
- * clusters report, where each component belongs, which copies start, whom they call, and last which copies end, when
- * no other rule can need them any more.
- */
+    /**
+     * Runs the rules in the order in which they depend on each other: what the new wish takes away or hands over, what the
+     * clusters report, where each component belongs, which copies start, whom they call, and last which copies end, when
+     * no other rule can need them any more.
+     */
     private static void live(DecisionDraft draft) {
         HandoverRule.learn(draft);
         ScoreSheet sheet = draft.input.usableSheet();

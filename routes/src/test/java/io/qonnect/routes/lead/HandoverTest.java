@@ -132,6 +132,18 @@ class HandoverTest {
     }
 
     @Test
+    void remembersDataThatIsHandedBackWhileItsClusterIsLost() {
+        serve(spec(component("old", claim("data"))), "old a=0.9 b=0.5");
+        lead.silence("a");
+        lead.pass(lead.lostAfter());
+
+        publish(spec(component("db", claim("data"))), "db b=0.9 a=NotReady");
+        publish(spec(component("old", claim("data"))), "old b=0.9 a=NotReady");
+
+        assertThat(lead.states()).containsExactly("old@a:Stranded");
+    }
+
+    @Test
     void stopsAnExclusiveWorkloadBeforeItsNewComponentStartsItElsewhere() {
         lead.watch(8_000, "a", "b");
         serve(spec(component("old", deployment("db"))).exclusive(), "old a=0.9 b=0.5");
