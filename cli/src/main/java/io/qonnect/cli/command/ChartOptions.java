@@ -8,8 +8,9 @@ import io.qonnect.kb.reader.SafeText;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -51,7 +52,7 @@ final class ChartOptions {
     List<String> words(SecretValues secrets) {
         List<String> words = new ArrayList<>();
         values.forEach(file -> words.addAll(List.of("--values", SuggestedCommands.word(file.toString()))));
-        settings.forEach(setting -> words.addAll(List.of("--set", SuggestedCommands.word(hidden(setting, secrets)))));
+        settings.forEach(setting -> words.addAll(List.of("--set", word(setting, secrets))));
         if (kubeVersion != null) {
             words.addAll(List.of("--kube-version", SuggestedCommands.word(kubeVersion)));
         }
@@ -61,14 +62,23 @@ final class ChartOptions {
         return words;
     }
 
-    private static String hidden(String setting, SecretValues secrets) {
-        return Stream.of(setting.split("(?<!\\\\),", -1))
-                .map(pair -> {
-                    int start = pair.indexOf('=') + 1;
-                    boolean secret = secrets.contain(pair.substring(start).replace("\\", ""));
-                    return secret ? pair.substring(0, start) + SecretValues.HIDDEN : pair;
-                })
+    /** Returns a setting as a word of the shell, with a variable for each secret value. The shell refuses one that is unset. */
+    private static String word(String setting, SecretValues secrets) {
+        List<String> pairs = List.of(setting.split("(?<!\\\\),", -1));
+        Predicate<String> isSecret =
+                pair -> secrets.contain(pair.substring(pair.indexOf('=') + 1).replace("\\", ""));
+        if (pairs.stream().noneMatch(isSecret)) {
+            return SuggestedCommands.word(setting);
+        }
+        return pairs.stream()
+                .map(pair -> isSecret.test(pair) ? withVariable(pair) : SuggestedCommands.word(pair))
                 .collect(Collectors.joining(","));
+    }
+
+    private static String withVariable(String pair) {
+        String key = pair.substring(0, pair.indexOf('=') + 1);
+        String variable = "SET_" + key.replace("=", "").replaceAll("\\W", "_").toUpperCase(Locale.ROOT);
+        return SuggestedCommands.word(key) + "\"${" + variable + ":?}\"";
     }
 
     /**

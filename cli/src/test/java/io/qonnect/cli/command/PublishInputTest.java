@@ -245,7 +245,8 @@ class PublishInputTest {
         secret.putObject("stringData").put("url", "postgres://shop:hunter22@db");
 
         assertThat(String.join(" ", options.words(SecretValues.of(List.of(secret)))))
-                .contains("replicas=2,password=***");
+                .contains("replicas=2", "password=", "\"${SET_PASSWORD:?}\"")
+                .doesNotContain("hunter22");
     }
 
     @Test

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 /** The values of some Secrets, to remove them from texts that others wrote: an admission webhook, a container, a user. */
 public final class SecretValues {
     /** What replaces a value. */
-    public static final String HIDDEN = "***";
+    private static final String HIDDEN = "***";
 
     /** A shorter value is replaced only as a whole word, since it also occurs in other words by chance. */
     private static final int DISTINCT_LENGTH = 8;
@@ -69,7 +69,7 @@ public final class SecretValues {
                 .anyMatch(form -> form.equals(text) || (text.length() >= DISTINCT_LENGTH / 2 && form.contains(text)));
     }
 
-    /** Returns a text with {@link #HIDDEN} in place of every value. */
+    /** Returns a text with {@value #HIDDEN} in place of every value. */
     public String hideIn(String text) {
         String hidden = text;
         for (String form : forms) {
