@@ -112,7 +112,9 @@ final class GetCommand extends BaseCommand {
         /** The topics that the listing needs. Reading all topics would need much more memory. */
         List<Part> parts() {
             return switch (this) {
-                case apps, components -> List.of(Part.Applications, Part.Decisions, Part.Reports);
+                // whether the calls of an application arrive depends on the networks of the clusters
+                case apps -> List.of(Part.Applications, Part.Decisions, Part.Reports, Part.Clusters);
+                case components -> List.of(Part.Applications, Part.Decisions, Part.Reports);
                 case clusters -> List.of(Part.Clusters, Part.Profiles, Part.Decisions, Part.Reports);
                 case leads -> List.of(Part.Decisions);
             };

@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -86,5 +87,11 @@ class GetCommandTest {
                 .size(1, Resources.ZERO)
                 .build();
         return Bookinfo.decision(copy);
+    }
+
+    /** Without them every cluster seems to have no driver, and failing calls are not shown. */
+    @Test
+    void readsNetworksOfClustersForApplications() {
+        assertThat(GetCommand.What.apps.parts()).contains(Part.Clusters);
     }
 }
