@@ -101,7 +101,7 @@ final class DeleteCommand extends BaseCommand {
         }
         for (AppKey key : keys) {
             if (!orphan) {
-                WishRemarks.ofDeletion(key, view.wishes()).ifPresent(console()::say);
+                WishRemarks.ofDeletion(key, view.wishes()).forEach(console()::say);
             } else if (view.wishes().containsKey(key)
                     && WishRemarks.inForce(key, view.wishes()).isEmpty()) {
                 throw CommandFailed.notAccepted(Texts.app(key) + " is deleted already, so --orphan comes too late.");

@@ -46,9 +46,20 @@ public final class WishRemarks {
         return remarks;
     }
 
-    /** Returns the line that names the claims which the deletion of an application destroys; empty = it has none. */
-    public static Optional<String> ofDeletion(AppKey application, Map<AppKey, Wish> wishes) {
-        return inForce(application, wishes).flatMap(before -> Deletion.dataWarning(Deletion.of(before, null)));
+    /** Returns the lines that name the claims which the deletion of an application destroys, and what it spares. */
+    public static List<String> ofDeletion(AppKey application, Map<AppKey, Wish> wishes) {
+        List<Deletion> deletions = inForce(application, wishes)
+                .map(before -> Deletion.of(before, null))
+                .orElse(List.of());
+        List<String> remarks = new ArrayList<>();
+        Deletion.dataWarning(deletions).ifPresent(remarks::add);
+        List<String> kept =
+                deletions.stream().filter(Deletion::kept).map(Deletion::object).toList();
+        if (!kept.isEmpty()) {
+            remarks.add("Left in the cluster by helm.sh/resource-policy, and no longer managed: "
+                    + String.join(", ", kept) + ".");
+        }
+        return remarks;
     }
 
     public static Optional<ApplicationSpec> inForce(AppKey application, Map<AppKey, Wish> wishes) {

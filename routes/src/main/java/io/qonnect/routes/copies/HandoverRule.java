@@ -101,9 +101,11 @@ final class HandoverRule {
         boolean lostAtStart = before.state() == CopyState.Preparing && !draft.reachable(copy);
         boolean stays = draft.input.spec().isExclusive()
                 ? isBeingTakenOver(draft, copy)
-                : isNeeded(draft, copy) || hasOnlyInstance(draft, copy);
+                : isNeeded(draft, copy) || hasOnlyInstance(draft, copy, before.state());
         if (stays && !lostAtStart) {
-            copy.become(before.state(), before.reason());
+            boolean lost =
+                    before.state() == CopyState.Serving && draft.input.lostFor(copy.cluster, draft.input.toleration());
+            copy.become(lost ? CopyState.Stranded : before.state(), lost ? copy.cluster + " is Lost" : before.reason());
         }
     }
 
@@ -128,19 +130,35 @@ final class HandoverRule {
     }
 
     /**
-     * Whether a copy took over an object that no other serving copy has. An older copy of its component may serve
-     * elsewhere, and so seem to make this one dispensable.
+     * Whether a copy has served with an object, or has taken one over, that no other serving copy has. An older copy of
+     * its component may serve elsewhere, and so seem to make this one dispensable.
      */
-    private static boolean hasOnlyInstance(DecisionDraft draft, CopyDraft heir) {
-        return draft.reachable(heir)
-                && !draft.isDone(heir.component)
-                && draft.objects.of(heir).inherited().stream()
-                        .filter(draft.objects.wantedBy(heir.component)::contains)
-                        .anyMatch(id -> draft.copiesOf(heir.component).stream()
-                                .noneMatch(other -> other != heir
-                                        && other.is(CopyState.Serving)
-                                        && draft.confirmed(other)
-                                        && draft.objects.of(other).listed().contains(id)));
+    private static boolean hasOnlyInstance(DecisionDraft draft, CopyDraft copy, CopyState was) {
+        if (draft.isDone(copy.component) || draft.input.facts().forgotten(copy.cluster)) {
+            return false;
+        }
+        CopyObjects entry = draft.objects.of(copy);
+        List<CopyDraft> others = draft.copiesOf(copy.component).stream()
+                .filter(other -> other != copy && other.is(CopyState.Serving))
+                .toList();
+        List<String> wanted = draft.objects.wantedBy(copy.component);
+        if (entry.inherited().stream()
+                .filter(wanted::contains)
+                .anyMatch(
+                        id -> others.stream().noneMatch(other -> draft.confirmed(other) && lists(draft, other, id)))) {
+            return true;
+        }
+        return was != CopyState.Preparing
+                && !others.isEmpty()
+                && entry.listed().stream()
+                        .filter(id -> !ObjectIds.isShareable(id) && wanted.contains(id))
+                        .anyMatch(id -> others.stream().noneMatch(other -> lists(draft, other, id)));
+    }
+
+    /** The objects of a copy that an older lead decided are unknown, and taken to be complete. */
+    private static boolean lists(DecisionDraft draft, CopyDraft copy, String id) {
+        List<String> listed = draft.objects.of(copy).listed();
+        return listed.isEmpty() || listed.contains(id);
     }
 
     /** Whether a copy in the same cluster is about to take over objects of a copy. */

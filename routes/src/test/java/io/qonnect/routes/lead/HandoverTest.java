@@ -88,6 +88,18 @@ class HandoverTest {
     }
 
     @Test
+    void keepsALostCopyThatHasMoreThanTheOlderOneThatServes() {
+        serve(spec(component("shop", deployment("db"))), "shop a=0.9 b=0.5");
+        publish(spec(component("shop", deployment("db"), deployment("web"))), "shop b=0.9 a=TierMismatch");
+        lead.lasts("shop", "b");
+
+        lead.hush("b");
+        lead.pass(lead.lostAfter().multipliedBy(3));
+
+        assertThat(lead.states()).containsExactly("shop@a:Serving", "shop@b:Stranded");
+    }
+
+    @Test
     void changesNothingWhenAComponentWouldHaveDataInTwoClusters() {
         serve(spec(component("one", claim("x")), component("two", claim("y"))), "one a=0.9", "two b=0.9");
 
