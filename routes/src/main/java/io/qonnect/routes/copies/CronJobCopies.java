@@ -83,7 +83,24 @@ final class CronJobCopies {
     boolean isActiveIn(CopyDraft copy) {
         boolean listed = !manifest.isMissingNode()
                 || copy.generation < draft.input.wish().generation();
-        return listed && !copy.suspended().contains(name);
+        return listed && !isUnknownTo(copy) && !copy.suspended().contains(name);
+    }
+
+    /** Whether a copy of this component runs an older version that does not have the CronJob. */
+    boolean isUnknownTo(CopyDraft copy) {
+        return isUnknownTo(copy.component, copy.cluster, copy.generation);
+    }
+
+    private boolean isUnknownTo(String of, String cluster, long generation) {
+        Decision current = draft.input.current();
+        if (current == null
+                || !of.equals(component.name())
+                || generation == draft.input.wish().generation()) {
+            return false;
+        }
+        // an older lead has recorded no objects
+        List<String> objects = current.objectsOf(of, cluster).all();
+        return !objects.isEmpty() && !objects.contains("CronJob/" + name) && reported(of, cluster) == null;
     }
 
     /** Whether the last report of a copy names the CronJob. */
@@ -111,7 +128,7 @@ final class CronJobCopies {
     /** Whether a copy is certain to start no more runs, or is given up with its cluster. */
     boolean isQuietIn(CopyDraft copy) {
         Copy before = copy.before;
-        if (ScheduleRule.isGivenUp(draft, copy) || (before == null && copy.state.runs())) {
+        if (ScheduleRule.isGivenUp(draft, copy) || isUnknownTo(copy) || (before == null && copy.state.runs())) {
             return true;
         }
         Work.Schedule last = reported(copy.component, copy.cluster);
@@ -147,6 +164,7 @@ final class CronJobCopies {
             if (said != null) {
                 known.add(said);
             } else if (own
+                    && !isUnknownTo(copy.component(), copy.cluster(), copy.generation())
                     && copy.state() != CopyState.Preparing
                     && !copy.cluster().equals(successor.cluster)) {
                 return null;

@@ -32,7 +32,7 @@ final class ScheduleRule {
         for (ComponentSpec component : draft.input.spec().components()) {
             for (CronJobCopies cronJob : CronJobCopies.of(draft, component)) {
                 List<CopyDraft> copies = draft.copiesOf(component.name()).stream()
-                        .filter(c -> c.state.runs() && !isGivenUp(draft, c))
+                        .filter(c -> c.state.runs() && !isGivenUp(draft, c) && !cronJob.isUnknownTo(c))
                         .toList();
                 copies.stream()
                         .min(Comparator.comparing((CopyDraft c) -> !keeps(cronJob, c, graceIsOver))

@@ -304,6 +304,21 @@ class CronJobMoveTest {
                 .containsExactly(Map.entry("bill", LAST_RUN));
     }
 
+    @Test
+    void doesNotWaitForACopyThatNeverHadTheCronJob() {
+        stage.cluster("a");
+        stage.cluster("b");
+        stage.wish(ShopWishes.wish(ShopWishes.one(), 1));
+        stage.sheet("front a=0.9 b=0.5");
+        stage.says("front", "a", CopyCondition.Available);
+
+        stage.wish(JobWishes.wish(2, JobWishes.cronJob("bill", "Forbid")));
+        stage.sheet("front b=0.9 a=0.1");
+
+        assertThat(stage.states()).containsExactly("front@a:Serving", "front@b:Preparing");
+        assertThat(stage.decision().copies()).allMatch(copy -> copy.schedules() == null);
+    }
+
     /** The wish of the old copy is superseded, and a new lead never reads it. */
     @Test
     void suspendsTheLastCommandOfASupersededWish() throws UnreadableRecord {
