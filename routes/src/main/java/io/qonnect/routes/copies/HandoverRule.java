@@ -98,13 +98,15 @@ final class HandoverRule {
         if (before == null || !before.state().runs() || !copy.is(CopyState.Retired)) {
             return;
         }
-        boolean lostAtStart = before.state() == CopyState.Preparing && !draft.reachable(copy);
+        boolean lostAtStart = before.state() == CopyState.Preparing
+                && !draft.reachable(copy)
+                && draft.objects.of(copy).inherited().isEmpty();
         boolean stays = draft.input.spec().isExclusive()
                 ? isBeingTakenOver(draft, copy)
                 : isNeeded(draft, copy) || hasOnlyInstance(draft, copy, before.state());
         if (stays && !lostAtStart) {
             boolean lost =
-                    before.state() == CopyState.Serving && draft.input.lostFor(copy.cluster, draft.input.toleration());
+                    before.state() != CopyState.Draining && draft.input.lostFor(copy.cluster, draft.input.toleration());
             copy.become(lost ? CopyState.Stranded : before.state(), lost ? copy.cluster + " is Lost" : before.reason());
         }
     }

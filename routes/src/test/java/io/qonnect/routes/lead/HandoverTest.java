@@ -88,6 +88,22 @@ class HandoverTest {
     }
 
     @Test
+    void strandsAStartingCopyThatTookObjectsOverWhenItsClusterIsLost() {
+        serve(
+                spec(component("shop", deployment("db")), component("old", deployment("web"))),
+                "shop a=0.9",
+                "old b=0.9");
+        publish(spec(component("shop", deployment("db"), deployment("web"))), "shop b=0.9 a=TierMismatch");
+        lead.says("shop", "b", CopyCondition.Available);
+        lead.says("old", "b", CopyCondition.Gone);
+
+        lead.hush("b");
+        lead.pass(lead.lostAfter().multipliedBy(3));
+
+        assertThat(lead.states()).containsExactly("shop@a:Serving", "shop@b:Stranded");
+    }
+
+    @Test
     void keepsALostCopyThatHasMoreThanTheOlderOneThatServes() {
         serve(spec(component("shop", deployment("db"))), "shop a=0.9 b=0.5");
         publish(spec(component("shop", deployment("db"), deployment("web"))), "shop b=0.9 a=TierMismatch");
