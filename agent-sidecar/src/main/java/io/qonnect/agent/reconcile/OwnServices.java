@@ -57,6 +57,15 @@ final class OwnServices {
         Map<String, JsonNode> due = live.isPresent() ? kept(live.get()) : ledAway(marked);
         for (Map.Entry<String, JsonNode> service : due.entrySet()) {
             ObjectRef ref = serviceRef(service.getKey());
+            if (live.isEmpty()
+                    && canLead(marked, service.getValue())
+                    && api.get(ref).isEmpty()) {
+                // the first command of an application in a cluster is executed before its links are written
+                throw new ApiFailure(
+                        409,
+                        "LinksPending",
+                        ref.text() + " is not linked yet; the workloads that call it start after it is");
+            }
             Optional<String> address =
                     canLead(marked, service.getValue()) ? applySecond(ref, service.getValue()) : Optional.empty();
             if (address.isPresent()) {

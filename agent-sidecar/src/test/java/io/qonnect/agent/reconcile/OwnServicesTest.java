@@ -87,6 +87,17 @@ class OwnServicesTest {
         assertThat(second.at("/metadata/ownerReferences/0/name").asText()).isEqualTo("store");
     }
 
+    /** Links are written only once something of the application is in the cluster, so the first command comes earlier. */
+    @Test
+    void waitsForTheStandInBeforeItCreatesTheJob() {
+        api.deletedByOthers(ObjectRef.of(service));
+
+        assertThatThrownBy(() -> pinned(fill, Optional.empty()))
+                .isInstanceOfSatisfying(
+                        ApiFailure.class,
+                        failure -> assertThat(failure.mayPass()).isTrue());
+    }
+
     @Test
     void changesNoTemplateOfRunningWorkload() throws ApiFailure {
         assertThat(pinned(web, Optional.of(web))).isEqualTo(web);
