@@ -167,3 +167,72 @@
     - source: io/qonnect/testbed/simulation/SimMember.java
       find: '            if (entry != null && entry.value() instanceof byte[] bytes) {'
       put: "            if (entry != null && entry.value() == null) {\n                ComponentKey gone = ComponentKey.parse(entry.key());\n                if (objects.running.containsKey(gone)) {\n                    objects.delete(new Command(gone, Stamp.NONE, 0, Command.Action.Stop, 0, List.of()));\n                }\n            }\n            if (entry != null && entry.value() instanceof byte[] bytes) {"
+
+# Objects that change their component
+
+- name: donor-goes-at-once
+  breaks: 'a copy is retired while another component still waits for its objects'
+  patches:
+    - source: io/qonnect/routes/copies/HandoverRule.java
+      find: 'return !draft.input.facts().forgotten(donor.cluster)'
+      put: 'return donor.cluster.isEmpty()'
+
+- name: agent-prunes-what-is-held
+  breaks: 'an agent deletes objects that it must keep for another component'
+  patches:
+    - source: io/qonnect/agent/reconcile/Dropped.java
+      find: '&& !command.keep().contains(ref.id()))'
+      put: ')'
+
+- name: leaves-inherited-data
+  breaks: 'a component that is handed a claim starts away from its data'
+  patches:
+    - source: io/qonnect/routes/copies/InheritanceRule.java
+      find: 'if (!rule.donors.isEmpty()) {'
+      put: 'if (rule.donors.isEmpty()) {'
+
+# CronJobs in a move
+
+- name: cron-job-never-suspended
+  breaks: 'a CronJob is active in the old and the new copy'
+  patches:
+    - source: io/qonnect/routes/copies/ScheduleRule.java
+      find: 'if (copy != keeper && cronJob.isActiveIn(copy)) {'
+      put: 'if (copy != keeper && cronJob.isActiveIn(copy) && !isNew(copy)) {'
+
+- name: last-run-forgotten
+  breaks: 'a CronJob continues without the time of its last run'
+  patches:
+    - source: io/qonnect/routes/copies/ScheduleRule.java
+      find: 'keeper.resume(cronJob.name, cronJob.lastRun(keeper));'
+      put: 'keeper.resume(cronJob.name, null);'
+
+- name: runs-not-awaited
+  breaks: 'an old copy is stopped while a run of its CronJob goes on'
+  patches:
+    - source: io/qonnect/routes/copies/ScheduleRule.java
+      find: '? !replaced.contains(run.cronJob())'
+      put: '? replaced.contains(run.cronJob())'
+
+# Calls over links
+
+- name: takes-over-without-a-way
+  breaks: 'a new copy takes over before it can reach what it calls'
+  patches:
+    - source: io/qonnect/routes/copies/TakeoverRule.java
+      find: '&& NewWayRule.mayTakeOver(draft, copy)'
+      put: ''
+
+- name: drains-while-called
+  breaks: 'an old copy drains while a cluster still sends calls to it'
+  patches:
+    - source: io/qonnect/routes/copies/NewWayRule.java
+      find: 'if (routes.isEmpty()) {'
+      put: 'if (routes != null) {'
+
+- name: silence-ends-calls
+  breaks: 'callers lose the only endpoints because their agent is silent'
+  patches:
+    - source: io/qonnect/routes/connectivity/AnsweringCopies.java
+      find: 'CopyState.Draining, CopyState.Stranded);'
+      put: 'CopyState.Draining);'

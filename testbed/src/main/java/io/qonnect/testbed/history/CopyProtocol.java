@@ -13,6 +13,7 @@ import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -105,7 +106,7 @@ public final class CopyProtocol {
             }
             Copy old = EffectiveLog.copy(before, copy.component(), copy.cluster());
             if (old != null) {
-                checkStep(old, copy, after);
+                checkStep(old, copy, after, before != null && holdsOtherObjects(before, after, copy));
             } else if (before != null || after.kind() != Decision.Kind.Refresh) { // a refresh begins a trimmed log
                 checkNew(before, copy, after);
             }
@@ -119,10 +120,20 @@ public final class CopyProtocol {
 
     private void checkNew(@Nullable Decision before, Copy copy, Decision after) {
         boolean onlyRemoves = copy.replicas() == 0 || (before != null && removesClaims(before, copy));
-        if (copy.state() != Preparing && !(copy.state() == Retired && onlyRemoves)) {
+        boolean inherits = copy.state() == Serving && before != null && takesOver(before, after, copy, Serving::equals);
+        if (copy.state() != Preparing && !inherits && !(copy.state() == Retired && onlyRemoves)) {
             breach(Rule.Transition, after, copy, "a copy went from nothing to " + copy.state());
         }
         checkStamp(copy, after.stamp(), after);
+    }
+
+    /** Whether a new copy takes over objects of a copy in its cluster that was in such a state. */
+    public static boolean takesOver(Decision before, Decision after, Copy copy, Predicate<CopyState> state) {
+        List<String> listed = after.objectsOf(copy.component(), copy.cluster()).listed();
+        return before.copies().stream()
+                .filter(donor -> donor.cluster().equals(copy.cluster()) && state.test(donor.state()))
+                .anyMatch(donor -> !Collections.disjoint(
+                        before.objectsOf(donor.component(), donor.cluster()).all(), listed));
     }
 
     /** Whether the copy only stands for claims left by an earlier copy, which are to be deleted. */
@@ -140,7 +151,17 @@ public final class CopyProtocol {
         checkReported(old, CopyCondition.Gone, after, "it was forgotten");
     }
 
-    private void checkStep(Copy old, Copy now, Decision after) {
+    /** Whether the command of a copy must keep other objects for their new components than before. */
+    private static boolean holdsOtherObjects(Decision before, Decision after, Copy copy) {
+        return copy.state().runs()
+                && copy.generation() == after.generation()
+                && !before.objectsOf(copy.component(), copy.cluster())
+                        .held()
+                        .equals(after.objectsOf(copy.component(), copy.cluster())
+                                .held());
+    }
+
+    private void checkStep(Copy old, Copy now, Decision after, boolean holdsOthers) {
         boolean exclusive = wishes.isExclusive(after);
         boolean restarts = exclusive && restarts(old, now);
         if (restarts) {
@@ -148,7 +169,7 @@ public final class CopyProtocol {
         } else if (!mayFollow(old, now)) {
             breach(Rule.Transition, after, now, "a copy went from " + old.state() + " to " + now.state());
         }
-        checkStamp(now, restarts || needsCommand(old, now) ? after.stamp() : old.stamp(), after);
+        checkStamp(now, restarts || holdsOthers || needsCommand(old, now) ? after.stamp() : old.stamp(), after);
         if (old.state() == Preparing && (now.state() == Serving || now.state() == Draining) && !goesOn(old, after)) {
             checkReported(old, CopyCondition.Available, after, "it was to serve");
         }
@@ -160,6 +181,8 @@ public final class CopyProtocol {
     private static boolean needsCommand(Copy old, Copy now) {
         return old.generation() != now.generation()
                 || old.replicas() != now.replicas()
+                || !old.suspended().equals(now.suspended())
+                || old.unannounced() != now.unannounced()
                 || !old.bindings().equals(now.bindings())
                 || old.state().runs() != now.state().runs();
     }

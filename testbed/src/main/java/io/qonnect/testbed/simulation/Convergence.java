@@ -1,6 +1,7 @@
 package io.qonnect.testbed.simulation;
 
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
@@ -121,13 +122,9 @@ final class Convergence {
             decision.kept().forEach(k -> known.add(k.component() + " in " + k.cluster()));
         }
         for (SimMember cluster : world.clusters.values()) {
-            for (ComponentKey key : cluster.objects.data) {
+            for (ComponentKey key : cluster.inventory.withData(app).stream().toList()) {
                 String place = key.component() + " in " + cluster.name;
-                expect(
-                        !key.application().equals(app) || known.contains(place),
-                        "nobody knows of the data of %s, %s",
-                        app,
-                        place);
+                expect(known.contains(place), "nobody knows of the data of %s, %s", app, place);
             }
         }
     }
@@ -167,6 +164,23 @@ final class Convergence {
         List<String> placed = decision.copies().stream().map(Copy::component).toList();
         expect(placed.equals(wanted), "copies of %s are of %s, not of %s", app, placed, wanted);
         decision.copies().forEach(copy -> copy(app, wish, decision, copy));
+        decision.copies()
+                .forEach(copy -> objects(app.component(copy.component()), wish, world.cluster(copy.cluster())));
+    }
+
+    /** Checks that a component has exactly the objects that it lists, and that its CronJob is active. */
+    private void objects(ComponentKey key, Wish wish, SimMember cluster) {
+        Set<String> listed = wish.wanted()
+                .flatMap(spec -> spec.component(key.component()))
+                .<Set<String>>map(ObjectIds::listedBy)
+                .orElse(Set.of());
+        Set<String> live = cluster.inventory.objectsOf(key).keySet();
+        expect(live.equals(listed), "%s has %s in %s, not %s", key, live, cluster.name, listed);
+        expect(
+                !listed.contains(SimCronJobs.ID) || cluster.cronJobs.isActive(key.application()),
+                "the CronJob of %s is suspended in %s",
+                key,
+                cluster.name);
     }
 
     /**

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -38,8 +37,8 @@ final class CopyRules implements CopyProtocol.Wishes {
     /** When a copy began to drain, and when a component got its present cluster. */
     private final Map<String, Instant> since = new HashMap<>();
 
-    /** The cluster in which a component with claims has served, by application and component name. */
-    private final Map<AppKey, Map<String, String>> homes = new HashMap<>();
+    /** The cluster in which the claim of an application has been used, whichever component lists it. */
+    private final Map<AppKey, String> homes = new HashMap<>();
 
     CopyRules(World world) {
         this.world = world;
@@ -147,29 +146,32 @@ final class CopyRules implements CopyProtocol.Wishes {
 
     /** Checks that a component with data stays in the cluster with that data, unless its wish excludes that cluster. */
     private void homes(AppKey app, Decision after) {
-        Map<String, String> known = homes.computeIfAbsent(app, a -> new TreeMap<>());
-        known.keySet()
-                .removeIf(component ->
-                        after.deleted() || !world.users.names(app.component(component), after.generation()));
-        known.forEach((component, home) -> Violation.unless(
-                !world.users.allows(app.component(component), home, after.generation())
-                        || after.choices().stream()
-                                .anyMatch(c -> c.component().equals(component)
-                                        && c.cluster().equals(home)),
-                Invariant.Data,
-                "%s of %s has another place at %s, or none, and its data is in %s",
-                component,
-                app,
-                after.stamp(),
-                home));
-        for (Choice choice : after.choices()) {
-            boolean serves = after.copies().stream()
-                    .anyMatch(c -> c.component().equals(choice.component())
-                            && c.cluster().equals(choice.cluster())
-                            && c.state() == CopyState.Serving);
-            if (serves && world.users.hasData(app.component(choice.component()))) {
-                known.put(choice.component(), choice.cluster());
-            }
+        String component = world.users.versions.lister(app, SimUsers.CLAIM, after.generation());
+        if (after.deleted() || component == null) {
+            homes.remove(app);
+            return;
+        }
+        String place = after.choices().stream()
+                .filter(c -> c.component().equals(component))
+                .map(Choice::cluster)
+                .findFirst()
+                .orElse("");
+        String home = homes.get(app);
+        if (home != null && world.users.allows(app.component(component), home, after.generation())) {
+            Violation.unless(
+                    home.equals(place),
+                    Invariant.Data,
+                    "%s of %s has another place at %s, or none, and its data is in %s",
+                    component,
+                    app,
+                    after.stamp(),
+                    home);
+        }
+        Copy copy = after.copy(component, place);
+        if (copy != null
+                && copy.state() == CopyState.Serving
+                && world.users.hasData(app.component(component), copy.generation())) {
+            homes.put(app, place);
         }
     }
 
@@ -188,7 +190,17 @@ final class CopyRules implements CopyProtocol.Wishes {
         }
         Matcher offer = OFFER.matcher(now.why().isEmpty() ? "" : String.join("\n", now.why()));
         boolean sameWish = before != null && before.generation() == after.generation();
-        if (before != null && old != null && sameWish && offer.find() && serves(before, old) && serves(after, old)) {
+        // a copy that failed goes on serving while it has the only instance of an object; its successor answers no
+        // offer
+        boolean failed = old != null
+                && after.failures().getOrDefault(now.component(), Map.of()).containsKey(old.cluster());
+        if (before != null
+                && old != null
+                && sameWish
+                && !failed
+                && offer.find()
+                && serves(before, old)
+                && serves(after, old)) {
             world.count("moved by an offer");
             double gain = world.checker.sheets.gain(after, now.component(), now.cluster(), old.cluster());
             Violation.unless(

@@ -69,7 +69,11 @@ public enum Fault {
     /** The watchdog of a connected cluster is down for up to 3.5 s, and its successor starts with empty memory. */
     WatchdogRestarted(0.3, true),
     /** The API write with which an agent starts an exclusive component arrives 0.5 to 20 s late. */
-    WriteLate(0.1, false);
+    WriteLate(0.1, false),
+    /** A cluster applies no links for 0.5 to 8 s, though it runs commands. */
+    LinksRefused(1.5, true),
+    /** New exports of a cluster have no endpoints for 0.5 to 8 s. */
+    ExportsLate(1.5, true);
 
     private final double most;
     private final boolean struck;

@@ -17,6 +17,7 @@ final class FaultInjector {
         this.engine = world.engine;
         this.faults = Arrays.stream(Fault.values())
                 .filter(f -> f.struck() && world.options.rate(f) > 0)
+                .filter(f -> world.linked || (f != Fault.LinksRefused && f != Fault.ExportsLate))
                 .toList();
         this.clusters = List.copyOf(world.clusters.values());
     }
@@ -71,6 +72,8 @@ final class FaultInjector {
             case AgentRestarted -> cluster.restartAgent();
             case AgentDeaf -> cluster.deafen(engine.span(RANDOM, 500, 6_000));
             case WatchdogRestarted -> cluster.restartWatchdog(engine.span(RANDOM, 0, 3_500));
+            case LinksRefused -> cluster.links.refuse(engine.span(RANDOM, 500, 8_000));
+            case ExportsLate -> cluster.links.delayExports(engine.span(RANDOM, 500, 8_000));
             case LeaseDropped -> world.etcd.lose();
             case LeadPaused -> lead.pause(engine.span(RANDOM, 100, 6_000));
             case LeaderPaused ->

@@ -37,5 +37,11 @@ public enum Invariant {
     /** A cluster counts as lost only because of its own silence. No new copy is placed on a silent cluster. */
     Silence,
     /** Within a generation, a component moves to a better cluster only for a sufficient gain and after its cooldown. */
-    Choosing
+    Choosing,
+    /** An object that every version lists is never deleted because it changed its component. */
+    Handover,
+    /** In a planned move, no run of a CronJob is doubled, skipped or cut short. */
+    Once,
+    /** A move ends only when the new way carries calls. An agent's silence never takes away the only endpoints. */
+    Calls
 }

@@ -35,6 +35,8 @@ final class InvariantChecker {
     final SheetRules sheets = new SheetRules();
     final ExclusiveRules exclusives = new ExclusiveRules();
     final LastCopyRules health;
+    final HandoverRules handovers;
+    final RunRules runs;
     private long effective;
 
     /** Number of effective decisions before each offset of the decision log. */
@@ -65,6 +67,8 @@ final class InvariantChecker {
         copies = new CopyRules(world);
         leads = new LeadRules(world);
         health = new LastCopyRules(world);
+        handovers = new HandoverRules(world);
+        runs = new RunRules(world);
     }
 
     /** Returns the decision that a lead builds on: its own last one in this term, or else the one in its fold. */
@@ -165,6 +169,8 @@ final class InvariantChecker {
         copies.effective(before.orElse(null), decision);
         sheets.effective(before.orElse(null), decision);
         BindingRules.effective(decision);
+        handovers.effective(decision);
+        runs.effective(before.orElse(null), decision);
         before.ifPresent(b -> noteRetirements(b, decision));
     }
 
@@ -174,7 +180,11 @@ final class InvariantChecker {
         }
         return decision.application() + " generation " + decision.generation() + (decision.deleted() ? " deleted" : "")
                 + decision.copies().stream()
-                        .map(c -> " " + c.component() + "@" + c.cluster() + "=" + c.state() + "/" + c.stamp())
+                        .map(c -> " " + c.component() + "@" + c.cluster() + "=" + c.state() + "/"
+                                + c.stamp().text() + (c.suspended().isEmpty() ? "" : " suspended")
+                                + decision.objectsOf(c.component(), c.cluster()).held().stream()
+                                        .map(id -> " holds " + id)
+                                        .collect(Collectors.joining()))
                         .collect(Collectors.joining())
                 + (decision.homes().isEmpty() ? "" : " data " + decision.homes())
                 + (decision.pending().isEmpty() ? "" : " pending " + decision.pending());

@@ -86,7 +86,9 @@ final class LastCopyRules {
                     key,
                     old.cluster());
         }
-        if (old.state() == CopyState.Preparing && now.state() == CopyState.Serving && !world.users.hasData(key)) {
+        if (old.state() == CopyState.Preparing
+                && now.state() == CopyState.Serving
+                && !world.users.hasData(key, old.generation())) {
             Violation.unless(
                     isWellFor(after.lead(), key, old, World.STEADY_FOR)
                             || before.copies().stream()
@@ -111,7 +113,7 @@ final class LastCopyRules {
     }
 
     /** Whether a copy certainly serves: its cluster is connected and has been undisturbed for a while. */
-    private boolean works(Decision after, ComponentKey key, Copy copy) {
+    boolean works(Decision after, ComponentKey key, Copy copy) {
         return (copy.state() == CopyState.Serving || copy.state() == CopyState.Draining)
                 && isWell(after.lead(), key, copy)
                 && world.leads.stream().anyMatch(l -> l.name.equals(after.lead()) && l.hears(copy.cluster()))

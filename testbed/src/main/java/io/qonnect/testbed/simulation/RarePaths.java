@@ -29,6 +29,9 @@ public final class RarePaths {
             "does not work there",
             "pending for want of room",
             "links sent",
+            "calls kept with a silent cluster",
+            "objects handed over",
+            "CronJob handed over",
             "event LogTrimmed",
             "event LogTrimFailed");
 

@@ -7,6 +7,7 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.score.Candidate;
 import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.testbed.history.CopyProtocol;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -110,6 +111,7 @@ final class SheetRules {
                 old);
         after.copies().stream()
                 .filter(c -> c.state() == CopyState.Preparing && (before == null || !ran(before, c)))
+                .filter(c -> before == null || !CopyProtocol.takesOver(before, after, c, CopyState::runs))
                 .forEach(c -> Violation.unless(
                         places.containsKey(c.component() + "@" + c.cluster()),
                         Invariant.S8,

@@ -6,6 +6,7 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.report.Report;
 import io.qonnect.routes.lead.Settings;
+import io.qonnect.testbed.history.CopyProtocol;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -203,8 +204,10 @@ final class SilenceRules {
      */
     void decides(Optional<Decision> before, Decision after, long now) {
         for (Copy copy : after.copies()) {
+            // a copy that takes over running objects brings nothing new to its cluster
             if (copy.state() != CopyState.Preparing
-                    || before.filter(b -> runs(b, copy)).isPresent()) {
+                    || before.filter(b -> runs(b, copy) || CopyProtocol.takesOver(b, after, copy, CopyState::runs))
+                            .isPresent()) {
                 continue;
             }
             ClusterView view = view(copy.cluster());

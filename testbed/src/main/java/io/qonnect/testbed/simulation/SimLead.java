@@ -14,6 +14,7 @@ import io.qonnect.routes.lead.LeadCore;
 import io.qonnect.routes.lead.Settings;
 import io.qonnect.routes.leadership.Leadership;
 import io.qonnect.routes.liveness.ClusterState;
+import io.qonnect.routes.output.LinkRecord;
 import io.qonnect.routes.output.OutgoingRecord;
 import java.time.Instant;
 import java.util.HashMap;
@@ -28,6 +29,7 @@ final class SimLead {
     private static final int BATCH = 40;
 
     private final World world;
+    private final CallRules calls;
     private final Engine engine;
     final String name;
     private final Settings settings;
@@ -58,6 +60,7 @@ final class SimLead {
 
     SimLead(World world, String name, Settings settings) {
         this.world = world;
+        this.calls = new CallRules(world);
         this.engine = world.engine;
         this.name = name;
         this.settings = settings;
@@ -97,6 +100,7 @@ final class SimLead {
         output.forget();
         world.checker.sheets.forget(name);
         world.checker.health.forget(name);
+        calls.forget();
         term = "";
         producer.forget();
         start();
@@ -223,6 +227,7 @@ final class SimLead {
             boolean old = offset < ends.getOrDefault(topic, 0);
             String cluster = topic.substring("reports.".length());
             world.checker.health.read(name, cluster, report.component());
+            calls.reads(cluster, report.links());
             silence.reads(cluster, report, old, engine.now());
             handle(new Input.ReportRead(cluster, report, old));
         } else if (value instanceof Decision decision) {
@@ -272,6 +277,9 @@ final class SimLead {
                 Optional<Decision> before = world.checker.before(decision, core.fold());
                 world.checker.health.decides(before, decision);
                 silence.decides(before, decision, engine.now());
+                before.ifPresent(last -> calls.decides(last, decision, this::hears));
+                world.checker.runs.decides(
+                        before, decision, cluster -> core.state(cluster).reachable());
                 world.checker.leads.decides(decision, lease.held(), core.fold(), catchUp.topics());
             } else {
                 LeadRules.begins(decision, core.fold());
@@ -348,5 +356,10 @@ final class SimLead {
     /** Checks a command or placement that is about to be sent. */
     void checkSend(OutgoingRecord outgoing, Stamp tail) {
         world.checker.leads.carries(outgoing, term, lease.held(), core.fold(), tail);
+    }
+
+    /** Checks links that are about to be sent. */
+    void checkSend(LinkRecord links) {
+        calls.sends(links, core.fold()::decision);
     }
 }

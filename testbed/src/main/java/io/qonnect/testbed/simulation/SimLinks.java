@@ -14,6 +14,7 @@ import io.qonnect.kb.report.LinkReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +29,14 @@ final class SimLinks {
     /** Links that were read and not yet applied. */
     private final Map<AppKey, Links> pending = new TreeMap<>();
 
+    private final Map<AppKey, Set<String>> exported = new TreeMap<>();
     private final Map<AppKey, LinkReport> reported = new TreeMap<>();
+
+    /** Until this time the agent cannot apply links. */
+    private long refusedUntil;
+
+    /** Until this time no further Service gets exported endpoints. */
+    private long exportsLateUntil;
 
     SimLinks(World world, SimMember cluster) {
         this.world = world;
@@ -40,9 +48,9 @@ final class SimLinks {
         return key.equals(Peers.KEY) || key.startsWith(Links.KEY);
     }
 
-    /** Returns the address of every pod in a cluster. */
-    private String address(String name) {
-        return "10." + (List.copyOf(world.clusters.keySet()).indexOf(name) + 1) + ".0.1";
+    /** Returns the address of every pod in the cluster. */
+    String address() {
+        return "10." + (List.copyOf(world.clusters.keySet()).indexOf(cluster.name) + 1) + ".0.1";
     }
 
     void agentStarts() {
@@ -53,6 +61,8 @@ final class SimLinks {
     void read(String key, byte @Nullable [] value) {
         if (key.startsWith(Links.KEY)) {
             AppKey app = AppKey.parse(key.substring(Links.KEY.length()));
+            world.engine.trace(
+                    () -> cluster.name + " reads " + (value == null ? "the end of the" : "new") + " links of " + app);
             pending.put(
                     app,
                     value == null
@@ -61,7 +71,27 @@ final class SimLinks {
         }
     }
 
+    /** Lets the API server refuse all links for the given time. */
+    void refuse(long nanos) {
+        refusedUntil = world.engine.now() + nanos;
+    }
+
+    /** Keeps exports without endpoints for the given time, like load balancers that wait for their addresses. */
+    void delayExports(long nanos) {
+        exportsLateUntil = world.engine.now() + nanos;
+        world.engine.after(
+                nanos, cluster.name + " exports", () -> applied.keySet().forEach(this::report));
+    }
+
+    void heal() {
+        refusedUntil = 0;
+        delayExports(0);
+    }
+
     void applyPending() {
+        if (world.engine.now() < refusedUntil) {
+            return;
+        }
         pending.forEach((app, links) -> {
             Stamp last = applied.getOrDefault(app, Links.none(app)).stamp();
             if (links.stamp().equals(Stamp.NONE) || !links.stamp().isBelow(last)) {
@@ -82,15 +112,22 @@ final class SimLinks {
         Map<String, ServiceEndpoints> exports = new TreeMap<>();
         for (JsonNode object : links.objects()) {
             String service = object.at("/metadata/labels").path(Links.EXPORT).asText();
-            if (!service.isEmpty() && cluster.serves(app.component(service))) {
+            boolean late = world.engine.now() < exportsLateUntil
+                    && !exported.getOrDefault(app, Set.of()).contains(service);
+            if (!service.isEmpty() && !late && cluster.inventory.serves(app, "Service/" + service)) {
                 exports.put(
                         service,
-                        new ServiceEndpoints(
-                                List.of(new Endpoint(address(cluster.name), Map.of("http", 9080))), List.of()));
+                        new ServiceEndpoints(List.of(new Endpoint(address(), Map.of("http", 9080))), List.of()));
             }
         }
+        exported.put(app, exports.keySet());
         LinkReport report = new LinkReport(app, links.routes(), exports, null);
         if (!report.equals(reported.put(app, report))) {
+            world.engine.trace(() -> cluster.name + " reports links of " + app + ": exports " + exports.keySet()
+                    + ", calls "
+                    + links.routes().stream()
+                            .map(route -> route.service() + "@" + route.cluster() + (route.empty() ? " empty" : ""))
+                            .toList());
             cluster.send(report);
         }
     }
@@ -107,18 +144,31 @@ final class SimLinks {
                             .noneMatch(copy -> copy.component().equals(provider.component()) && !copy.equals(provider))
                     && !provider.cluster().equals(cluster.name)
                     && provider.state() == CopyState.Serving;
-            List<String> addresses = links.objects().stream()
-                    .filter(object -> object.at("/metadata/labels")
-                            .path("kubernetes.io/service-name")
-                            .asText()
-                            .equals(provider.component()))
-                    .map(slice -> slice.at("/endpoints/0/addresses/0").asText())
-                    .toList();
-            if (remote && !addresses.equals(List.of(address(provider.cluster())))) {
-                differences.add("%s calls %s of %s at %s, not in %s"
-                        .formatted(cluster.name, provider.component(), app, addresses, provider.cluster()));
+            for (String service : world.users.versions.services(app, provider)) {
+                List<String> addresses = addresses(links, service);
+                if (remote
+                        && !addresses.equals(
+                                List.of(world.cluster(provider.cluster()).links.address()))) {
+                    differences.add("%s calls %s of %s at %s, not in %s"
+                            .formatted(cluster.name, service, app, addresses, provider.cluster()));
+                }
             }
         }
         return differences;
+    }
+
+    /** Returns the endpoints to which links send the calls of a Service. */
+    static List<String> addresses(Links links, String service) {
+        return links.objects().stream()
+                .filter(object -> object.at("/metadata/labels")
+                        .path("kubernetes.io/service-name")
+                        .asText()
+                        .equals(service))
+                .map(slice -> slice.at("/endpoints/0/addresses/0").asText())
+                .toList();
+    }
+
+    boolean hasPending() {
+        return !pending.isEmpty();
     }
 }

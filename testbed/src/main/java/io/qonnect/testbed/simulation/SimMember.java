@@ -49,6 +49,8 @@ final class SimMember {
 
     final SimObjects objects;
     final SimLinks links;
+    final SimInventory inventory;
+    final SimCronJobs cronJobs;
 
     SimMember(World world, ClusterProfile like) {
         this.world = world;
@@ -57,6 +59,8 @@ final class SimMember {
         this.node = new SimNode(like, ClusterFactory.allocatable(world, like));
         this.uplink = new Uplink(world, name, this::acknowledged);
         this.objects = new SimObjects(world, this);
+        this.inventory = new SimInventory(world, this);
+        this.cronJobs = new SimCronJobs(world, this);
         this.links = new SimLinks(world, this);
         this.exclusives = new SimExclusives(world, this);
         if (world.watched) {
@@ -74,6 +78,7 @@ final class SimMember {
         }
         uplink.clear();
         links.agentStarts();
+        cronJobs.agentStarts();
         engine.after(engine.span(name, 1, 50), name + " agent", () -> {
             nodeReport(mine);
             acted.keySet().forEach(k -> report(mine, k, null));
@@ -129,6 +134,7 @@ final class SimMember {
     /** Ends all faults of the cluster. */
     void heal() {
         uplink.heal();
+        links.heal();
         deafUntil = 0;
         if (!node.isReady()) {
             ready(true);
@@ -211,12 +217,16 @@ final class SimMember {
             report(mine, key, "StaleCommand");
             return;
         }
+        Optional<ComponentKey> scheduler = inventory.holder(key.application(), SimCronJobs.ID);
         engine.trace(() -> name + " acts: " + command.action() + " " + key + " at " + command.stamp());
         world.checker.acts(name, command);
         acted.put(key, command);
         if (command.action() == Command.Action.Run && world.users.isExclusive(key.application())) {
             exclusives.run(mine, command);
         } else if (last != null && last.stamp().equals(command.stamp())) {
+            if (command.action() == Command.Action.Run) {
+                inventory.run(command);
+            }
             report(mine, key, null);
         } else if (command.action() == Command.Action.Run) {
             objects.apply(command);
@@ -224,6 +234,10 @@ final class SimMember {
             exclusives.delete(key);
             objects.delete(command);
         }
+        // a component that has lost its CronJob to another one no longer reports it
+        scheduler
+                .filter(former -> !former.equals(key) && !inventory.has(former, SimCronJobs.ID))
+                .ifPresent(this::reportComponent);
     }
 
     /** Whether the agent is still the same process and knows no newer command of the component. */
@@ -258,8 +272,10 @@ final class SimMember {
         Stamp stamp = last.stamp();
         ComponentReport report =
                 new ComponentReport(key, stamp, last.generation(), condition, scheduled, 0, 1, reason, null);
-        boolean left = condition == CopyCondition.Gone && objects.data.contains(key);
+        boolean left = condition == CopyCondition.Gone
+                && inventory.withData(key.application()).filter(key::equals).isPresent();
         report = left ? report.keeping("data") : objects.pulls(key) ? report.withDeadlinePaused() : report;
+        report = world.scheduled ? report.withWork(cronJobs.work(last)) : report;
         uplink.send("component/" + key, Report.of(incarnation(), ++sequence, report));
         links.report(key.application());
     }
@@ -308,5 +324,10 @@ final class SimMember {
     /** Whether pods of the component serve there. */
     boolean serves(ComponentKey key) {
         return objects.serves(key);
+    }
+
+    /** Returns the offset in its command topic before which the agent has applied all links. */
+    int appliedUpTo() {
+        return links.hasPending() ? 0 : position;
     }
 }

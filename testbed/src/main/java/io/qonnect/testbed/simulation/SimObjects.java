@@ -1,16 +1,16 @@
 package io.qonnect.testbed.simulation;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.CopyCondition;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,9 +25,6 @@ final class SimObjects {
 
     /** Running workloads by component. */
     final Map<ComponentKey, Running> running = new TreeMap<>();
-
-    /** Components that have written data in this cluster, whether or not they still run. */
-    final Set<ComponentKey> data = new TreeSet<>();
 
     /** Number of created, changed and deleted workloads. */
     private long changes;
@@ -79,7 +76,9 @@ final class SimObjects {
     void apply(Command command) {
         ComponentKey key = command.component();
         Running old = running.get(key);
-        if (old != null && !old.stopping && old.command.objects().equals(command.objects()) && !old.failed) {
+        boolean inherits = cluster.inventory.run(command);
+        if (old != null && !old.stopping && rolledOut(old.command).equals(rolledOut(command)) && !old.failed) {
+            old.everAvailable |= inherits;
             old.command = command;
             old.clean = old.available ? command.stamp() : old.clean;
             cluster.reportComponent(key);
@@ -96,6 +95,7 @@ final class SimObjects {
         now.command = command;
         now.available = false;
         now.failed = false;
+        now.everAvailable |= inherits;
         now.pulls = false;
         now.scheduled &= now.bound.equals(request(now));
         running.put(key, now);
@@ -106,6 +106,13 @@ final class SimObjects {
             }
         });
         roll(key, command);
+    }
+
+    /** Returns the objects whose change replaces pods. That of a CronJob does not. */
+    private static List<JsonNode> rolledOut(Command command) {
+        return command.objects().stream()
+                .filter(object -> !object.path("kind").asText().equals("CronJob"))
+                .toList();
     }
 
     private Resources request(Running one) {
@@ -162,8 +169,8 @@ final class SimObjects {
                 now.clean = fails ? null : command.stamp();
                 now.everAvailable |= now.available;
                 now.downSince = -1;
-                if (now.available && world.users.hasData(key)) {
-                    data.add(key);
+                if (now.available) {
+                    cluster.inventory.available(command);
                 }
                 cluster.reportComponent(key);
                 if (now.available && way != null) {
@@ -236,8 +243,8 @@ final class SimObjects {
     void delete(Command command) {
         ComponentKey key = command.component();
         Running now = running.get(key);
+        cluster.inventory.stop(command);
         if (now == null) {
-            forget(command);
             cluster.reportComponent(key);
             return;
         }
@@ -245,13 +252,6 @@ final class SimObjects {
         world.checker.deletes(name, command, now.everAvailable && !now.stopping);
         now.command = command;
         end(key);
-    }
-
-    /** Deletes the data of a component when no wish names the component any more. */
-    private void forget(Command command) {
-        if (command.action() == Command.Action.Stop && command.forGood() && data.remove(command.component())) {
-            world.count("data deleted");
-        }
     }
 
     /** Stops the pods of a component within their grace period. */
@@ -269,7 +269,7 @@ final class SimObjects {
             }
             if (running.get(key) == now) {
                 running.remove(key);
-                forget(now.command);
+
                 cluster.reportComponent(key);
                 cluster.reportNode();
                 scheduleWaiting();

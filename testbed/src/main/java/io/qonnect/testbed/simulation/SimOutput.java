@@ -105,6 +105,9 @@ final class SimOutput {
                 links.failed(link);
             } else {
                 world.count("links sent");
+                lead.checkSend(link);
+                engine.trace(() -> name + " sends " + (link.value() == null ? "the end of " : "") + link.recordKey()
+                        + " to " + link.cluster());
                 send(link);
             }
         }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.Resources;
@@ -22,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Simulates users who publish, change and delete applications, and Intake, which accepts their specs. */
 final class SimUsers {
@@ -32,6 +34,14 @@ final class SimUsers {
 
     /** Name of the component that has claims in stateful applications. */
     static final String WITH_DATA = "details";
+
+    /** The claim of a stateful application. */
+    static final String CLAIM = "PersistentVolumeClaim/data";
+
+    /** Name of the component that has the CronJob, unless users regroup the application. */
+    private static final String WITH_CRON_JOB = "ratings";
+
+    final Versions versions = new Versions();
 
     private final World world;
     private final Engine engine;
@@ -44,6 +54,12 @@ final class SimUsers {
 
     /** Applications in which one component has claims. */
     private final Set<AppKey> stateful = new TreeSet<>();
+
+    /** Applications whose components are renamed, split and merged. */
+    private final Map<AppKey, Grouping> groupings = new TreeMap<>();
+
+    /** The CronJobs of the applications that have one. */
+    private final Map<AppKey, JsonNode> cronJobs = new TreeMap<>();
 
     private long generation;
 
@@ -59,6 +75,15 @@ final class SimUsers {
             if (world.stateful && engine.chance("stateful", 0.7)) {
                 stateful.add(app);
             }
+            if (world.regrouped && !isExclusive(app)) {
+                groupings.put(app, new Grouping(engine.random("grouping")));
+                if (engine.chance("grouping", 0.5)) {
+                    stateful.add(app);
+                }
+            }
+            if (world.scheduled && !isExclusive(app)) {
+                cronJobs.put(app, SimCronJobs.manifest(engine.chance("scheduled", 0.5)));
+            }
         }
     }
 
@@ -70,9 +95,19 @@ final class SimUsers {
         return exclusive.contains(app);
     }
 
-    /** Whether a component has claims, by every wish that names it. */
+    boolean isRegrouped(AppKey app) {
+        return groupings.containsKey(app);
+    }
+
+    /** Whether a component has claims in a generation. */
+    boolean hasData(ComponentKey key, long ofGeneration) {
+        return key.component().equals(versions.lister(key.application(), CLAIM, ofGeneration));
+    }
+
+    /** Whether a component has claims in the newest wish. */
     boolean hasData(ComponentKey key) {
-        return stateful.contains(key.application()) && key.component().equals(WITH_DATA);
+        return hasData(
+                key, Objects.requireNonNull(wishes.get(key.application())).generation());
     }
 
     /** Publishes or deletes an application and schedules the next operation, until the first phase ends. */
@@ -115,11 +150,19 @@ final class SimUsers {
         if (isExclusive(app)) {
             spec.exclusive();
         }
-        (world.linked ? Bookinfo.unconnected() : Bookinfo.components())
+        Grouping grouping = groupings.get(app);
+        List<ComponentSpec> parts = (world.linked || grouping != null ? Bookinfo.unconnected() : Bookinfo.components())
                 .stream()
                         .filter(c -> !c.name().equals("details") || engine.chance("users", 0.8))
-                        .forEach(c -> spec.component(versioned(withData(app, c), generation)));
-        publish(spec.wish(app, generation));
+                        .map(c -> versioned(withCronJob(app, withData(app, c)), generation))
+                        .toList();
+        publish(spec.components(grouping == null ? parts : grouping.next(parts)).wish(app, generation));
+    }
+
+    private ComponentSpec withCronJob(AppKey app, ComponentSpec component) {
+        JsonNode cronJob = component.name().equals(WITH_CRON_JOB) ? cronJobs.get(app) : null;
+        return component.withManifests(Stream.concat(component.manifests().stream(), Stream.ofNullable(cronJob))
+                .toList());
     }
 
     /** Returns the image tag of a generation. */
@@ -157,11 +200,14 @@ final class SimUsers {
      * Adds a claim to the component if it has data. During the fault phase the wish sometimes excludes a cluster, too.
      */
     private ComponentSpec withData(AppKey app, ComponentSpec component) {
-        if (!hasData(app.component(component.name()))) {
+        if (!stateful.contains(app) || !component.name().equals(WITH_DATA)) {
             return component;
         }
         List<JsonNode> objects = new ArrayList<>(component.manifests());
-        objects.add(Json.mapper().createObjectNode().put("kind", "PersistentVolumeClaim"));
+        ObjectNode claim =
+                Json.mapper().createObjectNode().put("apiVersion", "v1").put("kind", ObjectIds.kind(CLAIM));
+        claim.putObject("metadata").put("name", ObjectIds.name(CLAIM));
+        objects.add(claim);
         List<String> clusters = world.clusters.keySet().stream()
                 .filter(c -> component
                         .tiers()
@@ -242,6 +288,7 @@ final class SimUsers {
         engine.trace(() -> "wish " + wish.generation() + " of " + wish.application() + ": " + text(wish));
         wishes.put(wish.application(), wish);
         byGeneration.put(wish.generation(), wish);
+        versions.add(wish);
         world.log.append(SimLog.APPLICATIONS, wish.application().toString(), wish);
     }
 
@@ -249,6 +296,11 @@ final class SimUsers {
         return wish.wanted()
                 .map(spec -> spec.components().stream()
                         .map(c -> c.name()
+                                + c.manifests().stream()
+                                        .map(ObjectIds::of)
+                                        .filter(id -> id.startsWith("Service/"))
+                                        .map(ObjectIds::name)
+                                        .toList()
                                 + c.affinity().exclude().stream()
                                         .map(cluster -> " not in " + cluster)
                                         .collect(Collectors.joining()))

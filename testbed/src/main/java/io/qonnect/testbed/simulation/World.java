@@ -30,7 +30,7 @@ final class World {
     /** How long a copy must be Available without a break before it replaces a working one. */
     static final Duration STEADY_FOR = Duration.ofMillis(300);
 
-    private static final Duration START_DEADLINE = Duration.ofSeconds(3);
+    static final Duration START_DEADLINE = Duration.ofSeconds(3);
 
     /** Default least improvement of a spec, in percent. */
     static final double LEAST_IMPROVEMENT = 5;
@@ -63,6 +63,12 @@ final class World {
     /** Whether components call each other by name, over links between the clusters: in a quarter of the runs. */
     final boolean linked;
 
+    /** Whether users rename, split and merge components: in a third of the runs in which all clusters have room. */
+    final boolean regrouped;
+
+    /** Whether applications have a CronJob: in a quarter of the runs. */
+    final boolean scheduled;
+
     /** A cluster in which one component does not work; null = none. */
     final @Nullable BrokenCluster brokenCluster;
 
@@ -80,6 +86,8 @@ final class World {
         crowded = engine.chance("crowded", 0.25);
         stateful = engine.chance("stateful", 0.25);
         linked = engine.chance("linked", 0.25);
+        regrouped = !crowded && engine.chance("regrouped", 0.33);
+        scheduled = engine.chance("scheduled", 0.25);
         etcd = new SimEtcd(engine, settings("lead-1").leaseTtl().toNanos());
         checker = new InvariantChecker(this);
         strays = new Strays(this);
@@ -247,6 +255,10 @@ final class World {
         int read = Math.min(assess.position(topic), score.position(topic));
         for (SimLead lead : leads) {
             read = Math.min(read, lead.position(topic));
+        }
+        // an agent that misses the tombstone of links keeps them, so no cluster is away for longer than tombstones last
+        for (SimMember cluster : clusters.values()) {
+            read = topic.equals(SimLog.commands(cluster.name)) ? Math.min(read, cluster.appliedUpTo()) : read;
         }
         return read;
     }

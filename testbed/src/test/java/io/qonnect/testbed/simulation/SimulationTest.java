@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * --replay} shows its events.
  */
 class SimulationTest {
-    private static final int SEEDS = 30;
+    private static final int SEEDS = 32;
 
     /** Results by seed, shared by all tests. */
     private static final Map<Long, Outcome> RUNS = new TreeMap<>();

@@ -1,0 +1,176 @@
+package io.qonnect.testbed.simulation;
+
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.link.Links;
+import io.qonnect.kb.link.Route;
+import io.qonnect.kb.link.ServiceEndpoints;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.report.LinkReport;
+import io.qonnect.routes.output.LinkRecord;
+import io.qonnect.testbed.history.CopyProtocol;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks that one lead neither ends a move before the new way carries calls, nor takes the only endpoints away from
+ * callers. The rules go by the reports on links that this lead has read. Every component may call every Service.
+ */
+final class CallRules {
+    private final World world;
+    private final Map<AppKey, Map<String, LinkReport>> reports = new HashMap<>();
+
+    CallRules(World world) {
+        this.world = world;
+    }
+
+    /** Forgets all reports, because the lead was killed. */
+    void forget() {
+        reports.clear();
+    }
+
+    void reads(String cluster, @Nullable LinkReport report) {
+        if (report != null) {
+            reports.computeIfAbsent(report.application(), none -> new TreeMap<>())
+                    .put(cluster, report);
+        }
+    }
+
+    private LinkReport report(AppKey app, String cluster) {
+        return reports.getOrDefault(app, Map.of())
+                .getOrDefault(cluster, new LinkReport(app, List.of(), Map.of(), null));
+    }
+
+    private boolean exports(AppKey app, String cluster, String service) {
+        ServiceEndpoints endpoints = report(app, cluster).exports().get(service);
+        return endpoints != null && !endpoints.equals(ServiceEndpoints.NONE);
+    }
+
+    /** Checks a decision when the lead takes it. */
+    void decides(Decision before, Decision after, Predicate<String> heard) {
+        AppKey app = Objects.requireNonNull(after.application());
+        if (!world.linked || world.users.isExclusive(app) || before.generation() != after.generation()) {
+            return;
+        }
+        for (Copy old : before.copies()) {
+            Copy now = after.copy(old.component(), old.cluster());
+            if (now != null && old.state() == CopyState.Serving && now.state() == CopyState.Draining) {
+                checkCallers(app, old, after, heard);
+            } else if (now != null
+                    && old.state() == CopyState.Preparing
+                    && now.state() == CopyState.Serving
+                    && CopyProtocol.isChosen(after, now)
+                    && !now.claims()) {
+                before.copies().stream()
+                        .filter(other -> other.component().equals(old.component())
+                                && world.checker.health.works(after, app.component(other.component()), other))
+                        .forEach(replaced -> checkProviders(app, replaced, now, after));
+            }
+        }
+    }
+
+    /** Checks that no caller that stays where it is still sends its calls to a copy that begins to drain. */
+    private void checkCallers(AppKey app, Copy draining, Decision after, Predicate<String> heard) {
+        for (Copy caller : after.copies()) {
+            if (caller.state() == CopyState.Serving
+                    && CopyProtocol.isChosen(after, caller)
+                    && heard.test(caller.cluster())) {
+                Violation.unless(
+                        report(app, caller.cluster()).routes().stream()
+                                .filter(route -> world.users.versions.lister(
+                                                app, "Service/" + route.service(), after.generation())
+                                        != null)
+                                .noneMatch(route -> route.component().equals(draining.component())
+                                        && route.cluster().equals(draining.cluster())),
+                        Invariant.Calls,
+                        "%s lets %s of %s drain in %s, and %s still calls it there",
+                        after.stamp().text(),
+                        draining.component(),
+                        app,
+                        draining.cluster(),
+                        caller.cluster());
+            }
+        }
+    }
+
+    /** Checks that a copy which takes over reaches the Services of other components that the old copy reaches. */
+    private void checkProviders(AppKey app, Copy replaced, Copy successor, Decision after) {
+        for (Route had : report(app, replaced.cluster()).routes()) {
+            String provider = world.users.versions.lister(app, "Service/" + had.service(), after.generation());
+            if (provider != null
+                    && !provider.equals(successor.component())
+                    && exports(app, had.cluster(), had.service())) {
+                Violation.unless(
+                        report(app, successor.cluster()).routes().stream()
+                                .anyMatch(has -> has.service().equals(had.service()) && !has.empty()),
+                        Invariant.Calls,
+                        "%s lets %s of %s take over in %s, from where calls to %s fail",
+                        after.stamp().text(),
+                        successor.component(),
+                        app,
+                        successor.cluster(),
+                        had.service());
+            }
+        }
+    }
+
+    /** Checks that links keep the endpoints of a Stranded copy while no other copy has any. */
+    void sends(LinkRecord record, Function<AppKey, Optional<Decision>> decisions) {
+        byte[] value = record.value();
+        if (value == null || !record.recordKey().startsWith(Links.KEY)) {
+            return;
+        }
+        AppKey app = AppKey.parse(record.recordKey().substring(Links.KEY.length()));
+        List<Copy> running = decisions.apply(app).stream()
+                .flatMap(decision -> decision.copies().stream())
+                .filter(copy -> copy.state().runs())
+                .toList();
+        if (running.stream().noneMatch(copy -> copy.cluster().equals(record.cluster()))) {
+            return;
+        }
+        for (Copy stranded : running.stream()
+                .filter(copy -> copy.state() == CopyState.Stranded)
+                .toList()) {
+            for (String service : world.users.versions.services(app, stranded)) {
+                if (isOnlyProvider(app, service, stranded, running, record.cluster())) {
+                    world.count("calls kept with a silent cluster");
+                    Violation.unless(
+                            SimLinks.addresses(Json.tryRead(value, Links.class).orElseThrow(), service)
+                                    .contains(world.cluster(stranded.cluster())
+                                            .links
+                                            .address()),
+                            Invariant.Calls,
+                            "%s loses the only endpoints of %s of %s, which are in %s",
+                            record.cluster(),
+                            service,
+                            app,
+                            stranded.cluster());
+                }
+            }
+        }
+    }
+
+    /** A copy with claims has other data than its successor, so it gets no calls once it has one. */
+    private boolean isOnlyProvider(AppKey app, String service, Copy stranded, List<Copy> running, String caller) {
+        return !stranded.cluster().equals(caller)
+                && exports(app, stranded.cluster(), service)
+                && running.stream()
+                        .filter(copy -> !copy.equals(stranded))
+                        .noneMatch(copy ->
+                                (world.users.versions.services(app, copy).contains(service)
+                                                && (stranded.claims()
+                                                        || copy.claims()
+                                                        || copy.cluster().equals(caller)))
+                                        || (exports(app, copy.cluster(), service)
+                                                && !copy.cluster().equals(stranded.cluster())));
+    }
+}

@@ -1,0 +1,149 @@
+package io.qonnect.testbed.simulation;
+
+import io.qonnect.kb.command.Command;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.Stamp;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks that planned moves double, skip and cut no run of a CronJob. A failover does not wait for the old copy, so
+ * nothing is promised from the loss or failure of a copy until the CronJob has one serving copy again.
+ */
+final class RunRules {
+    private final World world;
+
+    /** The cluster that started a run, by application and scheduled time. */
+    private final Map<AppKey, NavigableMap<Long, String>> started = new HashMap<>();
+
+    /** Key: term/sequence. Decisions that were taken while a copy with the CronJob was in a Lost cluster. */
+    private final Set<String> withLostCopy = new HashSet<>();
+
+    /** Since when only planned moves have happened; an application is missing during a failover. */
+    private final Map<AppKey, Long> plannedSince = new HashMap<>();
+
+    /** When each effective decision was appended. */
+    private final Map<Stamp, Long> decidedAt = new HashMap<>();
+
+    RunRules(World world) {
+        this.world = world;
+    }
+
+    /** Notes a decision when a lead takes it. */
+    void decides(Optional<Decision> before, Decision after, Predicate<String> reachable) {
+        if (world.scheduled
+                && Stream.concat(before.stream(), Stream.of(after))
+                        .flatMap(this::holders)
+                        .anyMatch(copy -> !reachable.test(copy.cluster()))) {
+            withLostCopy.add(after.term() + "/" + after.seq());
+        }
+    }
+
+    /** Returns the copies that have the CronJob, or had it until they were retired. */
+    private Stream<Copy> holders(Decision decision) {
+        return decision.copies().stream()
+                .filter(copy -> decision.objectsOf(copy.component(), copy.cluster())
+                        .all()
+                        .contains(SimCronJobs.ID));
+    }
+
+    void effective(@Nullable Decision before, Decision after) {
+        AppKey app = Objects.requireNonNull(after.application());
+        decidedAt.put(after.stamp(), world.engine.now());
+        List<Copy> holders = holders(after).toList();
+        if (after.deleted()
+                || holders.isEmpty()
+                || withLostCopy.contains(after.term() + "/" + after.seq())
+                || (before != null && holders(before).anyMatch(old -> isGivenUp(old, after)))) {
+            plannedSince.remove(app);
+        } else if (holders.size() == 1
+                && holders.get(0).state() == CopyState.Serving
+                && holders.get(0).suspended().isEmpty()
+                && world.cluster(holders.get(0).cluster()).cronJobs.isActive(app)) {
+            plannedSince.putIfAbsent(app, world.engine.now());
+        }
+    }
+
+    /** Whether a copy is retired because it failed while it had the schedule, or did not confirm its suspension in time. */
+    private boolean isGivenUp(Copy old, Decision after) {
+        Copy now = after.copy(old.component(), old.cluster());
+        if (now == null || !old.state().runs() || now.state().runs()) {
+            return false;
+        }
+        boolean failed =
+                after.failures().getOrDefault(old.component(), Map.of()).containsKey(old.cluster());
+        long waited = world.engine.now() - decidedAt.getOrDefault(old.stamp(), 0L);
+        return old.suspended().isEmpty()
+                ? failed
+                : old.state() == CopyState.Draining && waited >= World.START_DEADLINE.toNanos();
+    }
+
+    private boolean isPromised(AppKey app, long run) {
+        return run > plannedSince.getOrDefault(app, Long.MAX_VALUE);
+    }
+
+    private NavigableMap<Long, String> runsOf(AppKey app) {
+        return started.computeIfAbsent(app, none -> new TreeMap<>());
+    }
+
+    void starts(AppKey app, String cluster, long run, boolean forbids) {
+        String other = runsOf(app).put(run, cluster);
+        if (isPromised(app, run)) {
+            Violation.unless(
+                    other == null,
+                    Invariant.Once,
+                    "%s starts the run %d of %s, which %s has started",
+                    cluster,
+                    run / SimCronJobs.PERIOD,
+                    app,
+                    String.valueOf(other));
+            world.clusters
+                    .values()
+                    .forEach(member -> Violation.unless(
+                            !forbids || !member.cronJobs.hasRun(app),
+                            Invariant.Once,
+                            "%s starts a run of %s beside one in %s, which its policy forbids",
+                            cluster,
+                            app,
+                            member.name));
+        }
+    }
+
+    /**
+     * Checks that a resumed CronJob passes over the newest due run only if that run has started. Kubernetes never makes up
+     * for earlier ones, so a hand-over that a fault delays for a whole period loses them.
+     */
+    void resumes(AppKey app, String cluster, long due, long lastRun) {
+        Violation.unless(
+                !isPromised(app, due) || due > lastRun || runsOf(app).containsKey(due),
+                Invariant.Once,
+                "%s skips the run %d of %s, which no cluster has started",
+                cluster,
+                due / SimCronJobs.PERIOD,
+                app);
+    }
+
+    void cuts(String cluster, Command command, long run) {
+        Violation.unless(
+                !isPromised(command.component().application(), run),
+                Invariant.Once,
+                "%s ends the run %d of %s at %s before it has finished",
+                cluster,
+                run / SimCronJobs.PERIOD,
+                command.component(),
+                command.stamp().text());
+    }
+}

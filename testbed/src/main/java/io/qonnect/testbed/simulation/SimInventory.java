@@ -1,0 +1,195 @@
+package io.qonnect.testbed.simulation;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.agent.inventory.AppInventory;
+import io.qonnect.agent.inventory.ComponentEntry;
+import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.reconcile.Dropped;
+import io.qonnect.agent.reconcile.ObjectHandover;
+import io.qonnect.agent.reconcile.Reconciler;
+import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.command.Command;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.ComponentKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The objects in one member cluster, and the component that has each. Which objects a command takes over, skips and drops
+ * is decided by the agent's production code; the writes to the API server are a model.
+ */
+final class SimInventory {
+    /** An object as the API server has it. */
+    static final class LiveObject {
+        /** Generation of the command that wrote the object last. */
+        long generation;
+
+        /** Whether pods of its part have been available. A claim then holds data. */
+        boolean used;
+
+        /** Whether it was in use while its copy was Serving, so that users rely on it. */
+        boolean reliedOn;
+    }
+
+    private final World world;
+    private final SimMember cluster;
+    private final Map<AppKey, AppInventory> inventories = new TreeMap<>();
+    private final Map<AppKey, Map<String, LiveObject>> objects = new TreeMap<>();
+
+    SimInventory(World world, SimMember cluster) {
+        this.world = world;
+        this.cluster = cluster;
+    }
+
+    /** Executes a command that runs a component. Returns whether the component has taken over pods that serve. */
+    boolean run(Command wanted) {
+        ComponentKey key = wanted.component();
+        AppKey app = key.application();
+        Command command = ObjectHandover.effective(wanted, of(app));
+        List<ObjectRef> listed = Reconciler.refs(command);
+        boolean inherits = listed.stream()
+                .map(ObjectRef::id)
+                .anyMatch(id -> !ObjectIds.isShareable(id) && !has(key, id) && serves(app, id));
+        if (inherits) {
+            world.count("objects handed over");
+        }
+        ComponentEntry entry = record(command, listed);
+        for (JsonNode manifest : command.objects()) {
+            String id = ObjectIds.of(manifest);
+            live(app).computeIfAbsent(id, none -> new LiveObject()).generation = command.generation();
+            if (id.equals(SimCronJobs.ID)) {
+                cluster.cronJobs.apply(app, manifest);
+            }
+        }
+        remove(command, Dropped.of(command, entry));
+        return inherits;
+    }
+
+    /** Executes a command that stops a component. Claims with data stay unless the component stops for good. */
+    void stop(Command command) {
+        Map<String, LiveObject> live = live(command.component().application());
+        remove(
+                command,
+                record(command, List.of()).objects().stream()
+                        .filter(ref -> command.forGood() || !holdsData(ref.id(), live.get(ref.id())))
+                        .toList());
+    }
+
+    private static boolean holdsData(String id, @Nullable LiveObject object) {
+        return ObjectIds.isClaim(id) && object != null && object.used;
+    }
+
+    /** Records a command before it is executed, and takes its objects from the other components. */
+    private ComponentEntry record(Command command, List<ObjectRef> listed) {
+        AppKey app = command.component().application();
+        ComponentEntry before = of(app).components().get(command.component().component());
+        List<ObjectRef> mayExist = new ArrayList<>(listed);
+        List<ObjectRef> givenUp = new ArrayList<>();
+        if (before != null) {
+            mayExist.addAll(before.objects());
+            before.givenUp().stream().filter(ref -> !listed.contains(ref)).forEach(givenUp::add);
+        }
+        ComponentEntry entry = new ComponentEntry(
+                command.stamp(),
+                command.generation(),
+                command.action(),
+                mayExist,
+                null,
+                Map.of(),
+                Set.of(),
+                givenUp,
+                false);
+        store(app, ObjectHandover.take(command, entry, of(app)));
+        return entry;
+    }
+
+    private void remove(Command command, List<ObjectRef> refs) {
+        ComponentKey key = command.component();
+        AppKey app = key.application();
+        for (ObjectRef ref : refs) {
+            LiveObject gone = ObjectHandover.isUsedByAnother(ref, key, of(app))
+                    ? null
+                    : live(app).remove(ref.id());
+            if (gone != null) {
+                world.engine.trace(() -> cluster.name + " deletes " + ref.id() + " of " + key);
+                world.checker.handovers.deletes(cluster.name, command, ref.id(), gone);
+                if (holdsData(ref.id(), gone)) {
+                    world.count("data deleted");
+                } else if (ref.id().equals(SimCronJobs.ID)) {
+                    cluster.cronJobs.delete(command);
+                }
+            }
+        }
+        Map<String, ComponentEntry> entries = new TreeMap<>(of(app).components());
+        entries.computeIfPresent(
+                key.component(),
+                (name, entry) -> entry.withObjects(entry.objects().stream()
+                        .filter(ref -> !refs.contains(ref))
+                        .toList()));
+        store(app, entries);
+    }
+
+    private void store(AppKey app, Map<String, ComponentEntry> entries) {
+        inventories.put(app, new AppInventory(app, null, false, entries, null));
+    }
+
+    private AppInventory of(AppKey app) {
+        return inventories.computeIfAbsent(app, AppInventory::none);
+    }
+
+    private Map<String, LiveObject> live(AppKey app) {
+        return objects.computeIfAbsent(app, none -> new TreeMap<>());
+    }
+
+    /** Returns the objects that a component has. */
+    Map<String, LiveObject> objectsOf(ComponentKey key) {
+        ComponentEntry entry = of(key.application()).components().get(key.component());
+        Map<String, LiveObject> own = new TreeMap<>();
+        for (ObjectRef ref : entry == null ? List.<ObjectRef>of() : entry.objects()) {
+            own.compute(ref.id(), (id, none) -> live(key.application()).get(id));
+        }
+        return own;
+    }
+
+    boolean has(ComponentKey key, String id) {
+        return objectsOf(key).containsKey(id);
+    }
+
+    /** Returns the component that has an object. */
+    Optional<ComponentKey> holder(AppKey app, String id) {
+        return of(app).components().keySet().stream()
+                .map(app::component)
+                .filter(key -> has(key, id))
+                .findFirst();
+    }
+
+    /** Notes that the pods of a command have become available. */
+    void available(Command command) {
+        Map<String, LiveObject> own = objectsOf(command.component());
+        command.objects().stream()
+                .map(ObjectIds::of)
+                .filter(own::containsKey)
+                .forEach(id -> Objects.requireNonNull(own.get(id)).used = true);
+    }
+
+    /** Whether an object exists, and the pods of its part serve. */
+    boolean serves(AppKey app, String id) {
+        LiveObject object = live(app).get(id);
+        return object != null
+                && object.used
+                && holder(app, id).filter(cluster::serves).isPresent();
+    }
+
+    /** Returns the component that has the data of an application here, whether or not it runs. */
+    Optional<ComponentKey> withData(AppKey app) {
+        return holdsData(SimUsers.CLAIM, live(app).get(SimUsers.CLAIM))
+                ? holder(app, SimUsers.CLAIM)
+                : Optional.empty();
+    }
+}
