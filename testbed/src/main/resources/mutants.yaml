@@ -226,9 +226,9 @@
 - name: drains-while-called
   breaks: 'an old copy drains while a cluster still sends calls to it'
   patches:
-    - source: io/qonnect/routes/copies/NewWayRule.java
-      find: 'if (routes.isEmpty()) {'
-      put: 'if (routes != null) {'
+    - source: io/qonnect/routes/copies/SuccessionRule.java
+      find: 'uses.addAll(calledFrom.computeIfAbsent(consumer.cluster, this::calledFrom));'
+      put: ''
 
 - name: silence-ends-calls
   breaks: 'callers lose the only endpoints because their agent is silent'
