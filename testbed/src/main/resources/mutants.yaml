@@ -173,7 +173,7 @@
 - name: donor-goes-at-once
   breaks: 'a copy is retired while another component still waits for its objects'
   patches:
-    - source: io/qonnect/routes/copies/HandoverRule.java
+    - source: io/qonnect/routes/copies/HandoverProgress.java
       find: 'return !draft.input.facts().forgotten(donor.cluster)'
       put: 'return donor.cluster.isEmpty()'
 

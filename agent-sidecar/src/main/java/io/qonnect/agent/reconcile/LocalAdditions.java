@@ -8,6 +8,7 @@ import io.qonnect.kb.command.Command;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +18,16 @@ import org.jspecify.annotations.Nullable;
 final class LocalAdditions {
     private LocalAdditions() {}
 
-    /** @param before the component's inventory entry; null = it has none */
-    static Command complete(Command command, @Nullable ComponentEntry before, MemberApi api, ObjectLabels marks)
+    /**
+     * @param before the component's inventory entry; null = it has none
+     * @param read receives the ConfigMaps and Secrets that were read, so that they need not be read again
+     */
+    static Command complete(
+            Command command,
+            @Nullable ComponentEntry before,
+            MemberApi api,
+            ObjectLabels marks,
+            Map<ObjectRef, Optional<JsonNode>> read)
             throws ApiFailure {
         List<ObjectRef> concerned = command.objects().stream()
                 .filter(object ->
@@ -30,7 +39,11 @@ final class LocalAdditions {
         }
         Map<ObjectRef, JsonNode> live = new HashMap<>();
         for (ObjectRef ref : concerned) {
-            api.find(ref).ifPresent(there -> live.put(ref, there));
+            Optional<JsonNode> found = api.find(ref);
+            found.ifPresent(there -> live.put(ref, there));
+            if (ConfigRevisions.isConfiguration(ref)) {
+                read.put(ref, found);
+            }
         }
         List<JsonNode> objects =
                 command.objects().stream().<JsonNode>map(JsonNode::deepCopy).toList();

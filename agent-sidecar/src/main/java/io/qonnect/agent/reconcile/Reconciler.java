@@ -98,14 +98,16 @@ public final class Reconciler {
                         Phase.Blocked, known, "NamespaceNotAllowed", ApplicationNamespaces.closedText(namespace));
             }
             boolean namespaceMissing = standing == Standing.Missing;
+            Map<ObjectRef, Optional<JsonNode>> read = new TreeMap<>();
             Command effective = ObjectHandover.effective(command, known);
             if (command.action() == Command.Action.Run) {
-                effective = LocalAdditions.complete(effective, before, api, marks);
+                effective = LocalAdditions.complete(effective, before, api, marks, read);
             }
             Written written = notes.writeAhead(effective, known, before, namespaceMissing);
             current = written.inventory();
+            read.putAll(written.read());
             return command.action() == Command.Action.Run
-                    ? run(effective, written, namespaceMissing, alone)
+                    ? run(effective, new Written(current, read), namespaceMissing, alone)
                     : stop(command, current);
         } catch (ApiFailure | RuntimeException failure) {
             return failed(ApiFailure.of(failure), current, command);

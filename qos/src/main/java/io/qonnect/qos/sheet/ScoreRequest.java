@@ -33,11 +33,13 @@ public record ScoreRequest(
 
     /**
      * Returns the clusters that the sheet must list for a component. One that has no copy may take over the objects of
-     * another component, so the lead needs to know whether their clusters are allowed.
+     * another component, so the lead needs to know whether their clusters are allowed. A smaller federation has all its candidates listed anyway.
      */
     Set<String> listedFor(String component) {
         Set<String> own = presentOf(component);
-        return own.isEmpty() ? present.values().stream().flatMap(Set::stream).collect(Collectors.toSet()) : own;
+        return own.isEmpty() && profiles.size() > SheetListing.CANDIDATES
+                ? present.values().stream().flatMap(Set::stream).collect(Collectors.toSet())
+                : own;
     }
 
     Set<String> fullOf(String component) {

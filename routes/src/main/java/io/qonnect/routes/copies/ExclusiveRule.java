@@ -32,7 +32,7 @@ final class ExclusiveRule {
             String target = draft.target(component.name());
             retire(draft, component.name(), target);
             if (target != null && !draft.pending.containsKey(component.name())) {
-                HandoverRule.donorsOfWorkloads(draft, component.name(), target).stream()
+                HandoverProgress.donorsOfWorkloads(draft, component.name(), target).stream()
                         .filter(donor -> donor.state.runs())
                         .forEach(donor -> donor.become(
                                 CopyState.Retired,
@@ -43,7 +43,7 @@ final class ExclusiveRule {
         for (ComponentSpec component : draft.input.spec().components()) {
             String target = draft.target(component.name());
             if (target != null
-                    && HandoverRule.donorsOfWorkloads(draft, component.name(), target).stream()
+                    && HandoverProgress.donorsOfWorkloads(draft, component.name(), target).stream()
                             .noneMatch(donor -> mayRun(draft, donor))) {
                 start(draft, component, target);
             }

@@ -38,7 +38,7 @@ final class RetirementRule {
         for (CopyDraft copy : draft.all()) {
             if (draft.input.spec().component(copy.component).isEmpty()
                     && !copy.is(CopyState.Retired)
-                    && !HandoverRule.isNeeded(draft, copy)) {
+                    && !HandoverProgress.isNeeded(draft, copy)) {
                 String why = "the wish does not name " + copy.component + " any more";
                 retire(copy, !draft.objects.hasWantedClaims(draft.objects.of(copy)), why);
                 draft.addCause(Cause.WishChanged, why);
