@@ -1,4 +1,4 @@
-{{- /* What `./qonnect rbac --custom-resources` adds. */}}
+{{- /* What `./qonnect rbac --custom-resources PLURAL.GROUP` adds. */}}
 {{- if and .Values.rbac.create .Values.rbac.customResources }}
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

@@ -20,7 +20,7 @@ final class KubectlHints {
             new Habit("get (ev|events?)\\b.*", "events"),
             new Habit("get (all|po|pods?|deploy|deployments?)\\b.*", "get components"),
             new Habit("(get|describe) (no|nodes?)\\b.*", "get clusters"),
-            new Habit("drain .*--(ignore-|delete-|force|grace-|disable-|pod-|skip-).*", "drain NAME --wait"),
+            new Habit("drain .*--(ignore-|delete-|grace-|disable-|pod-|skip-).*", "drain NAME --wait"),
             new Habit("delete clusters?\\b.*", "remove NAME"),
             new Habit("delete (.* )?(-f|--filename).*", "delete app NAME"));
 

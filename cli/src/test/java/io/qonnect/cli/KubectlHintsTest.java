@@ -27,7 +27,7 @@ class KubectlHintsTest {
         "delete cluster fog-1, remove NAME",
         "delete -f app.yaml, delete app NAME",
         "drain fog-1 --ignore-daemonsets --delete-emptydir-data, drain NAME --wait",
-        "drain fog-1 --force, drain NAME --wait",
+        "drain fog-1 --grace-period=5, drain NAME --wait",
     })
     void suggestsTheMatchingCommand(String tried, String here) {
         assertThat(run(tried)).isEqualTo(ExitCode.USAGE);
