@@ -57,13 +57,13 @@ final class HandoverProgress {
         return draft.reachable(donor)
                 && draft.objects.passedOn(entry).stream()
                         .anyMatch(id -> draft.objects.takers(donor.component, id).stream()
-                                .map(taker -> copyWith(draft, taker, donor.cluster, id))
+                                .map(taker -> newestCopy(draft, taker, donor.cluster))
                                 .anyMatch(copy -> copy != null && !hasBegun(draft, copy)));
     }
 
     static boolean isTaken(DecisionDraft draft, CopyObjects donor, String id) {
         return draft.objects.takers(donor.component(), id).stream()
-                .map(taker -> copyWith(draft, taker, donor.cluster(), id))
+                .map(taker -> newestCopy(draft, taker, donor.cluster()))
                 .anyMatch(copy -> copy != null && draft.confirmed(copy));
     }
 
@@ -78,7 +78,7 @@ final class HandoverProgress {
      * Available: its remaining pods may hold a volume that the taker's pods need.
      */
     private static boolean awaits(DecisionDraft draft, CopyObjects donor, String taker, String id) {
-        CopyDraft beside = copyWith(draft, taker, donor.cluster(), id);
+        CopyDraft beside = newestCopy(draft, taker, donor.cluster());
         if (beside != null) {
             return !(donor.all().stream().anyMatch(ObjectIds::isClaim) && hasBegun(draft, beside));
         }
@@ -88,14 +88,14 @@ final class HandoverProgress {
         if (new ScheduleRule(draft).isFinishing(draft.copy(donor.component(), donor.cluster()), id)) {
             return true;
         }
-        return !draft.isDone(taker) && (!servesElsewhere(draft, taker, id) || isCalled(draft, donor, id));
+        return !draft.isDone(taker) && (!servesElsewhere(draft, taker) || isCalled(draft, donor, id));
     }
 
-    private static boolean servesElsewhere(DecisionDraft draft, String taker, String id) {
+    private static boolean servesElsewhere(DecisionDraft draft, String taker) {
         long steady = draft.input.limits().steadyFor() + draft.input.limits().drainGrace();
         return draft.copiesOf(taker).stream()
                 .anyMatch(copy -> copy.is(CopyState.Serving)
-                        && draft.objects.of(copy).listed().contains(id)
+                        && HandoverRule.isOfNewestWish(draft, copy)
                         && draft.hasLasted(copy, steady));
     }
 
@@ -110,14 +110,13 @@ final class HandoverProgress {
                                 && route.cluster().equals(donor.cluster()));
     }
 
-    /** Returns the running copy of a component in a cluster, if its generation lists the object; else null. */
-    private static @Nullable CopyDraft copyWith(DecisionDraft draft, String component, String cluster, String id) {
+    /**
+     * Returns the copy of a component in a cluster if it runs the newest wish; else null. An older generation may list an
+     * object that another component has taken since.
+     */
+    private static @Nullable CopyDraft newestCopy(DecisionDraft draft, String component, String cluster) {
         CopyDraft copy = draft.copy(component, cluster);
-        boolean lists = copy != null
-                && copy.state.runs()
-                && (HandoverRule.isOfNewestWish(draft, copy)
-                        || draft.objects.of(copy).listed().contains(id));
-        return lists ? copy : null;
+        return copy != null && HandoverRule.isOfNewestWish(draft, copy) ? copy : null;
     }
 
     /** Whether the agent has begun with a copy's command. An older agent takes nothing over, and says AlreadyExists. */

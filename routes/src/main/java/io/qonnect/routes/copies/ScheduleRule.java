@@ -91,7 +91,7 @@ final class ScheduleRule {
                 .allMatch(other -> cronJob.isQuietIn(other) && !forbids(cronJob, other));
         if (!free) {
             keeper.suspend(cronJob.name);
-        } else if (suspended) {
+        } else if (suspended || !former.isEmpty()) {
             keeper.resume(cronJob.name, cronJob.lastRun(keeper));
             draft.addCause(Cause.CopyReported, "CronJob " + cronJob.name + " continues in " + keeper.cluster);
         }

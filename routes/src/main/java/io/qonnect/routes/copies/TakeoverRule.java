@@ -13,7 +13,7 @@ final class TakeoverRule {
     private TakeoverRule() {}
 
     static boolean isDue(DecisionDraft draft, CopyDraft copy) {
-        boolean needed = draft.copiesOf(copy.component).stream().noneMatch(c -> c != copy && works(draft, c));
+        boolean needed = isAlone(draft, copy);
         boolean lasted = draft.isTarget(copy)
                 && draft.hasLasted(copy, draft.input.limits().steadyFor());
         return needed || (lasted && EntryRule.mayTakeOver(draft, copy) && NewWayRule.mayTakeOver(draft, copy));
@@ -27,8 +27,7 @@ final class TakeoverRule {
         if (!answers(draft, copy)) {
             return false;
         }
-        boolean alone = draft.copiesOf(copy.component).stream().noneMatch(c -> c != copy && works(draft, c));
-        return alone
+        return isAlone(draft, copy)
                 || draft.all().stream()
                         .anyMatch(c -> c.is(CopyState.Serving) && DeadlineRule.boundTo(c, copy) && answers(draft, c));
     }
@@ -62,9 +61,20 @@ final class TakeoverRule {
      * stamp that is not reported yet. A new leader trusts an old report until a newer one arrives.
      */
     static boolean works(DecisionDraft draft, CopyDraft copy) {
+        return ClaimRule.hasData(draft, copy) && worksWithAnyData(draft, copy);
+    }
+
+    /** Whether no other copy works. One that lacks the component's data counts, if this copy lacks the data too. */
+    private static boolean isAlone(DecisionDraft draft, CopyDraft copy) {
+        boolean hasData = ClaimRule.hasData(draft, copy);
+        return draft.copiesOf(copy.component).stream()
+                .noneMatch(other -> other != copy && (hasData ? works(draft, other) : worksWithAnyData(draft, other)));
+    }
+
+    private static boolean worksWithAnyData(DecisionDraft draft, CopyDraft copy) {
         Copy before = copy.before;
         boolean serves = copy.is(CopyState.Serving) || copy.is(CopyState.Draining);
-        if (before == null || copy.changed() || !serves || !draft.heard(copy) || !ClaimRule.hasData(draft, copy)) {
+        if (before == null || copy.changed() || !serves || !draft.heard(copy)) {
             return false;
         }
         ObservedCopy seen = draft.input.seen(before);

@@ -106,7 +106,7 @@ public final class CopyProtocol {
             }
             Copy old = EffectiveLog.copy(before, copy.component(), copy.cluster());
             if (old != null) {
-                checkStep(old, copy, after, before != null && holdsOtherObjects(before, after, copy));
+                checkStep(old, copy, Objects.requireNonNull(before), after);
             } else if (before != null || after.kind() != Decision.Kind.Refresh) { // a refresh begins a trimmed log
                 checkNew(before, copy, after);
             }
@@ -161,7 +161,8 @@ public final class CopyProtocol {
                                 .held());
     }
 
-    private void checkStep(Copy old, Copy now, Decision after, boolean holdsOthers) {
+    private void checkStep(Copy old, Copy now, Decision before, Decision after) {
+        boolean holdsOthers = holdsOtherObjects(before, after, now);
         boolean exclusive = wishes.isExclusive(after);
         boolean restarts = exclusive && restarts(old, now);
         if (restarts) {
@@ -174,7 +175,7 @@ public final class CopyProtocol {
             checkReported(old, CopyCondition.Available, after, "it was to serve");
         }
         if (!exclusive && losesItsCallers(old, now) && wishes.wants(after, old.component())) {
-            checkSuccessor(old, now, after);
+            checkSuccessor(old, now, before, after);
         }
     }
 
@@ -226,7 +227,7 @@ public final class CopyProtocol {
     }
 
     /** A copy that is retired without draining has failed, so any other serving copy will do. */
-    private void checkSuccessor(Copy old, Copy now, Decision after) {
+    private void checkSuccessor(Copy old, Copy now, Decision before, Decision after) {
         List<Copy> serving = after.copies().stream()
                 .filter(c -> c.component().equals(old.component()) && c.state() == Serving)
                 .toList();
@@ -234,9 +235,21 @@ public final class CopyProtocol {
             breach(Rule.Succession, after, old, "a copy goes that is wanted, and no other serves");
         } else if (old.state() == Serving
                 && now.state() == Draining
-                && serving.stream().noneMatch(c -> isReported(c, CopyCondition.Available, after))) {
+                && serving.stream()
+                        .noneMatch(c -> isReported(withItsPods(before, c), CopyCondition.Available, after))) {
             breach(Rule.Succession, after, old, "a copy drains before its successor is Available at its newest stamp");
         }
+    }
+
+    /** Returns a copy as it was before, if its new stamp only resumes a CronJob or holds other objects: its pods stay. */
+    private static Copy withItsPods(Decision before, Copy now) {
+        Copy old = before.copy(now.component(), now.cluster());
+        boolean same = old != null
+                && old.state().runs()
+                && old.generation() == now.generation()
+                && old.replicas() == now.replicas()
+                && old.bindings().equals(now.bindings());
+        return old != null && same ? old : now;
     }
 
     private void checkStamp(Copy copy, Stamp right, Decision after) {
