@@ -141,7 +141,8 @@ final class CallRules {
                 .filter(copy -> copy.state() == CopyState.Stranded)
                 .toList()) {
             for (String service : world.users.versions.services(app, stranded)) {
-                if (isOnlyProvider(app, service, stranded, running, record.cluster())) {
+                if (isOnlyProvider(app, service, stranded, running, record.cluster())
+                        && !isRetiredWithHeir(app, service, stranded, decisions)) {
                     world.count("calls kept with a silent cluster");
                     Violation.unless(
                             SimLinks.addresses(Json.tryRead(value, Links.class).orElseThrow(), service)
@@ -157,6 +158,17 @@ final class CallRules {
                 }
             }
         }
+    }
+
+    /** Whether the pods have passed to a newer copy in the same cluster, which is retired because its successor serves. */
+    private boolean isRetiredWithHeir(
+            AppKey app, String service, Copy donor, Function<AppKey, Optional<Decision>> decisions) {
+        return decisions.apply(app).stream()
+                .flatMap(decision -> decision.copies().stream())
+                .anyMatch(heir -> heir.cluster().equals(donor.cluster())
+                        && heir.generation() > donor.generation()
+                        && !heir.state().runs()
+                        && world.users.versions.services(app, heir).contains(service));
     }
 
     /** A copy with claims has other data than its successor, so it gets no calls once it has one. */
