@@ -7,11 +7,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.it.testbed.NeedsTools;
 import io.qonnect.kb.access.kafka.KafkaAccess;
 import io.qonnect.kb.topic.Topics;
+import io.qonnect.kb.topic.kafka.GroupBacklog;
 import io.qonnect.testbed.Progress;
 import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.federation.Federation;
 import io.qonnect.testbed.federation.PaperCluster;
-import io.qonnect.testbed.federation.ProductProcess;
 import io.qonnect.testbed.kafka.Broker;
 import io.qonnect.testbed.kafka.KnowledgeBase;
 import java.nio.file.Files;
@@ -19,11 +19,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,14 +66,23 @@ class ReleasedTopicsIT {
                         assertThat(operator.get("components")).containsExactlyElementsOf(release.shown("components")));
 
                 operator.run("adopt-etcd", "qonnect", "--etcd", federation.etcdEndpoints());
-                Stream.of("streams-1", "lead-1")
-                        .map(name -> federation.startSuccessor(name, Distribution.find(), Map.of()))
-                        .toList()
-                        .forEach(ProductProcess::awaitReady);
+                // A dump has no state of Streams, which therefore replays every earlier value; the lead must not see
+                // those.
+                federation
+                        .startSuccessor("streams-1", Distribution.find(), Map.of())
+                        .awaitReady();
+                try (Admin admin = Admin.create(broker.access().client(Map.of()))) {
+                    awaitReadToPresentEnd(admin, Topics.ASSESS_GROUP, members);
+                    awaitReadToPresentEnd(admin, Topics.SCORE_GROUP, Topics.APPLICATION_PARTITIONS);
+                }
+                federation
+                        .startSuccessor("lead-1", Distribution.find(), Map.of())
+                        .awaitReady();
                 Path file = Files.writeString(folder.resolve("new.yaml"), Operator.application("zz-new"));
                 operator.run("publish", "-f", file.toString(), "--wait", "--timeout", "3m");
 
                 assertThat(summaries(operator.get("components")))
+                        .as(() -> "components after these events:\n" + operator.run("events"))
                         .filteredOn(summary -> !summary.contains("zz-new"))
                         .containsExactlyElementsOf(summaries(release.shown("components")));
                 assertThat(operator.get("clusters"))
@@ -81,6 +93,16 @@ class ReleasedTopicsIT {
                                         .toList());
             }
         }
+    }
+
+    /** Waits until a group reads at least that many partitions, and has read all that they hold by then. */
+    private static void awaitReadToPresentEnd(Admin admin, String group, int partitions)
+            throws ExecutionException, InterruptedException {
+        eventually(() -> assertThat(GroupBacklog.read(admin, group)).hasSizeGreaterThanOrEqualTo(partitions));
+        Map<TopicPartition, Long> ends = GroupBacklog.read(admin, group).stream()
+                .collect(Collectors.toMap(GroupBacklog::partition, backlog -> backlog.next() + backlog.waiting()));
+        eventually(() -> assertThat(GroupBacklog.read(admin, group))
+                .allMatch(backlog -> backlog.next() >= ends.getOrDefault(backlog.partition(), 0L)));
     }
 
     /** Returns each component with its state and copies, whose stamps change with every new command. */

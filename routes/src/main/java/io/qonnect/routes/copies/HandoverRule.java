@@ -98,14 +98,18 @@ final class HandoverRule {
         boolean lostAtStart = before.state() == CopyState.Preparing
                 && !draft.reachable(copy)
                 && draft.objects.of(copy).inherited().isEmpty();
+        String retired = copy.reason;
+        // the questions are about the copy as it runs: a retired one counts as changed, which restarts its waits
+        copy.become(before.state(), before.reason());
         boolean stays = draft.input.spec().isExclusive()
                 ? HandoverProgress.isBeingTakenOver(draft, copy)
                 : HandoverProgress.isNeeded(draft, copy)
                         || HandoverProgress.hasOnlyInstance(draft, copy, before.state());
-        if (stays && !lostAtStart) {
-            boolean lost =
-                    before.state() != CopyState.Draining && draft.input.lostFor(copy.cluster, draft.input.toleration());
-            copy.become(lost ? CopyState.Stranded : before.state(), lost ? copy.cluster + " is Lost" : before.reason());
+        if (!stays || lostAtStart) {
+            copy.become(CopyState.Retired, retired);
+        } else if (before.state() != CopyState.Draining
+                && draft.input.lostFor(copy.cluster, draft.input.toleration())) {
+            copy.become(CopyState.Stranded, copy.cluster + " is Lost");
         }
     }
 
