@@ -20,7 +20,7 @@ final class LocalAdditions {
 
     /**
      * @param before the component's inventory entry; null = it has none
-     * @param read receives the ConfigMaps and Secrets that were read, so that they need not be read again
+     * @param read receives the ConfigMaps and Secrets that exist, so that they need not be read again
      */
     static Command complete(
             Command command,
@@ -41,7 +41,7 @@ final class LocalAdditions {
         for (ObjectRef ref : concerned) {
             Optional<JsonNode> found = api.find(ref);
             found.ifPresent(there -> live.put(ref, there));
-            if (ConfigRevisions.isConfiguration(ref)) {
+            if (found.isPresent() && ConfigRevisions.isConfiguration(ref)) {
                 read.put(ref, found);
             }
         }
