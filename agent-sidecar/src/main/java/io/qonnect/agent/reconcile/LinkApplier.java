@@ -32,7 +32,7 @@ public final class LinkApplier {
     /** Every object of links that may exist, with what was last applied to it; null = unknown. */
     private final Map<ObjectRef, @Nullable JsonNode> written = new TreeMap<>();
 
-    /** What of its slices each stand-in was last written for. */
+    /** The properties of its slices for which each stand-in was last written. */
     private final Map<ObjectRef, Object> writtenFor = new TreeMap<>();
 
     public LinkApplier(MemberApi api, ObjectLabels marks, AppKey application) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the agent adds to a command because of the objects in its cluster. */
+/** The agent completes a command according to the objects in its cluster. */
 class LocalAdditionsTest {
     private static final ComponentKey WEB = ComponentKey.parse("shop/shop/web");
     private static final String MOUNTS =

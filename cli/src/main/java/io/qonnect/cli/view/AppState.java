@@ -18,7 +18,7 @@ public enum AppState {
     Pending,
     /** A component is placed but cannot serve: its agent reports a failure. */
     NotAvailable,
-    /** Its components serve, but calls that it is known to make do not arrive. */
+    /** The components serve, but calls that the application is known to make do not arrive. */
     Disconnected,
     /** Old copies remain to be removed. */
     Retiring,

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a user must know before a version is published: what it destroys, and what in it will not work as written. */
+/** Remarks before a version is published: what the version destroys, and which parts will not work as written. */
 public final class WishRemarks {
     private WishRemarks() {}
 

@@ -47,7 +47,7 @@ class RestorePlanTest {
         assertThat(plan.rebuilds()).isFalse();
     }
 
-    /** It may still run in a cluster that has not reported yet. */
+    /** The application may still run in a cluster that has not reported yet. */
     @Test
     void waitsForClustersWhenKafkaDoesNotKnowANamedApplication() {
         assertThat(RestorePlan.of(backup, known, List.of(BLOG)).rebuilds()).isTrue();

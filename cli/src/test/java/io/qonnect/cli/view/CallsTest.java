@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What get and describe say of calls. The clusters a and b are in different networks and expose load balancers. */
+/** Calls as get and describe show them. Clusters a and b are in different networks and expose load balancers. */
 class CallsTest {
     private static final AppKey SHOP = AppKey.parse("shop");
     private static final Route TO_B = new Route("api", "api", "b", "load balancer");

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Entry(
         Policy policy, @Nullable String of, @Nullable Integer overlapSeconds) {
-    /** What an entry does when the pods behind it move. */
+    /** The behaviour of an entry when the pods behind it move. */
     public enum Policy {
         /** The entry keeps its cluster and its address, and leads to the pods wherever they run. */
         Stays,

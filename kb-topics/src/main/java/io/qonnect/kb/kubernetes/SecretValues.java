@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 
 /** The values of some Secrets, to remove them from texts that others wrote: an admission webhook, a container, a user. */
 public final class SecretValues {
-    /** What replaces a value. */
+    /** The text that replaces a value. */
     private static final String HIDDEN = "***";
 
     /** A shorter value is replaced only as a whole word, since it also occurs in other words by chance. */
