@@ -162,7 +162,10 @@ public final class CallGraph {
 
     /** Returns the objects that make the pods of a Service, as {@link ObjectIds} names them. */
     public Set<String> workloads(ProvidedService service) {
+        Set<String> providers = providers(service);
         return parts.values().stream()
+                .filter(part ->
+                        providers.isEmpty() || providers.contains(part.spec().name()))
                 .flatMap(part -> part.spec().manifests().stream())
                 .filter(object -> SelectedPods.selects(service.manifest(), object))
                 .map(ObjectIds::of)

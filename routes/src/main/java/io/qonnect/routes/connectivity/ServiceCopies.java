@@ -2,6 +2,7 @@ package io.qonnect.routes.connectivity;
 
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.routes.connectivity.driver.ProvidedService;
 import java.util.ArrayList;
@@ -13,7 +14,8 @@ import java.util.stream.Collectors;
 
 /**
  * The running copies that list one Service or have its pods. Each copy is judged by the wish of its own generation, since
- * a new version may give the Service or its pods to another component.
+ * a new version may give the Service or its pods to another component. A new lead may find that wish compacted away, so
+ * the objects that the decision records for an old copy have the last word.
  *
  * @param listers copies whose command has the Service
  * @param holders copies that keep the Service, untouched, for the component that lists it now
@@ -24,6 +26,7 @@ record ServiceCopies(List<Copy> listers, List<Copy> holders, List<Copy> provider
 
     static ServiceCopies of(Decision decision, ProvidedService service, LinkFacts facts) {
         CallGraph newest = facts.calls(decision.generation());
+        String id = ObjectIds.of(service.manifest());
         List<Copy> listers = new ArrayList<>();
         List<Copy> holders = new ArrayList<>();
         List<Copy> providers = new ArrayList<>();
@@ -32,15 +35,19 @@ record ServiceCopies(List<Copy> listers, List<Copy> holders, List<Copy> provider
                 continue;
             }
             CallGraph graph = facts.calls(copy.generation());
-            List<String> held =
-                    decision.objectsOf(copy.component(), copy.cluster()).held();
-            if (graph.lists(copy.component(), service)) {
+            CopyObjects objects = decision.objectsOf(copy.component(), copy.cluster());
+            boolean byRecord = copy.generation() < decision.generation()
+                    && decision.objects().contains(objects);
+            boolean listsByWish = graph.lists(copy.component(), service);
+            boolean lists = byRecord ? objects.listed().contains(id) : listsByWish;
+            if (lists) {
                 listers.add(copy);
-            } else if (held.contains(ObjectIds.of(service.manifest()))) {
+            } else if (objects.held().contains(id)) {
                 holders.add(copy);
             }
-            if (graph.providers(service).contains(copy.component())
-                    || (!held.isEmpty() && !Collections.disjoint(held, newest.workloads(service)))) {
+            List<String> passing = byRecord ? objects.all() : objects.held();
+            boolean providesByWish = graph.providers(service).contains(copy.component()) && (lists || !listsByWish);
+            if (providesByWish || (!passing.isEmpty() && !Collections.disjoint(passing, newest.workloads(service)))) {
                 providers.add(copy);
             }
         }

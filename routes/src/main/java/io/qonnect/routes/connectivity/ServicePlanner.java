@@ -53,9 +53,7 @@ final class ServicePlanner {
         this.copies = ServiceCopies.of(decision, service, facts);
         this.moving = copies.isMoving();
         // a Retired caller counts, too: its pods make their last calls while they end
-        decision.copies().stream()
-                .filter(copy -> facts.calls(copy.generation()).calls(copy.component(), service))
-                .forEach(copy -> callers.add(copy.cluster()));
+        decision.copies().stream().filter(this::calls).forEach(copy -> callers.add(copy.cluster()));
         for (Guest guest : facts.guests()) {
             if (guest.service().equals(service.name()) && CallGraph.admits(service, guest.application())) {
                 callers.add(guest.cluster());
@@ -65,6 +63,15 @@ final class ServicePlanner {
             }
         }
         this.answers = callers.contains(cluster) && !service.isAlias() ? answers() : List.of();
+    }
+
+    /** Whether a copy may call the Service. An old copy does if its component has the pods only by a newer wish. */
+    private boolean calls(Copy copy) {
+        CallGraph graph = facts.calls(copy.generation());
+        return graph.calls(copy.component(), service)
+                || (copy.state().runs()
+                        && graph.providers(service).contains(copy.component())
+                        && !copies.providers().contains(copy));
     }
 
     Set<AppKey> guests() {

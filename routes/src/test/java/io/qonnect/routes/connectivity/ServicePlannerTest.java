@@ -203,4 +203,34 @@ class ServicePlannerTest {
                 .extracting(Route::component)
                 .containsExactly("reviews");
     }
+
+    /** A new lead reads only the newest wish, which gives the pods of the old copy to another component. */
+    @Test
+    void leadsToPodsOfACopyWhoseWishIsCompactedAway() {
+        world.wish(FRONT, component("web", service("reviews"), pods("reviews", "v1")));
+        ObjectNode written = Json.mapper().valueToTree(LinkFixture.decision(CALLER, "site@b:Stranded/old"));
+        written.putArray("objects")
+                .addPOJO(new CopyObjects("site", "b", List.of("Deployment/v1", "Service/reviews"), List.of(), false));
+        Decision decision = Json.tryRead(Json.bytes(written), Decision.class).orElseThrow();
+
+        assertThat(addresses(LinkPlanner.plan(decision, "a", world).orElseThrow()))
+                .containsExactly("10.2.0.5");
+        Links ofProvider = LinkPlanner.plan(decision, "b", world).orElseThrow();
+        assertThat(named(ofProvider, "reviews-qonnect")).isPresent();
+        assertThat(named(ofProvider, "reviews")).isEmpty();
+    }
+
+    @Test
+    void keepsTheCallsOfAnOldCopyThatGetsTheServiceOnlyByTheNewestWish() {
+        world.wish(FRONT, component("web", service("reviews"), pods("reviews", "v1"), pods("other", "other")));
+        ObjectNode written =
+                Json.mapper().valueToTree(LinkFixture.decision("site@b:Stranded/old", "web@a:Serving/old"));
+        written.putArray("objects")
+                .addPOJO(new CopyObjects("site", "b", List.of("Deployment/v1", "Service/reviews"), List.of(), false))
+                .addPOJO(new CopyObjects("web", "a", List.of("Deployment/other"), List.of(), false));
+        Decision decision = Json.tryRead(Json.bytes(written), Decision.class).orElseThrow();
+
+        assertThat(addresses(LinkPlanner.plan(decision, "a", world).orElseThrow()))
+                .containsExactly("10.2.0.5");
+    }
 }
