@@ -98,9 +98,9 @@ final class CronJobCopies {
                 || generation == draft.input.wish().generation()) {
             return false;
         }
-        // an older lead has recorded no objects
-        List<String> objects = current.objectsOf(of, cluster).all();
-        return !objects.isEmpty() && !objects.contains("CronJob/" + name) && reported(of, cluster) == null;
+        return draft.objects.knows(of, cluster)
+                && !current.objectsOf(of, cluster).all().contains("CronJob/" + name)
+                && reported(of, cluster) == null;
     }
 
     /** Whether the last report of a copy names the CronJob. */

@@ -47,8 +47,8 @@ final class HandoverProgress {
 
     /** The objects of a copy that an older lead decided are unknown, and taken to be complete. */
     private static boolean lists(DecisionDraft draft, CopyDraft copy, String id) {
-        List<String> listed = draft.objects.of(copy).listed();
-        return listed.isEmpty() || listed.contains(id);
+        return !draft.objects.knows(copy.component, copy.cluster)
+                || draft.objects.of(copy).listed().contains(id);
     }
 
     /** Whether a copy in the same cluster is about to take over objects of a copy. */

@@ -22,7 +22,7 @@ final class HandoverRule {
     /** Records the objects of copies that an older lead decided, while their generation is still the newest. */
     static void learn(DecisionDraft draft) {
         for (CopyDraft copy : draft.all()) {
-            if (isOfNewestWish(draft, copy) && draft.objects.of(copy).listed().isEmpty()) {
+            if (isOfNewestWish(draft, copy) && !draft.objects.knows(copy.component, copy.cluster)) {
                 draft.objects.put(new CopyObjects(
                         copy.component, copy.cluster, draft.objects.wantedBy(copy.component), List.of(), false));
             }

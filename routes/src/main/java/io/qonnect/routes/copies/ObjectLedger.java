@@ -43,6 +43,11 @@ final class ObjectLedger {
         return known == null ? CopyObjects.unknown(component, cluster) : known;
     }
 
+    /** Whether the objects of a copy are recorded. An older lead records none; a donor may have none left. */
+    boolean knows(String component, String cluster) {
+        return entries.containsKey(component + "/" + cluster);
+    }
+
     CopyObjects of(CopyDraft copy) {
         return of(copy.component, copy.cluster);
     }
@@ -80,7 +85,9 @@ final class ObjectLedger {
 
     /** Returns the entries for a decision: those of its copies, and the claims of those that were left behind. */
     List<CopyObjects> finish(List<Copy> copies, List<Kept> kept) {
-        Stream<CopyObjects> ofCopies = copies.stream().map(copy -> of(copy.component(), copy.cluster()));
+        Stream<CopyObjects> ofCopies = copies.stream()
+                .filter(copy -> knows(copy.component(), copy.cluster()))
+                .map(copy -> of(copy.component(), copy.cluster()));
         Stream<CopyObjects> leftBehind = kept.stream()
                 .map(claims -> of(claims.component(), claims.cluster()))
                 .map(entry -> new CopyObjects(
@@ -88,9 +95,9 @@ final class ObjectLedger {
                         entry.cluster(),
                         entry.all().stream().filter(ObjectIds::isClaim).toList(),
                         List.of(),
-                        false));
+                        false))
+                .filter(entry -> !entry.all().isEmpty());
         return Stream.concat(ofCopies, leftBehind)
-                .filter(entry -> entry.orphaned() || !entry.all().isEmpty())
                 .sorted(Comparator.comparing(CopyObjects::component).thenComparing(CopyObjects::cluster))
                 .toList();
     }

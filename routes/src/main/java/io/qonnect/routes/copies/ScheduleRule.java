@@ -166,12 +166,25 @@ final class ScheduleRule {
         return first;
     }
 
-    /** Whether a copy must keep a CronJob that another component has now, because a run goes on or may still begin. */
+    /**
+     * Whether a copy must keep a CronJob that another component has now: a run goes on or may still begin, or the other
+     * component has yet to continue from the last run, which only this copy reports.
+     */
     boolean isFinishing(@Nullable CopyDraft copy, String id) {
         String name = ObjectIds.name(id);
         return copy != null
                 && ObjectIds.kind(id).equals("CronJob")
-                && (isSuspending(copy, name) || awaitedRuns(copy).anyMatch(run -> name.equals(run.cronJob())));
+                && (isSuspending(copy, name)
+                        || isLastRunAwaited(copy, name)
+                        || awaitedRuns(copy).anyMatch(run -> name.equals(run.cronJob())));
+    }
+
+    private boolean isLastRunAwaited(CopyDraft copy, String name) {
+        return !isGivenUp(draft, copy)
+                && RunningJobs.lastReported(draft, copy).schedule(name) != null
+                && CronJobCopies.takers(draft, copy.component, name).stream()
+                        .map(draft::targetCopy)
+                        .anyMatch(taker -> taker != null && taker.suspended().contains(name));
     }
 
     private boolean isSuspending(CopyDraft copy, String name) {

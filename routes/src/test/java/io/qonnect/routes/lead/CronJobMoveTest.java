@@ -304,6 +304,49 @@ class CronJobMoveTest {
                 .containsExactly(Map.entry("bill", LAST_RUN));
     }
 
+    /** The report of a copy names the last run only for as long as the copy has the CronJob. */
+    @Test
+    void staysWithItsFormerComponentUntilItContinuesInTheNewOne() {
+        stage.cluster("a");
+        stage.cluster("b");
+        JsonNode bill = JobWishes.cronJob("bill", "Allow");
+        stage.wish(JobWishes.wish(1, bill));
+        stage.sheet("front a=0.9 b=0.5");
+        reports("a", LAST_RUN);
+        stage.wish(ShopWishes.wish(
+                ShopWishes.one().component(Bookinfo.component("back", Tier.edge).withManifests(List.of(bill))), 2));
+        stage.sheet("back b=0.9 a=NotInAffinity", "front a=0.9");
+        reports("a", LAST_RUN);
+        JobWishes.reports(
+                stage, "back", "b", new Work(List.of(new Work.Schedule("bill", true, null, CREATED)), List.of()));
+        passGrace();
+
+        assertThat(stage.the("back", "b").suspended()).containsExactly("bill");
+        assertThat(stage.decision().objectsOf("front", "a").all()).contains("CronJob/bill");
+    }
+
+    @Test
+    void doesNotWaitForACopyThatHasHandedAllItsObjectsOver() {
+        stage.cluster("a");
+        stage.cluster("b");
+        ComponentSpec front = Bookinfo.component("front", Tier.edge);
+        stage.wish(ShopWishes.wish(ShopWishes.one(), 1));
+        stage.sheet("front a=0.9 b=0.5");
+        stage.says("front", "a", CopyCondition.Available);
+        stage.wish(ShopWishes.wish(
+                new SpecBuilder()
+                        .component(front.withManifests(List.of(JobWishes.cronJob("bill", "Allow"))))
+                        .component(Bookinfo.component("back", Tier.edge).withManifests(front.manifests()))
+                        .only(Objective.energy),
+                2));
+        stage.sheet("back a=0.9", "front b=0.9 a=NotInAffinity");
+        stage.says("back", "a", CopyCondition.Available);
+        stage.says("front", "b", CopyCondition.Progressing);
+
+        assertThat(stage.decision().objectsOf("front", "a").all()).isEmpty();
+        assertThat(stage.the("front", "b").suspended()).isEmpty();
+    }
+
     @Test
     void doesNotWaitForACopyThatNeverHadTheCronJob() {
         stage.cluster("a");
