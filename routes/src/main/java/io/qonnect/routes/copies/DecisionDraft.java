@@ -10,6 +10,7 @@ import io.qonnect.kb.decision.Pending;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.routes.connectivity.CallGraph;
+import io.qonnect.routes.selection.CurrentPlace;
 import io.qonnect.routes.selection.RemainingCapacity;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -72,7 +73,8 @@ final class DecisionDraft {
         this.input = input;
         objects = new ObjectLedger(input);
         boolean exclusive = !input.wish().deleted() && input.spec().isExclusive();
-        room = new RemainingCapacity(new ApplicationClusters(input.application(), exclusive, input.facts()));
+        room = new RemainingCapacity(
+                new ApplicationClusters(input.application(), exclusive, input.facts()), this::oldCopy);
         Decision current = input.current();
         if (current != null) {
             current.copies().forEach(c -> put(new CopyDraft(c)));
@@ -90,6 +92,16 @@ final class DecisionDraft {
             }
         }
         addFailures(input.failures());
+    }
+
+    /** Returns a copy that is being replaced and whose pods have nodes: a new version there needs room only to grow. */
+    private @Nullable CurrentPlace oldCopy(String cluster, String component) {
+        CopyDraft copy = copy(component, cluster);
+        if (copy == null || isTarget(copy) || !(copy.is(CopyState.Serving) || copy.is(CopyState.Draining))) {
+            return null;
+        }
+        Extent holds = holds(copy);
+        return new CurrentPlace(cluster, holds.request(), holds.replicas(), false, true, null);
     }
 
     private void addFailures(Map<String, Map<String, String>> known) {

@@ -138,6 +138,7 @@ public final class LeadCore {
         }
         if (state.wish == null || state.wish.generation() < read.wish().generation()) {
             state.wish = read.wish();
+            ReservationUpdates.followWish(clusters.ledger(), state).forEach(applications::touchWaiting);
             state.failures = Map.of();
             state.full = Map.of();
             touch(state, arrival);

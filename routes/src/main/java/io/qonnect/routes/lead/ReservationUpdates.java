@@ -57,6 +57,17 @@ final class ReservationUpdates {
         return released;
     }
 
+    /**
+     * Applies a new wish, which may request more or less for a component that is on its way to a cluster. Returns the
+     * clusters that may be able to take more than before.
+     */
+    static Set<String> followWish(CapacityLedger ledger, AppState state) {
+        expect(ledger, state, null, state.decision, new TreeSet<>());
+        return state.decision == null
+                ? Set.of()
+                : new TreeSet<>(onTheirWay(state.decision).values());
+    }
+
     private static boolean failedToStart(@Nullable Decision decision, Copy copy) {
         return decision != null
                 && copy.state() == CopyState.Preparing

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** The capacity left on the clusters while the components of one application are placed one after the other. */
 public final class RemainingCapacity {
     private final ClusterAvailability availability;
+    private final OldCopies oldCopies;
     private final Map<String, Resources> taken = new TreeMap<>();
     private Bar bar = (cluster, component) -> null;
 
@@ -20,7 +21,19 @@ public final class RemainingCapacity {
         ClusterAvailability.@Nullable Closed against(String cluster, String component);
     }
 
+    /** The copies that a component has beside the one in its chosen cluster. */
+    public interface OldCopies {
+        /** Returns what the running pods of such a copy request; null = the cluster has none. */
+        @Nullable
+        CurrentPlace in(String cluster, String component);
+    }
+
     public RemainingCapacity(ClusterAvailability availability) {
+        this(availability, (cluster, component) -> null);
+    }
+
+    public RemainingCapacity(ClusterAvailability availability, OldCopies oldCopies) {
+        this.oldCopies = oldCopies;
         this.availability = availability;
     }
 
@@ -30,7 +43,10 @@ public final class RemainingCapacity {
         if (closed != null) {
             return closed;
         }
-        boolean fits = free(cluster, component).takes(component.totalRequest(), component.onOneNode());
+        CurrentPlace old = oldCopies.in(cluster, component.name());
+        boolean fits = old == null
+                ? free(cluster, component).takes(component.totalRequest(), component.onOneNode())
+                : refusesGrowth(old, component) == null;
         return fits ? bar.against(cluster, component.name()) : full(cluster, component);
     }
 

@@ -95,4 +95,24 @@ class KeptCapacityTest {
 
         assertThat(copies(SECOND)).isEmpty();
     }
+
+    /** A lead may read a decision before the newest wish or after it. */
+    @Test
+    void isReservedForTheNewestWishOfAComponentThatStopsElsewhereFirst() {
+        runs(100);
+        stage.cluster("b", node(300));
+        stage.watch(4_000, "b");
+        stage.wish(ShopWishes.wish(ShopWishes.one(100).exclusive(), 2));
+        stage.sheet("front b=0.9 a=0.1");
+        assertThat(stage.states()).containsExactly("front@a:Retired");
+
+        stage.wish(ShopWishes.wish(ShopWishes.one(300).exclusive(), 3));
+        stage.give(new Input.WishRead(0, ShopWishes.one(100).wish(SECOND, 1)));
+        ComponentScores scores =
+                new ComponentScores("front", List.of(new Candidate("b", 0.9, 0, List.of())), 1, Map.of(), List.of());
+        stage.give(new Input.SheetRead(new ScoreSheet(SECOND, 1, 1, Algorithm.Borda, false, List.of(scores))));
+        stage.drain();
+
+        assertThat(copies(SECOND)).isEmpty();
+    }
 }
