@@ -78,7 +78,10 @@ final class CallRules {
         }
     }
 
-    /** Checks that no caller that stays where it is still sends its calls to a copy that begins to drain. */
+    /**
+     * Checks that no caller that stays where it is still sends its calls to a copy that begins to drain. A Service that a
+     * newer wish removes is not waited for.
+     */
     private void checkCallers(AppKey app, Copy draining, Decision after, Predicate<String> heard) {
         for (Copy caller : after.copies()) {
             if (caller.state() == CopyState.Serving
@@ -86,9 +89,8 @@ final class CallRules {
                     && heard.test(caller.cluster())) {
                 Violation.unless(
                         report(app, caller.cluster()).routes().stream()
-                                .filter(route -> world.users.versions.lister(
-                                                app, "Service/" + route.service(), after.generation())
-                                        != null)
+                                .filter(route -> world.users.versions.listsThroughout(
+                                        app, "Service/" + route.service(), after.generation(), Long.MAX_VALUE))
                                 .noneMatch(route -> route.component().equals(draining.component())
                                         && route.cluster().equals(draining.cluster())),
                         Invariant.Calls,

@@ -38,6 +38,9 @@ final class RunRules {
     /** When each effective decision was appended. */
     private final Map<Stamp, Long> decidedAt = new HashMap<>();
 
+    /** Key: stamp/component/cluster. Stops of copies that failed, which do not wait for their runs. */
+    private final Set<String> failedStops = new HashSet<>();
+
     RunRules(World world) {
         this.world = world;
     }
@@ -64,6 +67,9 @@ final class RunRules {
         AppKey app = Objects.requireNonNull(after.application());
         decidedAt.put(after.stamp(), world.engine.now());
         List<Copy> holders = holders(after).toList();
+        holders.stream()
+                .filter(copy -> !copy.state().runs() && hasFailed(copy, after))
+                .forEach(copy -> failedStops.add(stop(copy.stamp(), copy.component(), copy.cluster())));
         if (after.deleted()
                 || holders.isEmpty()
                 || withLostCopy.contains(after.term() + "/" + after.seq())
@@ -83,12 +89,18 @@ final class RunRules {
         if (now == null || !old.state().runs() || now.state().runs()) {
             return false;
         }
-        boolean failed =
-                after.failures().getOrDefault(old.component(), Map.of()).containsKey(old.cluster());
         long waited = world.engine.now() - decidedAt.getOrDefault(old.stamp(), 0L);
         return old.suspended().isEmpty()
-                ? failed
+                ? hasFailed(old, after)
                 : old.state() == CopyState.Draining && waited >= World.START_DEADLINE.toNanos();
+    }
+
+    private static boolean hasFailed(Copy copy, Decision decision) {
+        return decision.failures().getOrDefault(copy.component(), Map.of()).containsKey(copy.cluster());
+    }
+
+    private static String stop(Stamp stamp, String component, String cluster) {
+        return stamp.text() + "/" + component + "/" + cluster;
     }
 
     private boolean isPromised(AppKey app, long run) {
@@ -138,7 +150,9 @@ final class RunRules {
 
     void cuts(String cluster, Command command, long run) {
         Violation.unless(
-                !isPromised(command.component().application(), run),
+                !isPromised(command.component().application(), run)
+                        || failedStops.contains(
+                                stop(command.stamp(), command.component().component(), cluster)),
                 Invariant.Once,
                 "%s ends the run %d of %s at %s before it has finished",
                 cluster,
