@@ -11,6 +11,7 @@
   <modules>
     <module>kb-topics</module>
     <module>qos</module>
+    <module>planner</module>
     <module>telemetry</module>
     <module>streams</module>
     <module>routes</module>
@@ -52,10 +53,11 @@
       <dependency><groupId>io.qonnect</groupId><artifactId>kb-topics</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.qonnect</groupId><artifactId>kb-topics</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.qonnect</groupId><artifactId>qos</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.qonnect</groupId><artifactId>planner</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.qonnect</groupId><artifactId>planner</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.qonnect</groupId><artifactId>telemetry</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.qonnect</groupId><artifactId>streams</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.qonnect</groupId><artifactId>routes</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.qonnect</groupId><artifactId>routes</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.qonnect</groupId><artifactId>agent-sidecar</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.qonnect</groupId><artifactId>agent-sidecar</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.qonnect</groupId><artifactId>testbed</artifactId><version>${project.version}</version></dependency>

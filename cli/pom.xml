@@ -13,9 +13,7 @@
       <exclusion><groupId>io.micrometer</groupId><artifactId>*</artifactId></exclusion>
       <exclusion><groupId>io.prometheus</groupId><artifactId>*</artifactId></exclusion>
     </exclusions></dependency>
-    <!-- the lead's planner, for dry runs; it needs none of the lead's libraries -->
-    <dependency><groupId>io.qonnect</groupId><artifactId>routes</artifactId>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>io.qonnect</groupId><artifactId>planner</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>

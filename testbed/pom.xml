@@ -9,6 +9,7 @@
     <dependency><groupId>io.qonnect</groupId><artifactId>kb-topics</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>qos</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>cli</artifactId></dependency>
+    <dependency><groupId>io.qonnect</groupId><artifactId>planner</artifactId></dependency>
     <!-- the cores of all processes, for the simulation; they need none of the processes' libraries -->
     <dependency><groupId>io.qonnect</groupId><artifactId>streams</artifactId>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>

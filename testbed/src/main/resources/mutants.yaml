@@ -42,28 +42,28 @@
 - name: decides-before-its-barrier
   breaks: 'decides before its own barrier was read back'
   patches:
-    - source: io/qonnect/routes/leadership/Leadership.java
+    - source: io/qonnect/planner/leadership/Leadership.java
       find: 'return phase == Phase.Leading && nanos < mayActUntil;'
       put: 'return phase != Phase.Follower && nanos < mayActUntil;'
 
 - name: lease-guard-twice-the-ttl
   breaks: 'a lead acts after its lease has expired'
   patches:
-    - source: io/qonnect/routes/leadership/LeaseGuard.java
+    - source: io/qonnect/planner/leadership/LeaseGuard.java
       find: 'sentAtNanos + ttlNanos / 3 * 2'
       put: 'sentAtNanos + ttlNanos * 2'
 
 - name: no-end-by-a-higher-epoch
   breaks: 'a higher epoch in the log does not end the term'
   patches:
-    - source: io/qonnect/routes/leadership/Leadership.java
+    - source: io/qonnect/planner/leadership/Leadership.java
       find: 'if (verdict != Verdict.Effective || decision.epoch() < epoch) {'
       put: 'if (verdict != Verdict.Effective || decision.epoch() != epoch) {'
 
 - name: no-epoch-floor
   breaks: 'a term begins though its epoch is not above the highest of the log'
   patches:
-    - source: io/qonnect/routes/leadership/Leadership.java
+    - source: io/qonnect/planner/leadership/Leadership.java
       find: 'if (granted <= fold.epoch()) {'
       put: 'if (granted < 0) {'
 
@@ -72,49 +72,49 @@
 - name: evicts-without-a-target
   breaks: 'an old copy is removed though no replacement serves'
   patches:
-    - source: io/qonnect/routes/copies/SuccessionRule.java
+    - source: io/qonnect/planner/copies/SuccessionRule.java
       find: "                && target.is(CopyState.Serving)\n                && draft.confirmed(target)\n                && draft.reachable(target);"
       put: '                && target.state.runs();'
 
 - name: target-not-confirmed
   breaks: 'an old copy is removed before its replacement is confirmed at its newest stamp'
   patches:
-    - source: io/qonnect/routes/copies/SuccessionRule.java
+    - source: io/qonnect/planner/copies/SuccessionRule.java
       find: "                && draft.confirmed(target)\n"
       put: ''
 
 - name: drains-while-in-use
   breaks: 'a copy drains though consumers have not reported their new binding'
   patches:
-    - source: io/qonnect/routes/copies/SuccessionRule.java
+    - source: io/qonnect/planner/copies/SuccessionRule.java
       find: '} else if (copy.is(CopyState.Serving) && !used.contains(copy)) {'
       put: '} else if (copy.is(CopyState.Serving)) {'
 
 - name: stale-report-counts
   breaks: 'a report below the copy''s stamp counts'
   patches:
-    - source: io/qonnect/routes/copies/PlanningInput.java
+    - source: io/qonnect/planner/copies/PlanningInput.java
       find: 'return observed == null || observed.stamp().isBelow(copy.stamp()) ? null : observed;'
       put: 'return observed;'
 
 - name: goes-without-its-data
   breaks: 'a component with claims moves without its data'
   patches:
-    - source: io/qonnect/routes/copies/ClaimRule.java
+    - source: io/qonnect/planner/copies/ClaimRule.java
       find: 'return allowed ? home : null;'
       put: 'return allowed ? null : home;'
 
 - name: new-binding-keeps-the-stamp
   breaks: 'a copy keeps its stamp when its bindings change'
   patches:
-    - source: io/qonnect/routes/copies/CopyDraft.java
+    - source: io/qonnect/planner/copies/CopyDraft.java
       find: "\n                || !before.bindings().equals(bindings);"
       put: ';'
 
 - name: forgets-before-gone
   breaks: 'a retired copy is forgotten before its cluster says that it is gone'
   patches:
-    - source: io/qonnect/routes/copies/ObservationRule.java
+    - source: io/qonnect/planner/copies/ObservationRule.java
       find: '} else if (copy.before != null && draft.input.gone(copy.before)) {'
       put: '} else if (copy.before != null && copy.before.state() == CopyState.Retired) {'
 
@@ -123,7 +123,7 @@
 - name: carries-without-a-lease
   breaks: 'a replica that does not lead any more keeps sending commands'
   patches:
-    - source: io/qonnect/routes/leadership/Leadership.java
+    - source: io/qonnect/planner/leadership/Leadership.java
       find: 'return (phase == Phase.Folding || phase == Phase.Leading) && nanos < mayActUntil;'
       put: 'return phase == Phase.Folding || phase == Phase.Leading;'
 
@@ -132,7 +132,7 @@
 - name: trims-before-refreshing
   breaks: 'the log is trimmed past an application without a newer record'
   patches:
-    - source: io/qonnect/routes/trimming/TrimPlanner.java
+    - source: io/qonnect/planner/trimming/TrimPlanner.java
       find: 'if (target == NONE || targetFree || !byOffset.headMap(target).isEmpty()) {'
       put: 'if (target == NONE || targetFree) {'
 
@@ -141,7 +141,7 @@
 - name: exclusive-starts-unasked
   breaks: 'an exclusive copy starts though the one before it may still run'
   patches:
-    - source: io/qonnect/routes/copies/ExclusiveRule.java
+    - source: io/qonnect/planner/copies/ExclusiveRule.java
       find: 'return copy.state.runs() || !surelyStopped(draft, copy);'
       put: 'return copy.state.runs();'
 
@@ -173,7 +173,7 @@
 - name: donor-goes-at-once
   breaks: 'a copy is retired while another component still waits for its objects'
   patches:
-    - source: io/qonnect/routes/copies/HandoverProgress.java
+    - source: io/qonnect/planner/copies/HandoverProgress.java
       find: 'return !draft.input.facts().forgotten(donor.cluster)'
       put: 'return donor.cluster.isEmpty()'
 
@@ -187,7 +187,7 @@
 - name: leaves-inherited-data
   breaks: 'a component that is handed a claim starts away from its data'
   patches:
-    - source: io/qonnect/routes/copies/InheritanceRule.java
+    - source: io/qonnect/planner/copies/InheritanceRule.java
       find: 'if (!rule.donors.isEmpty()) {'
       put: 'if (rule.donors.isEmpty()) {'
 
@@ -196,21 +196,21 @@
 - name: cron-job-never-suspended
   breaks: 'a CronJob is active in the old and the new copy'
   patches:
-    - source: io/qonnect/routes/copies/ScheduleRule.java
+    - source: io/qonnect/planner/copies/ScheduleRule.java
       find: 'if (copy != keeper && cronJob.isActiveIn(copy)) {'
       put: 'if (copy != keeper && cronJob.isActiveIn(copy) && !isNew(copy)) {'
 
 - name: last-run-forgotten
   breaks: 'a CronJob continues without the time of its last run'
   patches:
-    - source: io/qonnect/routes/copies/ScheduleRule.java
+    - source: io/qonnect/planner/copies/ScheduleRule.java
       find: 'keeper.resume(cronJob.name, cronJob.lastRun(keeper));'
       put: 'keeper.resume(cronJob.name, null);'
 
 - name: runs-not-awaited
   breaks: 'an old copy is stopped while a run of its CronJob goes on'
   patches:
-    - source: io/qonnect/routes/copies/ScheduleRule.java
+    - source: io/qonnect/planner/copies/ScheduleRule.java
       find: '? !replaced.contains(run.cronJob())'
       put: '? replaced.contains(run.cronJob())'
 
@@ -219,20 +219,20 @@
 - name: takes-over-without-a-way
   breaks: 'a new copy takes over before it can reach what it calls'
   patches:
-    - source: io/qonnect/routes/copies/TakeoverRule.java
+    - source: io/qonnect/planner/copies/TakeoverRule.java
       find: '&& NewWayRule.mayTakeOver(draft, copy)'
       put: ''
 
 - name: drains-while-called
   breaks: 'an old copy drains while a cluster still sends calls to it'
   patches:
-    - source: io/qonnect/routes/copies/SuccessionRule.java
+    - source: io/qonnect/planner/copies/SuccessionRule.java
       find: 'uses.addAll(calledFrom.computeIfAbsent(consumer.cluster, this::calledFrom));'
       put: ''
 
 - name: silence-ends-calls
   breaks: 'callers lose the only endpoints because their agent is silent'
   patches:
-    - source: io/qonnect/routes/connectivity/AnsweringCopies.java
+    - source: io/qonnect/planner/connectivity/AnsweringCopies.java
       find: 'CopyState.Draining, CopyState.Stranded);'
       put: 'CopyState.Draining);'

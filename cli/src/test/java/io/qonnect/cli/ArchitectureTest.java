@@ -1,13 +1,12 @@
 package io.qonnect.cli;
 
-import static com.tngtech.archunit.base.DescribedPredicate.not;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.qonnect.kb.fixture.ModuleRules;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -50,14 +49,8 @@ class ArchitectureTest {
         }
     }
 
-    /** The only allowed dependencies on a lead are its dry run and its rules of who reaches whom. */
     @Test
     void dependsOnNoOtherProcess() {
-        noClasses()
-                .should()
-                .dependOnClassesThat(resideInAnyPackage(
-                                "io.qonnect.streams..", "io.qonnect.routes..", "io.qonnect.agent..")
-                        .and(not(resideInAnyPackage("io.qonnect.routes.dryrun", "io.qonnect.routes.connectivity.."))))
-                .check(CLASSES);
+        ModuleRules.knowsNoOtherProcess("io.qonnect.cli..").check(CLASSES);
     }
 }

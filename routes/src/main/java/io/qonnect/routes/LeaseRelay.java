@@ -1,8 +1,8 @@
 package io.qonnect.routes;
 
+import io.qonnect.planner.lead.Input;
 import io.qonnect.routes.camel.EtcdClusterService;
 import io.qonnect.routes.etcd.LeaseEvents;
-import io.qonnect.routes.lead.Input;
 import io.qonnect.routes.process.Mailbox;
 import java.util.UUID;
 

@@ -8,21 +8,6 @@ import io.qonnect.kb.fixture.ModuleRules;
 
 @AnalyzeClasses(packages = "io.qonnect.routes", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
-    private static final String[] CORES = {
-        "io.qonnect.routes.capacity",
-        "io.qonnect.routes.connectivity..",
-        "io.qonnect.routes.output",
-        "io.qonnect.routes.copies",
-        "io.qonnect.routes.joint",
-        "io.qonnect.routes.lead",
-        "io.qonnect.routes.leadership",
-        "io.qonnect.routes.liveness",
-        "io.qonnect.routes.dryrun",
-        "io.qonnect.routes.render",
-        "io.qonnect.routes.selection",
-        "io.qonnect.routes.trimming"
-    };
-
     /** Replica connects all packages. */
     private static final String WIRING = "io.qonnect.routes";
 
@@ -39,10 +24,4 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule knowsNoOtherProcess = ModuleRules.knowsNoOtherProcess("io.qonnect.routes..");
-
-    @ArchTest
-    static final ArchRule coresArePure = ModuleRules.dependOnValuesOnly(CORES);
-
-    @ArchTest
-    static final ArchRule coresReadNoClock = ModuleRules.readNoClock(CORES);
 }

@@ -13,7 +13,7 @@ import io.qonnect.kb.application.Conversion;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.routes.connectivity.CallRemarks;
+import io.qonnect.planner.connectivity.CallRemarks;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

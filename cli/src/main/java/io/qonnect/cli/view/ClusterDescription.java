@@ -4,7 +4,7 @@ import io.qonnect.cli.render.Table;
 import io.qonnect.cli.render.Texts;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.link.LoadBalancerSettings;
-import io.qonnect.routes.connectivity.driver.ClusterNetwork;
+import io.qonnect.planner.connectivity.driver.ClusterNetwork;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

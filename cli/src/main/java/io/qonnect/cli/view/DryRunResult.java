@@ -13,7 +13,7 @@ import io.qonnect.kb.decision.Pending;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
-import io.qonnect.routes.connectivity.CallRemarks;
+import io.qonnect.planner.connectivity.CallRemarks;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.qonnect.kb.application.SharedObjects;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.change.Deletion;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.routes.connectivity.CallRemarks;
+import io.qonnect.planner.connectivity.CallRemarks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.qonnect.routes.camel;
 
-import io.qonnect.routes.output.OutputRecord;
+import io.qonnect.planner.output.OutputRecord;
 import io.qonnect.routes.process.Adapters;
 import io.qonnect.routes.process.LoopInput;
 import io.qonnect.routes.process.Mailbox;

@@ -2,8 +2,8 @@ package io.qonnect.routes.camel;
 
 import io.qonnect.kb.record.RecordHeaders;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.routes.output.OutgoingRecord;
-import io.qonnect.routes.output.OutputRecord;
+import io.qonnect.planner.output.OutgoingRecord;
+import io.qonnect.planner.output.OutputRecord;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.UUID;

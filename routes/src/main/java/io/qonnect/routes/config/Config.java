@@ -2,7 +2,7 @@ package io.qonnect.routes.config;
 
 import io.qonnect.kb.access.etcd.EtcdAccess;
 import io.qonnect.kb.access.kafka.KafkaAccess;
-import io.qonnect.routes.lead.Settings;
+import io.qonnect.planner.lead.Settings;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;

@@ -3,7 +3,7 @@ package io.qonnect.routes.etcd;
 import io.etcd.jetcd.KeyValue;
 import io.qonnect.kb.access.etcd.EtcdAccess;
 import io.qonnect.kb.record.Json;
-import io.qonnect.routes.leadership.LeaseGuard;
+import io.qonnect.planner.leadership.LeaseGuard;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

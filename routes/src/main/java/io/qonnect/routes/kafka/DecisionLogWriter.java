@@ -3,7 +3,7 @@ package io.qonnect.routes.kafka;
 import io.qonnect.kb.access.kafka.AccessRefusal;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.routes.lead.Input;
+import io.qonnect.planner.lead.Input;
 import io.qonnect.routes.process.Adapters;
 import io.qonnect.routes.process.Mailbox;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import io.qonnect.kb.access.kafka.AccessRefusal;
 import io.qonnect.kb.record.UnreadableRecord;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.kb.topic.kafka.FromStart;
-import io.qonnect.routes.lead.Input;
+import io.qonnect.planner.lead.Input;
 import io.qonnect.routes.process.Adapters;
 import io.qonnect.routes.process.LoopInput;
 import io.qonnect.routes.process.Mailbox;

@@ -1,7 +1,7 @@
 package io.qonnect.routes.kafka;
 
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.routes.lead.Input;
+import io.qonnect.planner.lead.Input;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,18 +1,19 @@
 package io.qonnect.routes.process;
 
+import io.qonnect.planner.output.LinkInputs;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.Trigger;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
-import io.qonnect.routes.lead.Arrival;
-import io.qonnect.routes.lead.Effect;
-import io.qonnect.routes.lead.Input;
-import io.qonnect.routes.lead.LeadCore;
-import io.qonnect.routes.lead.Settings;
-import io.qonnect.routes.leadership.Leadership.Phase;
+import io.qonnect.planner.lead.Arrival;
+import io.qonnect.planner.lead.Effect;
+import io.qonnect.planner.lead.Input;
+import io.qonnect.planner.lead.LeadCore;
+import io.qonnect.planner.lead.Settings;
+import io.qonnect.planner.leadership.Leadership.Phase;
+import io.qonnect.planner.output.LinkReconciler;
+import io.qonnect.planner.output.OutputReconciler;
 import io.qonnect.routes.metrics.LeadMetrics;
-import io.qonnect.routes.output.LinkReconciler;
-import io.qonnect.routes.output.OutputReconciler;
 import io.qonnect.telemetry.Traces;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,9 +1,9 @@
 package io.qonnect.routes.process;
 
 import io.qonnect.kb.name.ComponentKey;
-import io.qonnect.routes.lead.Arrival;
-import io.qonnect.routes.lead.Input;
-import io.qonnect.routes.output.OutputRecord;
+import io.qonnect.planner.lead.Arrival;
+import io.qonnect.planner.lead.Input;
+import io.qonnect.planner.output.OutputRecord;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

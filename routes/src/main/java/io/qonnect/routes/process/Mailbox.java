@@ -1,7 +1,7 @@
 package io.qonnect.routes.process;
 
-import io.qonnect.routes.lead.Arrival;
-import io.qonnect.routes.lead.Input;
+import io.qonnect.planner.lead.Arrival;
+import io.qonnect.planner.lead.Input;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;

@@ -1,10 +1,10 @@
 package io.qonnect.routes.process;
 
-import io.qonnect.routes.output.LinkReconciler;
-import io.qonnect.routes.output.LinkRecord;
-import io.qonnect.routes.output.OutgoingRecord;
-import io.qonnect.routes.output.OutputReconciler;
-import io.qonnect.routes.output.OutputRecord;
+import io.qonnect.planner.output.LinkReconciler;
+import io.qonnect.planner.output.LinkRecord;
+import io.qonnect.planner.output.OutgoingRecord;
+import io.qonnect.planner.output.OutputReconciler;
+import io.qonnect.planner.output.OutputRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,7 +2,7 @@ package io.qonnect.routes.camel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.routes.output.LinkRecord;
+import io.qonnect.planner.output.LinkRecord;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;

@@ -2,7 +2,7 @@ package io.qonnect.routes.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.routes.trimming.TrimLimits;
+import io.qonnect.planner.trimming.TrimLimits;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -2,11 +2,11 @@ package io.qonnect.routes.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.routes.lead.LeadFixture;
-import io.qonnect.routes.lead.ShopWishes;
-import io.qonnect.routes.output.LinkReconciler;
-import io.qonnect.routes.output.OutputReconciler;
-import io.qonnect.routes.output.OutputRecord;
+import io.qonnect.planner.lead.LeadFixture;
+import io.qonnect.planner.lead.ShopWishes;
+import io.qonnect.planner.output.LinkReconciler;
+import io.qonnect.planner.output.OutputReconciler;
+import io.qonnect.planner.output.OutputRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

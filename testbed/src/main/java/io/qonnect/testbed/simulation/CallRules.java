@@ -9,7 +9,7 @@ import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.LinkReport;
-import io.qonnect.routes.output.LinkRecord;
+import io.qonnect.planner.output.LinkRecord;
 import io.qonnect.testbed.history.CopyProtocol;
 import java.util.HashMap;
 import java.util.List;

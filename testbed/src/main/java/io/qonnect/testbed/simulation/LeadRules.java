@@ -5,7 +5,7 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionFold;
 import io.qonnect.kb.decision.DecisionFold.Verdict;
 import io.qonnect.kb.name.Stamp;
-import io.qonnect.routes.output.OutgoingRecord;
+import io.qonnect.planner.output.OutgoingRecord;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,11 @@
 package io.qonnect.testbed.simulation;
 
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.routes.lead.Arrival;
-import io.qonnect.routes.lead.Effect;
-import io.qonnect.routes.lead.Input;
-import io.qonnect.routes.lead.LeadCore;
-import io.qonnect.routes.lead.Settings;
+import io.qonnect.planner.lead.Arrival;
+import io.qonnect.planner.lead.Effect;
+import io.qonnect.planner.lead.Input;
+import io.qonnect.planner.lead.LeadCore;
+import io.qonnect.planner.lead.Settings;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -5,7 +5,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.report.Report;
-import io.qonnect.routes.lead.Settings;
+import io.qonnect.planner.lead.Settings;
 import io.qonnect.testbed.history.CopyProtocol;
 import java.util.Collection;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.qonnect.testbed.simulation;
 
-import io.qonnect.routes.lead.Input;
+import io.qonnect.planner.lead.Input;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

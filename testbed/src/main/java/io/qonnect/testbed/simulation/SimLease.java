@@ -1,7 +1,7 @@
 package io.qonnect.testbed.simulation;
 
-import io.qonnect.routes.lead.Input;
-import io.qonnect.routes.leadership.LeaseGuard;
+import io.qonnect.planner.lead.Input;
+import io.qonnect.planner.leadership.LeaseGuard;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.qonnect.testbed.simulation;
 
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.routes.lead.Input;
+import io.qonnect.planner.lead.Input;
 import java.util.TreeSet;
 
 /**

@@ -51,7 +51,7 @@ class ReferenceTest {
     void eventsPageListsAllEvents() throws IOException {
         Predicate<String> tells = text -> text.contains("kb.event.Event") || text.contains("Effect.Tell(");
         Set<String> written = new TreeSet<>();
-        for (String folder : Set.of("routes", "streams")) {
+        for (String folder : Set.of("planner", "routes", "streams")) {
             written.addAll(found("\"([A-Z][a-z]+[A-Z][A-Za-z]+)\"", Path.of("..", folder, "src/main/java"), tells));
         }
         assertThat(written).contains("SpecAccepted", "ClusterLost", "CopyServing");

@@ -11,7 +11,7 @@ import io.qonnect.kb.event.Event;
 import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.Report;
-import io.qonnect.routes.lead.Settings;
+import io.qonnect.planner.lead.Settings;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,0 +1,123 @@
+package io.qonnect.planner.capacity;
+
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.cluster.reading.NodeLimitsReader;
+import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.NodeReport;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Free capacity of every cluster: allocatable minus the requests of all pods minus open reservations. An elastic
+ * cluster also counts the nodes that it may add; reservations apply there, too, so that a burst cannot exceed the
+ * cluster's maximum size. A reservation starts with the decision that creates a copy. It ends with the first node
+ * report whose sequence is above that of the report that shows the copy's pods scheduled at or above its stamp. A copy
+ * whose pods lost their nodes gets its reservation back. No I/O; not thread safe.
+ */
+public final class CapacityLedger {
+    private final Map<String, ClusterCapacity> clusters = new TreeMap<>();
+
+    /** Applies a node report. Returns whether the cluster has more of any resource than before. */
+    public boolean node(String cluster, String incarnation, long sequence, NodeReport report) {
+        ClusterCapacity room = room(cluster);
+        FreeCapacity before = room.free();
+        room.node(incarnation, sequence, report);
+        return room.free().isMoreThan(before);
+    }
+
+    /**
+     * Sets the maximum size of a cluster from its registration. Returns whether the cluster has more of any resource
+     * than before.
+     *
+     * @param registration null = the cluster is not registered any more
+     */
+    public boolean declared(String cluster, @Nullable ClusterRegistration registration) {
+        ClusterCapacity room = room(cluster);
+        FreeCapacity before = room.free();
+        room.growsTo(NodeLimitsReader.most(registration).orElse(null));
+        return room.free().isMoreThan(before);
+    }
+
+    /**
+     * Applies a heartbeat: removes nodes that left while no agent was running, and ends reservations of copies that
+     * were shown as scheduled some heartbeats ago. Returns whether a reservation ended.
+     */
+    public boolean heartbeat(String cluster, String incarnation) {
+        return room(cluster).heartbeat(incarnation);
+    }
+
+    /** Applies the report of a copy. */
+    public void component(String cluster, String incarnation, long sequence, ComponentReport report) {
+        room(cluster).component(incarnation, sequence, report);
+    }
+
+    /** Opens a reservation, replacing an earlier one for the same copy. */
+    public void reserve(String cluster, ComponentKey component, Stamp stamp, Resources amount) {
+        room(cluster).reservations().reserve(component, stamp, amount);
+    }
+
+    /** Adds to the reservation of a copy. */
+    public void reserveMore(String cluster, ComponentKey component, Stamp stamp, Resources more) {
+        room(cluster).reservations().reserveMore(component, stamp, more);
+    }
+
+    /** Sets the total request of a running copy. That much is reserved whenever its pods lose their nodes. */
+    public void request(String cluster, ComponentKey component, Resources all) {
+        room(cluster).reservations().request(component, all);
+    }
+
+    /** Ends the reservation of a copy. Returns whether one was open. */
+    public boolean release(String cluster, ComponentKey component) {
+        return room(cluster).reservations().release(component);
+    }
+
+    /**
+     * Releases the capacity of a copy that missed its start deadline and keeps running for lack of a better cluster.
+     * Its unscheduled pods no longer block others. Returns whether the cluster can take more than before.
+     */
+    public boolean giveUp(String cluster, ComponentKey component) {
+        return room(cluster).reservations().giveUp(component);
+    }
+
+    /**
+     * Ends the reservation of a copy that has been running for long, because the node reports certainly include its
+     * pods. On a quiet cluster the log may not show this: a compacted topic keeps only the copy's last report, which
+     * may follow the last node report.
+     */
+    public void counted(String cluster, ComponentKey component) {
+        room(cluster).reservations().counted(component);
+    }
+
+    /** Reserves capacity for a component that will start here once it has stopped elsewhere. */
+    public void expect(String cluster, ComponentKey component, Resources all) {
+        room(cluster).reservations().expect(component, all);
+    }
+
+    /** Ends such a reservation. Returns whether there was one. */
+    public boolean expectNoMore(String cluster, ComponentKey component) {
+        return room(cluster).reservations().expectNoMore(component);
+    }
+
+    /**
+     * Whether the cluster has nodes but no ready one. A cluster without nodes may add some for waiting pods. In an
+     * elastic cluster, nodes without managed pods are being added or removed, and do not count.
+     */
+    public boolean isDown(String cluster) {
+        ClusterCapacity room = clusters.get(cluster);
+        return room != null && room.isDown();
+    }
+
+    /** Returns the capacity available to a component, including what is reserved for it. */
+    public FreeCapacity freeFor(String cluster, ComponentKey component) {
+        ClusterCapacity room = clusters.get(cluster);
+        return room == null ? FreeCapacity.NOTHING : room.freeFor(component);
+    }
+
+    private ClusterCapacity room(String cluster) {
+        return clusters.computeIfAbsent(cluster, c -> new ClusterCapacity());
+    }
+}

@@ -1,0 +1,105 @@
+package io.qonnect.planner.capacity;
+
+import io.qonnect.kb.cluster.Growth;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.report.DepartedNodes;
+import io.qonnect.kb.report.NodeReport;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The last reported nodes of one cluster, and its open reservations. */
+final class ClusterCapacity {
+    private final Map<String, Reported> nodes = new TreeMap<>();
+    private final DepartedNodes departed = new DepartedNodes();
+    private final OpenReservations reservations = new OpenReservations();
+
+    /** Copies whose pods are scheduled, as last reported. */
+    private final Set<ComponentKey> bound = new HashSet<>();
+
+    /** Maximum capacity of all nodes together; null = the cluster does not add nodes. */
+    private @Nullable Growth most;
+
+    private record Reported(String incarnation, NodeReport node) {}
+
+    void node(String incarnation, long sequence, NodeReport report) {
+        if (report.present()) {
+            nodes.put(report.name(), new Reported(incarnation, report));
+        } else {
+            nodes.remove(report.name());
+        }
+        reservations.node(incarnation, sequence);
+    }
+
+    OpenReservations reservations() {
+        return reservations;
+    }
+
+    /** Sets the maximum capacity of all nodes; null = the cluster does not add nodes. */
+    void growsTo(@Nullable Growth limit) {
+        most = limit;
+    }
+
+    void component(String incarnation, long sequence, ComponentReport report) {
+        if (report.podsScheduled() && report.wantedReplicas() > 0 && report.condition() != CopyCondition.Gone) {
+            bound.add(report.component());
+        } else {
+            bound.remove(report.component());
+        }
+        reservations.component(incarnation, sequence, report);
+    }
+
+    /**
+     * Whether the cluster has nodes but no ready one. In an elastic cluster, such nodes may just have been added or be
+     * about to leave, so it counts as down only if managed pods are scheduled.
+     */
+    boolean isDown() {
+        return !nodes.isEmpty()
+                && nodes.values().stream().noneMatch(n -> n.node().ready())
+                && (most == null || !bound.isEmpty());
+    }
+
+    /** Applies a heartbeat. Nodes reported only by earlier agents are removed. Returns whether a reservation ended. */
+    boolean heartbeat(String incarnation) {
+        nodes.keySet().removeAll(departed.at(incarnation, nodes, Reported::incarnation));
+        return reservations.heartbeat();
+    }
+
+    FreeCapacity free() {
+        return free(reservations.sum());
+    }
+
+    /** Returns the free capacity, including what is reserved for the component. */
+    FreeCapacity freeFor(ComponentKey component) {
+        return free(reservations.sumFor(component));
+    }
+
+    private FreeCapacity free(Resources reserved) {
+        Resources sum = Resources.ZERO;
+        Resources largest = Resources.ZERO;
+        Resources allocatable = Resources.ZERO;
+        int ready = 0;
+        for (Reported reported : nodes.values()) {
+            NodeReport node = reported.node;
+            if (!node.ready() || !node.schedulable()) {
+                continue;
+            }
+            Resources free = node.allocatable().minus(node.requested());
+            sum = sum.plus(free);
+            allocatable = allocatable.plus(node.allocatable());
+            // the maximum may combine different nodes; a pod that then fits on none is moved after the progress
+            // deadline
+            largest = ready == 0 ? free : largest.most(free);
+            ready++;
+        }
+        if (most == null) {
+            return ready == 0 ? FreeCapacity.NOTHING : new FreeCapacity(sum, largest, ready).minus(reserved);
+        }
+        return new FreeCapacity(sum, largest, ready, most.minus(allocatable)).minus(reserved);
+    }
+}

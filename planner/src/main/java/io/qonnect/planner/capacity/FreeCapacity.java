@@ -1,0 +1,88 @@
+package io.qonnect.planner.capacity;
+
+import io.qonnect.kb.cluster.Growth;
+import io.qonnect.kb.cluster.Resources;
+
+/**
+ * The free capacity of a cluster.
+ *
+ * @param sum allocatable minus requested minus open reservations, over all ready, schedulable nodes; negative if more
+ *     is reserved than they have, as in a cluster that is about to add nodes
+ * @param largestNode lower bound, per resource, of what some node has free
+ * @param nodes number of ready, schedulable nodes
+ * @param growth capacity of nodes that may still be added; {@link Growth#NONE} = none
+ */
+public record FreeCapacity(Resources sum, Resources largestNode, int nodes, Growth growth) {
+    public static final FreeCapacity NOTHING = new FreeCapacity(Resources.ZERO, Resources.ZERO, 0);
+
+    /** Creates the capacity of a cluster that does not add nodes. */
+    public FreeCapacity(Resources sum, Resources largestNode, int nodes) {
+        this(sum, largestNode, nodes, Growth.NONE);
+    }
+
+    /**
+     * Returns the capacity that is left after pods with that total request were scheduled on unknown nodes. The largest
+     * node has at least the larger of two bounds, for each resource separately: its free capacity minus the whole
+     * request, and the mean of what is left over all nodes.
+     */
+    public FreeCapacity minus(Resources taken) {
+        Resources left = sum.minus(taken);
+        if (nodes == 0) {
+            return growth.equals(Growth.NONE) ? this : new FreeCapacity(left, largestNode, nodes, growth);
+        }
+        Resources alone = largestNode.minus(taken);
+        return new FreeCapacity(left, alone.most(mean(left)), nodes, growth);
+    }
+
+    private Resources mean(Resources left) {
+        return new Resources(
+                Math.min(largestNode.cpuMillis(), left.cpuMillis() / nodes),
+                Math.min(largestNode.memoryBytes(), left.memoryBytes() / nodes),
+                Math.min(largestNode.storageBytes(), left.storageBytes() / nodes),
+                Math.min(largestNode.pods(), left.pods() / nodes));
+    }
+
+    /**
+     * Whether a component fits, judging by the total and by the largest node, which must take the largest pod.
+     * Resources that the component does not request are ignored, even if they are over-committed. Nodes that may be
+     * added count.
+     */
+    public boolean takes(Resources all, Resources pod) {
+        return takes(all, pod, pod);
+    }
+
+    /**
+     * Whether a component can grow in place.
+     *
+     * @param more additional request of all pods
+     * @param onItsNode additional request of the largest pod where it replaces an old one
+     * @param pod full request of that pod, needed on an added node
+     */
+    public boolean takes(Resources more, Resources onItsNode, Resources pod) {
+        return takesNow(more, onItsNode)
+                || (more.fitsIn(grown())
+                        && (onItsNode.fitsIn(largestNode.most(Resources.ZERO)) || pod.fitsIn(largestAdded())));
+    }
+
+    /** Whether a component fits on the existing nodes. */
+    public boolean takesNow(Resources all, Resources pod) {
+        return all.fitsIn(sum.most(Resources.ZERO)) && pod.fitsIn(largestNode.most(Resources.ZERO));
+    }
+
+    /** Whether anything fits now that did not fit before. */
+    boolean isMoreThan(FreeCapacity before) {
+        return !(sum.fitsIn(before.sum)
+                && largestNode.fitsIn(before.largestNode)
+                && grown().fitsIn(before.grown())
+                && largestAdded().fitsIn(before.largestAdded()));
+    }
+
+    private Resources grown() {
+        return sum.plus(growth.sum()).most(Resources.ZERO);
+    }
+
+    /** Returns the largest node that can be added after the nodes that open reservations need. */
+    private Resources largestAdded() {
+        return growth.minus(sum.times(-1).most(Resources.ZERO)).largestNode();
+    }
+}

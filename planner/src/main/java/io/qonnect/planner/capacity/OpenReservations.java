@@ -1,0 +1,218 @@
+package io.qonnect.planner.capacity;
+
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyCondition;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * Capacity of one cluster that decisions have assigned and node reports do not include yet. Decisions and reports come
+ * from different topics in any order. Therefore the stamp up to which the node reports include a copy is stored
+ * separately.
+ */
+final class OpenReservations {
+    /**
+     * Number of heartbeats after which a scheduled copy counts as included in the node reports. An agent reports its
+     * nodes right after a copy's pods were scheduled. Reports that were buffered or compacted arrive in any order, and
+     * the first two heartbeats may arrive before them.
+     */
+    private static final int BUFFERED_HEARTBEATS = 3;
+
+    /** Open reservations by copy and by the stamp of their decision. */
+    private final Map<ComponentKey, TreeMap<Stamp, Resources>> open = new HashMap<>();
+
+    /** First report that shows a copy's pods scheduled at its stamp, until the node reports include them. */
+    private final Map<ComponentKey, LastReport> shown = new HashMap<>();
+
+    /**
+     * Stamp up to which the node reports include a copy's pods. Unaffected by later replacement or deletion of the
+     * pods.
+     */
+    private final Map<ComponentKey, Stamp> counted = new HashMap<>();
+
+    /** Total request of each copy that is to run, available without a new capacity check. */
+    private final Map<ComponentKey, Resources> requests = new HashMap<>();
+
+    /**
+     * Copies whose pods lost their nodes, until the node reports include them again. The pods return without a new
+     * capacity check.
+     */
+    private final Set<ComponentKey> unbound = new HashSet<>();
+
+    /** Expected request of components that must stop elsewhere before they start here. */
+    private final Map<ComponentKey, Resources> expected = new HashMap<>();
+
+    private Resources sum = Resources.ZERO;
+    private long beats;
+
+    /** @param beats number of heartbeats received before */
+    private record LastReport(Stamp stamp, String incarnation, long sequence, long beats) {}
+
+    Resources sum() {
+        return expected.values().stream().reduce(reserved(), Resources::plus);
+    }
+
+    /** Returns the reserved total without the share expected for that component. */
+    Resources sumFor(ComponentKey component) {
+        return sum().minus(expected.getOrDefault(component, Resources.ZERO));
+    }
+
+    private Resources reserved() {
+        return unbound.stream().map(this::unreserved).reduce(sum, Resources::plus);
+    }
+
+    void expect(ComponentKey component, Resources all) {
+        expected.put(component, all);
+    }
+
+    /** Ends the expectation. Returns whether there was one. */
+    boolean expectNoMore(ComponentKey component) {
+        return expected.remove(component) != null;
+    }
+
+    /** Returns what a copy without nodes will need beyond its open reservation. */
+    private Resources unreserved(ComponentKey component) {
+        Resources reserved =
+                open.getOrDefault(component, new TreeMap<>()).values().stream().reduce(Resources.ZERO, Resources::plus);
+        return requests.getOrDefault(component, Resources.ZERO).minus(reserved).most(Resources.ZERO);
+    }
+
+    /** Sets the total request of a running copy. */
+    void request(ComponentKey component, Resources all) {
+        requests.put(component, all);
+    }
+
+    /** Replaces all open reservations of the copy. */
+    void reserve(ComponentKey component, Stamp stamp, Resources amount) {
+        release(component);
+        reserveMore(component, stamp, amount);
+    }
+
+    void reserveMore(ComponentKey component, Stamp stamp, Resources more) {
+        if (!isCounted(component, stamp)) {
+            open.computeIfAbsent(component, c -> new TreeMap<>()).merge(stamp, more, Resources::plus);
+            sum = sum.plus(more);
+        }
+    }
+
+    /** Ends all reservations of the copy. Returns whether there was one. */
+    boolean release(ComponentKey component) {
+        boolean wasToReturn = unbound.remove(component) && requests.containsKey(component);
+        requests.remove(component);
+        TreeMap<Stamp, Resources> old = open.remove(component);
+        if (old != null) {
+            old.values().forEach(amount -> sum = sum.minus(amount));
+        }
+        return old != null || wasToReturn;
+    }
+
+    /**
+     * Releases the capacity of a copy that missed its start deadline, because its unscheduled pods may never find a
+     * node. Returns whether any was reserved.
+     */
+    boolean giveUp(ComponentKey component) {
+        TreeMap<Stamp, Resources> kept = shown.containsKey(component) ? null : open.remove(component);
+        if (kept == null) {
+            return false;
+        }
+        kept.values().forEach(amount -> sum = sum.minus(amount));
+        unbound.remove(component);
+        return true;
+    }
+
+    void component(String incarnation, long sequence, ComponentReport report) {
+        ComponentKey component = report.component();
+        LastReport before = shown.get(component);
+        if (report.condition() == CopyCondition.Gone) {
+            shown.remove(component);
+            counted.remove(component);
+            unbound.remove(component);
+        } else if (hasLostItsNodes(report)) {
+            shown.remove(component);
+            counted.remove(component);
+            unbound.add(component);
+        } else if (report.podsScheduled()
+                && !isCounted(component, report.stamp())
+                && (before == null
+                        || before.stamp.isBelow(report.stamp())
+                        || !before.incarnation.equals(incarnation))) {
+            shown.put(component, new LastReport(report.stamp(), incarnation, sequence, beats));
+        }
+    }
+
+    /**
+     * Whether all pods of the copy lost their nodes although they were scheduled at that stamp: a watchdog stopped
+     * them, or their node left. While a newer stamp rolls out, the older pods keep their nodes.
+     */
+    private boolean hasLostItsNodes(ComponentReport report) {
+        LastReport at = shown.get(report.component());
+        boolean hadNodes =
+                isCounted(report.component(), report.stamp()) || (at != null && !at.stamp.isBelow(report.stamp()));
+        return report.condition() == CopyCondition.Fenced
+                || (report.condition() == CopyCondition.Progressing
+                        && !report.podsScheduled()
+                        && report.readyReplicas() == 0
+                        && hadNodes);
+    }
+
+    /** Applies a node report, which includes the pods of all copies shown as scheduled before. */
+    void node(String incarnation, long sequence) {
+        count(at -> sequence > at.sequence || !incarnation.equals(at.incarnation));
+    }
+
+    /** Applies a heartbeat. Returns whether a reservation ended. */
+    boolean heartbeat() {
+        beats++;
+        Resources before = sum();
+        count(at -> beats - at.beats >= BUFFERED_HEARTBEATS);
+        return !sum().equals(before);
+    }
+
+    private void count(Predicate<LastReport> isCounted) {
+        for (Iterator<Map.Entry<ComponentKey, LastReport>> all =
+                        shown.entrySet().iterator();
+                all.hasNext(); ) {
+            Map.Entry<ComponentKey, LastReport> one = all.next();
+            LastReport at = one.getValue();
+            if (isCounted.test(at)) {
+                all.remove();
+                count(one.getKey(), at.stamp);
+            }
+        }
+    }
+
+    /** Marks the pods of a copy as included in the node reports, if they were ever shown as scheduled. */
+    void counted(ComponentKey component) {
+        LastReport at = shown.remove(component);
+        if (at != null) {
+            count(component, at.stamp);
+        }
+    }
+
+    private void count(ComponentKey component, Stamp stamp) {
+        counted.merge(component, stamp, (a, b) -> a.isBelow(b) ? b : a);
+        unbound.remove(component);
+        TreeMap<Stamp, Resources> of = open.get(component);
+        if (of != null) {
+            Map<Stamp, Resources> ended = of.headMap(stamp, true);
+            ended.values().forEach(amount -> sum = sum.minus(amount));
+            ended.clear();
+            if (of.isEmpty()) {
+                open.remove(component);
+            }
+        }
+    }
+
+    private boolean isCounted(ComponentKey component, Stamp stamp) {
+        Stamp until = counted.get(component);
+        return until != null && !until.isBelow(stamp);
+    }
+}

@@ -1,0 +1,239 @@
+package io.qonnect.planner.connectivity;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Edge;
+import io.qonnect.kb.application.EntryObjects;
+import io.qonnect.kb.application.ForeignService;
+import io.qonnect.kb.application.MentionedHosts;
+import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.application.Placeholders;
+import io.qonnect.kb.application.SelectedPods;
+import io.qonnect.kb.link.LinkKind;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.planner.connectivity.driver.ProvidedService;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says which components of one wish have the pods of a Service, and which call it by its name. Without any {@code
+ * connectivity} between them, every component may call every Service of the others. With it, only what is named is
+ * called, and a consumer that reads the provider's address from a placeholder does not need the name. An Ingress or route
+ * always calls its backends, and a Service always leads to its pods. Not thread safe.
+ */
+public final class CallGraph {
+    /** Annotation of a Service with the other applications that may call it. Without the annotation, all may. */
+    public static final String CALLERS = "qonnect.io/callers";
+
+    private final Map<String, Part> parts = new LinkedHashMap<>();
+    /** Services by name. Components that never share a cluster may each list one of the same name. */
+    private final Map<String, List<Provision>> provisions = new TreeMap<>();
+
+    private final Map<String, MentionedHosts> mentions = new HashMap<>();
+    private final boolean onlyNamed;
+
+    /** A component, with the Services that it names under {@code connectivity} or as backends. */
+    private record Part(ComponentSpec spec, Set<String> named) {}
+
+    /** A Service, with the components that have its pods. */
+    private record Provision(ProvidedService service, Set<String> providers) {}
+
+    public CallGraph(ApplicationSpec spec) {
+        onlyNamed = spec.components().stream().anyMatch(c -> !c.connectivity().isEmpty());
+        for (ComponentSpec component : spec.components()) {
+            parts.put(component.name(), new Part(component, calledByName(component)));
+            component.manifests().stream()
+                    .filter(LinkKind.SERVICE::isKindOf)
+                    .map(manifest -> new ProvidedService(component, manifest))
+                    .filter(service -> whyNeverLinked(service).isEmpty())
+                    .forEach(service -> provisions
+                            .computeIfAbsent(service.name(), name -> new ArrayList<>())
+                            .add(new Provision(service, withPods(service, spec))));
+        }
+    }
+
+    /** Says why a Service would mean something else in another cluster; empty = it can be linked. */
+    public static Optional<String> whyNeverLinked(ProvidedService service) {
+        if (service.isAlias()) {
+            return Optional.empty();
+        }
+        if (service.spec().path("selector").isEmpty()) {
+            return Optional.of("it has no selector");
+        }
+        return service.spec().path("internalTrafficPolicy").asText().equals("Local")
+                ? Optional.of("it has internalTrafficPolicy: Local")
+                : Optional.empty();
+    }
+
+    /** Whether the owner of a Service lets another application call it from other clusters. */
+    public static boolean admits(ProvidedService service, AppKey caller) {
+        JsonNode callers = service.manifest().at("/metadata/annotations").path(CALLERS);
+        return callers.isMissingNode()
+                || Arrays.stream(callers.asText().split(","))
+                        .map(String::strip)
+                        .anyMatch(name -> (name.contains("/") ? name : name + "/" + name).equals(caller.toString()));
+    }
+
+    /**
+     * Returns the components whose pods a Service selects; its own one if an operator makes pods that are unknown. Jobs
+     * count only if nothing else is selected, because charts give them the labels of the server that they prepare.
+     */
+    private static Set<String> withPods(ProvidedService service, ApplicationSpec spec) {
+        String lister = service.component().name();
+        Set<String> servers = new TreeSet<>();
+        Set<String> jobs = new TreeSet<>();
+        for (ComponentSpec component : spec.components()) {
+            if (component.name().equals(lister) || !listsName(component, service.name())) {
+                component.manifests().stream()
+                        .filter(object -> SelectedPods.selects(service.manifest(), object))
+                        .map(object -> object.path("apiVersion").asText().startsWith("batch/") ? jobs : servers)
+                        .forEach(components -> components.add(component.name()));
+            }
+        }
+        Set<String> providers = servers.isEmpty() ? jobs : servers;
+        return providers.isEmpty() || service.isAlias() ? Set.of(lister) : providers;
+    }
+
+    private static boolean listsName(ComponentSpec component, String service) {
+        return component.manifests().stream()
+                .anyMatch(object -> LinkKind.SERVICE.isKindOf(object)
+                        && object.at("/metadata/name").asText().equals(service));
+    }
+
+    private static Set<String> calledByName(ComponentSpec consumer) {
+        Set<String> byPlaceholder = new TreeSet<>();
+        for (JsonNode manifest : consumer.connectivity().isEmpty() ? List.<JsonNode>of() : consumer.manifests()) {
+            Placeholders.in(manifest.toString()).stream()
+                    .filter(placeholder -> !placeholder.attribute().equals("port"))
+                    .forEach(placeholder -> byPlaceholder.add(placeholder.component()));
+        }
+        Set<String> named = new TreeSet<>(EntryObjects.backends(consumer.manifests()));
+        consumer.connectivity().stream()
+                .filter(edge -> !byPlaceholder.contains(edge.target()))
+                .map(Edge::service)
+                .forEach(named::add);
+        return named;
+    }
+
+    /** Returns all Services that can be called from other clusters, ordered by name. */
+    public List<ProvidedService> services() {
+        return provisions.values().stream()
+                .flatMap(List::stream)
+                .map(Provision::service)
+                .toList();
+    }
+
+    /** Returns a Service that can be called from other clusters. */
+    public Optional<ProvidedService> service(String name) {
+        return provisions.getOrDefault(name, List.of()).stream()
+                .map(Provision::service)
+                .findFirst();
+    }
+
+    /** Returns the Services that a component lists or has pods of. */
+    public List<ProvidedService> servicesOf(String component) {
+        return services().stream()
+                .filter(service ->
+                        lists(component, service) || providers(service).contains(component))
+                .toList();
+    }
+
+    /** Returns the components that have the pods of a Service, which may be of another version of the wish. */
+    public Set<String> providers(ProvidedService service) {
+        Provision own = provision(service);
+        return own == null ? Set.of() : own.providers();
+    }
+
+    public boolean lists(String component, ProvidedService service) {
+        Provision own = provision(service);
+        return own != null && own.service().component().name().equals(component);
+    }
+
+    /** Returns the objects that make the pods of a Service, as {@link ObjectIds} names them. */
+    public Set<String> workloads(ProvidedService service) {
+        Set<String> providers = providers(service);
+        return parts.values().stream()
+                .filter(part ->
+                        providers.isEmpty() || providers.contains(part.spec().name()))
+                .flatMap(part -> part.spec().manifests().stream())
+                .filter(object -> SelectedPods.selects(service.manifest(), object))
+                .map(ObjectIds::of)
+                .collect(Collectors.toSet());
+    }
+
+    private @Nullable Provision provision(ProvidedService service) {
+        List<Provision> named = provisions.getOrDefault(service.name(), List.of());
+        for (Provision one : named) {
+            if (one.service().component().name().equals(service.component().name())) {
+                return one;
+            }
+        }
+        return named.isEmpty() ? null : named.get(0);
+    }
+
+    /** Whether a component may call a Service by its name, and reach pods of other components by that. */
+    public boolean calls(String component, ProvidedService service) {
+        Part part = parts.get(component);
+        if (providers(service).equals(Set.of(component))) {
+            return false;
+        }
+        if (part == null) {
+            return !onlyNamed;
+        }
+        if (listsName(part.spec(), service.name())) {
+            return lists(component, service);
+        }
+        return part.named().contains(service.name())
+                || (!onlyNamed && part.spec().entry() == null);
+    }
+
+    /**
+     * Whether the wish shows that a component calls a Service: it names or mentions the Service, or lists it for the pods
+     * of others. Such a call need not be linked.
+     */
+    public boolean isKnownToCall(String component, ProvidedService service) {
+        Part part = parts.get(component);
+        if (part == null || providers(service).equals(Set.of(component))) {
+            return false;
+        }
+        if (listsName(part.spec(), service.name())) {
+            return lists(component, service);
+        }
+        return part.named().contains(service.name()) || mentions(component).names(service.manifest());
+    }
+
+    /** Whether a component names a Service under {@code connectivity} and reads its address from a placeholder. */
+    public boolean usesPlaceholderFor(String component, ProvidedService service) {
+        Part part = parts.get(component);
+        return part != null
+                && !part.named().contains(service.name())
+                && part.spec().connectivity().stream()
+                        .anyMatch(edge -> edge.service().equals(service.name()));
+    }
+
+    /** Returns the hosts that the manifests of a component mention. */
+    public MentionedHosts mentions(String component) {
+        Part part = parts.get(component);
+        return mentions.computeIfAbsent(
+                component,
+                name -> new MentionedHosts(
+                        part == null ? List.of() : part.spec().manifests()));
+    }
+
+    /** Returns the Services of other applications that a component names. */
+    public List<ForeignService> foreignServices(String component) {
+        Part part = parts.get(component);
+        return part == null ? List.of() : part.spec().foreignServices();
+    }
+}

@@ -1,0 +1,95 @@
+package io.qonnect.planner.connectivity;
+
+import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.ServiceEndpoints;
+import io.qonnect.planner.connectivity.driver.ClusterNetwork;
+import io.qonnect.planner.connectivity.driver.ConnectivityDriver;
+import io.qonnect.planner.connectivity.driver.ProvidedService;
+import io.qonnect.planner.connectivity.driver.ServiceLink;
+import io.qonnect.planner.connectivity.driver.Way;
+import io.qonnect.planner.connectivity.istio.IstioDriver;
+import io.qonnect.planner.connectivity.istio.IstioMulticlusterDriver;
+import io.qonnect.planner.connectivity.mcs.McsDriver;
+import io.qonnect.planner.connectivity.service.ServiceDriver;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds the driver of a cluster. */
+public final class ConnectivityDrivers {
+    private ConnectivityDrivers() {}
+
+    /** Returns the driver that writes a cluster's links; empty = the cluster has none. */
+    static Optional<ConnectivityDriver> of(ClusterNetwork network) {
+        return switch (network.driver()) {
+            case VALUES -> Optional.empty();
+            case SERVICE -> Optional.of(new ServiceDriver());
+            case ISTIO -> Optional.of(new IstioDriver());
+            case ISTIO_MULTICLUSTER -> Optional.of(new IstioMulticlusterDriver());
+            case MCS -> Optional.of(new McsDriver());
+        };
+    }
+
+    /** Returns the way of calls from one cluster to another; empty = there is none. */
+    public static Optional<Way> way(ClusterNetwork from, ClusterNetwork to) {
+        if (from.cluster().equals(to.cluster())) {
+            return Optional.of(Way.LOCAL);
+        }
+        return from.driver() == to.driver() ? of(from).flatMap(driver -> driver.way(from, to)) : Optional.empty();
+    }
+
+    /** Returns the way to a Service; empty = there is none. */
+    public static Optional<Way> way(ClusterNetwork from, ClusterNetwork to, ProvidedService service) {
+        return way(from, to)
+                .filter(way -> !service.isHeadless() || whyNotHeadless(from, to).isEmpty());
+    }
+
+    private static Optional<String> whyNotHeadless(ClusterNetwork from, ClusterNetwork to) {
+        return way(from, to)
+                .filter(way -> way != Way.LOCAL)
+                .flatMap(way -> of(from).flatMap(driver -> driver.whyNotHeadless(from, to, way)));
+    }
+
+    /**
+     * Says why a link carries no calls yet, as a sentence without a full stop; empty = nothing is known against it.
+     *
+     * @param atProvider what the cluster of the answering copy reports of the Service
+     * @param atCaller what the caller's cluster reports of it
+     * @param servingCopies number of copies that are exported now
+     */
+    public static Optional<String> whyNotCarrying(
+            ServiceLink link, ServiceEndpoints atProvider, ServiceEndpoints atCaller, int servingCopies) {
+        return switch (link.way()) {
+            case CLUSTER_SET -> McsDriver.whyNotImported(link, atProvider, atCaller, servingCopies);
+            case MESH -> Optional.empty(); // istiod shows in no object which clusters it has read
+            case LOCAL ->
+                of(link.to()).filter(ConnectivityDriver::findsEndpoints).isPresent()
+                        ? Optional.empty()
+                        : link.whyNoEndpoint(atProvider, atCaller);
+            case PODS, NODE_PORTS, LOAD_BALANCER, GATEWAY -> link.whyNoEndpoint(atProvider, atCaller);
+        };
+    }
+
+    /** Says why there is no way to a Service, as a sentence without a full stop. */
+    public static String whyNoWay(ClusterNetwork from, ClusterNetwork to, ProvidedService service) {
+        return whyNotHeadless(from, to).filter(why -> service.isHeadless()).orElseGet(() -> whyNoWay(from, to));
+    }
+
+    /** Says why there is no way from one cluster to another, as a sentence without a full stop. */
+    public static String whyNoWay(ClusterNetwork from, ClusterNetwork to) {
+        for (ClusterNetwork one : List.of(from, to)) {
+            if (one.driver() == Driver.VALUES) {
+                return one.cluster() + " declares neither network nor expose";
+            }
+        }
+        if (from.driver() != to.driver()) {
+            return from.cluster() + " has the driver " + from.driver().id() + ", and " + to.cluster() + " has "
+                    + to.driver().id();
+        }
+        Optional<String> headless = whyNotHeadless(from, to);
+        if (headless.isPresent()) {
+            return headless.get();
+        }
+        return "the two are not in one network, and " + to.cluster() + " declares no "
+                + (to.driver() == Driver.ISTIO ? "gateway with its network" : "expose");
+    }
+}

@@ -1,0 +1,70 @@
+package io.qonnect.planner.connectivity;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.link.Links;
+import io.qonnect.kb.link.Route;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.planner.connectivity.driver.ConnectivityDriver;
+import io.qonnect.planner.connectivity.driver.ProvidedService;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Plans the links of one application in one cluster: a stand-in with endpoints for each Service that is called there
+ * and answers elsewhere, and an export for each that is called from elsewhere. The result depends only on the newest
+ * decisions and the reported endpoints, so endpoints follow their pods without a decision.
+ */
+public final class LinkPlanner {
+    private LinkPlanner() {}
+
+    /** Returns the links of a cluster; empty = it needs none. */
+    public static Optional<Links> plan(Decision decision, String cluster, LinkFacts facts) {
+        Optional<ConnectivityDriver> driver = ConnectivityDrivers.of(facts.network(cluster));
+        if (driver.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Route> routes = new ArrayList<>();
+        List<JsonNode> objects = new ArrayList<>();
+        Set<AppKey> guests = new TreeSet<>();
+        for (ProvidedService service : services(decision, cluster, facts)) {
+            ServicePlanner planner = new ServicePlanner(decision, service, cluster, facts, driver.get());
+            objects.addAll(planner.objects());
+            routes.addAll(planner.routes());
+            guests.addAll(planner.guests());
+        }
+        AppKey application = Objects.requireNonNull(decision.application());
+        return objects.isEmpty() && routes.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Links(application, decision.stamp(), routes, objects, List.copyOf(guests)));
+    }
+
+    /** Returns the Services of all running copies. A copy in this cluster has the say on the form, then a serving one. */
+    private static Collection<ProvidedService> services(Decision decision, String cluster, LinkFacts facts) {
+        Map<String, ProvidedService> services = new TreeMap<>();
+        decision.copies().stream()
+                .filter(copy -> copy.state().runs())
+                .sorted(Comparator.comparing((Copy copy) -> !copy.cluster().equals(cluster))
+                        .thenComparing(copy -> copy.state() != CopyState.Serving)
+                        .thenComparing(copy -> -copy.generation()))
+                .flatMap(copy -> facts.calls(copy.generation()).servicesOf(copy.component()).stream())
+                .forEach(service -> services.putIfAbsent(service.name(), service));
+        // a Service that is only held for its new component, which has no copy yet
+        facts.calls(decision.generation()).services().stream()
+                .filter(service -> !services.containsKey(service.name()))
+                .filter(service ->
+                        !ServiceCopies.of(decision, service, facts).providers().isEmpty())
+                .forEach(service -> services.put(service.name(), service));
+        return services.values();
+    }
+}

@@ -1,0 +1,48 @@
+package io.qonnect.planner.connectivity;
+
+import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.Peers;
+import io.qonnect.kb.link.ServiceEndpoints;
+import io.qonnect.planner.connectivity.driver.ClusterNetwork;
+import io.qonnect.planner.connectivity.driver.Way;
+import io.qonnect.planner.connectivity.istio.IstioDriver;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Plans where the agent of a cluster connects to, to check the way to each other cluster and measure its time. */
+public final class PeerPlanner {
+    private PeerPlanner() {}
+
+    /**
+     * Returns the peers of a cluster; empty = the cluster has no driver.
+     *
+     * @param probes endpoints of the probe port of each cluster's agent
+     */
+    public static Optional<Peers> plan(
+            ClusterNetwork here, Collection<ClusterNetwork> all, Function<String, ServiceEndpoints> probes) {
+        if (here.driver() == Driver.VALUES) {
+            return Optional.empty();
+        }
+        return Optional.of(new Peers(all.stream()
+                .filter(to -> !to.cluster().equals(here.cluster()))
+                .flatMap(to ->
+                        ConnectivityDrivers.way(here, to)
+                                .flatMap(way -> peer(here, to, way, probes.apply(to.cluster())))
+                                .stream())
+                .toList()));
+    }
+
+    private static Optional<Peers.Peer> peer(ClusterNetwork here, ClusterNetwork to, Way way, ServiceEndpoints probe) {
+        if (way == Way.GATEWAY) {
+            return Optional.ofNullable(to.gateway())
+                    .map(gateway -> new Peers.Peer(to.cluster(), way.text(), gateway, IstioDriver.GATEWAY_PORT, true));
+        }
+        // the path of a mesh is unknown here, so the plain one stands for it where the clusters declare one
+        return Way.plain(here, to)
+                .flatMap(plain -> plain.endpoints(probe, to).stream()
+                        .flatMap(endpoint -> endpoint.ports().values().stream()
+                                .map(port -> new Peers.Peer(to.cluster(), plain.text(), endpoint.address(), port)))
+                        .findFirst());
+    }
+}

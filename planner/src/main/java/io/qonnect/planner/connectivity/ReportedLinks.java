@@ -1,0 +1,56 @@
+package io.qonnect.planner.connectivity;
+
+import io.qonnect.kb.link.Route;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.report.LinkReport;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** The newest reports on links, by application and cluster. Not thread safe. */
+public final class ReportedLinks {
+    private final Map<AppKey, Map<String, LinkReport>> reports = new HashMap<>();
+    /** Clusters whose agent is too old for links, by its last heartbeat. */
+    private final Set<String> unable = new HashSet<>();
+
+    /** Stores a report. Returns whether it differs from the last one. */
+    public boolean put(String cluster, LinkReport report) {
+        return !report.equals(reports.computeIfAbsent(report.application(), none -> new TreeMap<>())
+                .put(cluster, report));
+    }
+
+    public void remove(String cluster, AppKey application) {
+        reports.computeIfPresent(application, (key, byCluster) -> {
+            byCluster.remove(cluster);
+            return byCluster.isEmpty() ? null : byCluster;
+        });
+    }
+
+    /** Handles a heartbeat. An agent that takes no links would never take back what its predecessor reported. */
+    public void heartbeat(String cluster, boolean takesLinks) {
+        if (takesLinks) {
+            unable.remove(cluster);
+        } else if (unable.add(cluster)) {
+            List.copyOf(reports.keySet()).forEach(application -> remove(cluster, application));
+        }
+    }
+
+    public boolean takesLinks(String cluster) {
+        return !unable.contains(cluster);
+    }
+
+    /** Returns the reports on an application, ordered by cluster. */
+    public Map<String, LinkReport> of(AppKey application) {
+        return Collections.unmodifiableMap(reports.getOrDefault(application, Map.of()));
+    }
+
+    /** Returns where a cluster says that it sends the calls to an application's Services. */
+    public List<Route> routes(String cluster, AppKey application) {
+        LinkReport report = of(application).get(cluster);
+        return report == null ? List.of() : report.routes();
+    }
+}

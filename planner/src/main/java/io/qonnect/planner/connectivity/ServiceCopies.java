@@ -1,0 +1,83 @@
+package io.qonnect.planner.connectivity;
+
+import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyObjects;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.planner.connectivity.driver.ProvidedService;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * The running copies that list one Service or have its pods. Each copy is judged by the wish of its own generation, since
+ * a new version may give the Service or its pods to another component. A new lead may find that wish compacted away, so
+ * the objects that the decision records for an old copy have the last word.
+ *
+ * @param listers copies whose command has the Service
+ * @param holders copies that keep the Service, untouched, for the component that lists it now
+ * @param providers copies that have its pods
+ * @param components the components that are meant to have its pods
+ */
+record ServiceCopies(List<Copy> listers, List<Copy> holders, List<Copy> providers, Set<String> components) {
+
+    static ServiceCopies of(Decision decision, ProvidedService service, LinkFacts facts) {
+        CallGraph newest = facts.calls(decision.generation());
+        String id = ObjectIds.of(service.manifest());
+        List<Copy> listers = new ArrayList<>();
+        List<Copy> holders = new ArrayList<>();
+        List<Copy> providers = new ArrayList<>();
+        for (Copy copy : decision.copies()) {
+            if (!copy.state().runs()) {
+                continue;
+            }
+            CallGraph graph = facts.calls(copy.generation());
+            CopyObjects objects = decision.objectsOf(copy.component(), copy.cluster());
+            boolean byRecord = copy.generation() < decision.generation()
+                    && decision.objects().contains(objects);
+            boolean listsByWish = graph.lists(copy.component(), service);
+            boolean lists = byRecord ? objects.listed().contains(id) : listsByWish;
+            if (lists) {
+                listers.add(copy);
+            } else if (objects.held().contains(id)) {
+                holders.add(copy);
+            }
+            List<String> passing = byRecord ? objects.all() : objects.held();
+            boolean providesByWish = graph.providers(service).contains(copy.component()) && (lists || !listsByWish);
+            if (providesByWish || (!passing.isEmpty() && !Collections.disjoint(passing, newest.workloads(service)))) {
+                providers.add(copy);
+            }
+        }
+        Set<String> meant = newest.providers(service);
+        return new ServiceCopies(
+                listers,
+                holders,
+                providers,
+                meant.isEmpty()
+                        ? providers.stream().map(Copy::component).collect(Collectors.toCollection(TreeSet::new))
+                        : meant);
+    }
+
+    List<Copy> providersOf(String component) {
+        return providers.stream()
+                .filter(copy -> copy.component().equals(component))
+                .toList();
+    }
+
+    /** Returns the copies that still have pods which the newest wish gives to another component. */
+    List<Copy> former() {
+        return providers.stream()
+                .filter(copy -> !components.contains(copy.component()))
+                .toList();
+    }
+
+    /** Whether pods are on their way to another cluster, so that calls may have to switch. */
+    boolean isMoving() {
+        return components.stream().anyMatch(component -> providersOf(component).size() > 1)
+                || (!former().isEmpty()
+                        && providers.stream().map(Copy::cluster).distinct().count() > 1);
+    }
+}

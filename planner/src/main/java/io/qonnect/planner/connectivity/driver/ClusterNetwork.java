@@ -1,0 +1,36 @@
+package io.qonnect.planner.connectivity.driver;
+
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.link.Connectivity;
+import io.qonnect.kb.link.Driver;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The network of a cluster, as declared.
+ *
+ * @param gateway host or IP address at which other clusters reach its services; null = none
+ */
+public record ClusterNetwork(String cluster, @Nullable String gateway, Connectivity connectivity) {
+    /** Returns the network of a cluster of which nothing is known. */
+    public static ClusterNetwork unknown(String cluster) {
+        return new ClusterNetwork(cluster, null, Connectivity.NONE);
+    }
+
+    /** Returns the network as a registration declares it. */
+    public static ClusterNetwork of(ClusterRegistration declared) {
+        return unknown(declared.name()).with(declared);
+    }
+
+    /** Returns the network with the overrides from a registration; null = the cluster is not registered. */
+    public ClusterNetwork with(@Nullable ClusterRegistration declared) {
+        if (declared == null) {
+            return this;
+        }
+        String address = declared.gatewayAddress();
+        return new ClusterNetwork(cluster, address == null ? gateway : address, declared.connectivityOrNone());
+    }
+
+    public Driver driver() {
+        return connectivity.effectiveDriver();
+    }
+}

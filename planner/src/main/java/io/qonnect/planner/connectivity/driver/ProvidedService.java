@@ -1,0 +1,73 @@
+package io.qonnect.planner.connectivity.driver;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.link.LinkKind;
+import io.qonnect.kb.link.Links;
+import io.qonnect.kb.record.Sha256;
+import java.nio.charset.StandardCharsets;
+import java.util.function.Predicate;
+
+/**
+ * A Service of a component that other components can call.
+ *
+ * @param manifest the Service as the wish has it
+ */
+public record ProvidedService(ComponentSpec component, JsonNode manifest) {
+    private static final String SUFFIX = "-qonnect";
+    private static final int MAX_NAME = 63;
+    private static final int HASH_LENGTH = 8;
+
+    public String name() {
+        return manifest.at("/metadata/name").asText();
+    }
+
+    public String namespace() {
+        return manifest.at("/metadata/namespace").asText();
+    }
+
+    public JsonNode spec() {
+        return manifest.path("spec");
+    }
+
+    public boolean isHeadless() {
+        return spec().path("clusterIP").asText().equals("None");
+    }
+
+    /** Whether the Service is only another name for a host, and so is the same in every cluster. */
+    public boolean isAlias() {
+        return spec().path("type").asText().equals("ExternalName");
+    }
+
+    /** Whether the component has an object of that kind that meets the condition. */
+    public boolean comesWith(String kind, Predicate<JsonNode> condition) {
+        return component.manifests().stream()
+                .anyMatch(object -> object.path("kind").asText().equals(kind) && condition.test(object));
+    }
+
+    /** Returns the name of the objects that QONNECT adds for this Service: a DNS label. */
+    public String linkName() {
+        String name = name();
+        int room = MAX_NAME - SUFFIX.length();
+        return (name.length() <= room ? name : name.substring(0, room - HASH_LENGTH) + hash(name)) + SUFFIX;
+    }
+
+    /** Returns eight hex digits that depend only on the text. */
+    public static String hash(String text) {
+        return Sha256.hex(text.getBytes(StandardCharsets.UTF_8)).substring(0, HASH_LENGTH);
+    }
+
+    /** Returns an object for this Service with nothing but its kind, name and label. */
+    public ObjectNode object(LinkKind kind, String name) {
+        ObjectNode object = JsonNodeFactory.instance.objectNode();
+        object.put("apiVersion", kind.apiVersion()).put("kind", kind.kind());
+        object.putObject("metadata")
+                .put("name", name)
+                .put("namespace", namespace())
+                .putObject("labels")
+                .put(Links.LINK, component.name());
+        return object;
+    }
+}

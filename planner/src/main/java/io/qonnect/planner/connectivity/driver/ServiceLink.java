@@ -1,0 +1,36 @@
+package io.qonnect.planner.connectivity.driver;
+
+import io.qonnect.kb.link.Endpoint;
+import io.qonnect.kb.link.ServiceEndpoints;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The calls from one cluster to a Service, and where they must go.
+ *
+ * @param to cluster of the copy that answers
+ * @param endpoints the ready endpoints of that copy on the way
+ */
+public record ServiceLink(ProvidedService service, Way way, ClusterNetwork to, List<Endpoint> endpoints) {
+    public ServiceLink {
+        endpoints = List.copyOf(endpoints);
+    }
+
+    /** Says why the link has no endpoint that takes calls; empty = it has one. */
+    public Optional<String> whyNoEndpoint(ServiceEndpoints atProvider, ServiceEndpoints atCaller) {
+        String export = "Service " + service.linkName() + " in " + to.cluster();
+        if (!endpoints.isEmpty()) {
+            return endpoints.stream().map(Endpoint::address).allMatch(atCaller.closed()::contains)
+                    ? Optional.of("the load balancer of " + export + " accepts no connections at "
+                            + endpoints.get(0).address() + " from the caller's cluster")
+                    : Optional.empty();
+        }
+        if (atProvider.pods().isEmpty()) {
+            return Optional.of("Service " + service.name() + " has no ready pod in " + to.cluster());
+        }
+        return Optional.of(
+                way == Way.LOAD_BALANCER
+                        ? "the load balancer of " + export + " has no address"
+                        : export + " has no address that other clusters can use");
+    }
+}

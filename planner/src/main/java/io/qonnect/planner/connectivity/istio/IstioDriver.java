@@ -1,0 +1,126 @@
+package io.qonnect.planner.connectivity.istio;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.link.Endpoint;
+import io.qonnect.kb.link.ExportedPort;
+import io.qonnect.kb.link.LinkKind;
+import io.qonnect.kb.link.LinkLabels;
+import io.qonnect.kb.link.Links;
+import io.qonnect.planner.connectivity.driver.Addresses;
+import io.qonnect.planner.connectivity.driver.ClusterNetwork;
+import io.qonnect.planner.connectivity.driver.ConnectivityDriver;
+import io.qonnect.planner.connectivity.driver.LinkExports;
+import io.qonnect.planner.connectivity.driver.ProvidedService;
+import io.qonnect.planner.connectivity.driver.ServiceLink;
+import io.qonnect.planner.connectivity.driver.Way;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Gives the caller's Service a WorkloadEntry for each pod of the provider. The entry of a pod in another network leads
+ * istiod to the east-west gateway of that network. No istiod needs access to another cluster.
+ */
+public final class IstioDriver implements ConnectivityDriver {
+    /** The port on which east-west gateways pass mutual TLS through. */
+    public static final int GATEWAY_PORT = 15443;
+
+    /** Labels with this prefix say where a pod is. Istio derives those of an entry from the entry's own fields. */
+    private static final String TOPOLOGY = "topology.istio.io/";
+
+    @Override
+    public Optional<Way> way(ClusterNetwork from, ClusterNetwork to) {
+        if (from.connectivity().sharesNetworkWith(to.connectivity())) {
+            return Optional.of(Way.PODS);
+        }
+        return to.gateway() != null && to.connectivity().network() != null
+                ? Optional.of(Way.GATEWAY)
+                : Optional.empty();
+    }
+
+    @Override
+    public List<ObjectNode> offer(ProvidedService service, ClusterNetwork here, Set<Way> ways, boolean wanted) {
+        ObjectNode export = LinkExports.service(service, here, ways);
+        export.withObject("/metadata/labels").put(Links.WITH_IDENTITIES, "true");
+        return List.of(export);
+    }
+
+    @Override
+    public List<ObjectNode> lead(List<ServiceLink> links) {
+        Set<ObjectNode> objects =
+                new LinkedHashSet<>(DestinationRules.of(links.get(0).service()));
+        for (ServiceLink link : links) {
+            if (link.way() == Way.GATEWAY) {
+                objects.add(gateway(link));
+            }
+            link.endpoints().forEach(endpoint -> objects.add(entry(link, endpoint)));
+        }
+        return List.copyOf(objects);
+    }
+
+    @Override
+    public Optional<String> whyNotHeadless(ClusterNetwork from, ClusterNetwork to, Way way) {
+        return Optional.of("Istio selects no WorkloadEntries for a headless Service; call a Service with a ClusterIP");
+    }
+
+    /** Returns an entry that both the stand-in and the component's own Service select, as these take turns. */
+    private static ObjectNode entry(ServiceLink link, Endpoint endpoint) {
+        ProvidedService service = link.service();
+        String name = service.linkName() + "-" + ProvidedService.hash(link.to().cluster() + "/" + endpoint.address());
+        ObjectNode entry = service.object(LinkKind.WORKLOAD_ENTRY, name);
+        ObjectNode spec = entry.putObject("spec").put("address", endpoint.address());
+        ObjectNode labels = spec.putObject("labels");
+        endpoint.labels().forEach((key, value) -> {
+            if (!key.startsWith(TOPOLOGY)) {
+                labels.put(key, value);
+            }
+        });
+        labels.put(LinkLabels.STANDS_IN_FOR, service.name());
+        service.spec().path("selector").properties().forEach(label -> labels.set(label.getKey(), label.getValue()));
+        for (JsonNode port : service.spec().path("ports")) {
+            // Istio looks a port up by the name of its target if that has one, else by its own name
+            JsonNode target = port.path("targetPort");
+            String key =
+                    target.isTextual() ? target.asText() : port.path("name").asText();
+            Integer number = endpoint.portFor(ExportedPort.of(port));
+            if (!key.isEmpty() && number != null) {
+                spec.withObject("/ports").put(key, number);
+            }
+        }
+        if (endpoint.identity() != null) {
+            labels.put("security.istio.io/tlsMode", "istio");
+            spec.put("serviceAccount", endpoint.identity());
+        }
+        if (link.way() == Way.GATEWAY) {
+            spec.put("network", link.to().connectivity().network());
+        }
+        return entry;
+    }
+
+    /** Returns the object that tells istiod the address of another network's gateway. It starts no gateway. */
+    private static ObjectNode gateway(ServiceLink link) {
+        String network = Objects.requireNonNull(link.to().connectivity().network());
+        String address = Objects.requireNonNull(link.to().gateway());
+        ObjectNode gateway =
+                link.service().object(LinkKind.GATEWAY, link.service().linkName() + "-" + network);
+        gateway.withObject("/metadata/labels").put("topology.istio.io/network", network);
+        ObjectNode spec = gateway.putObject("spec").put("gatewayClassName", "istio-remote");
+        spec.putArray("addresses")
+                .addObject()
+                .put("type", Addresses.isUsable(address) ? "IPAddress" : "Hostname")
+                .put("value", address);
+        spec.putArray("listeners")
+                .addObject()
+                .put("name", "cross-network")
+                .put("port", GATEWAY_PORT)
+                .put("protocol", "TLS")
+                .putObject("tls")
+                .put("mode", "Passthrough")
+                .putObject("options")
+                .put("gateway.istio.io/listener-protocol", "auto-passthrough");
+        return gateway;
+    }
+}

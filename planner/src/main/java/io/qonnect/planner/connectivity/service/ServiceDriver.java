@@ -1,0 +1,110 @@
+package io.qonnect.planner.connectivity.service;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.link.Endpoint;
+import io.qonnect.kb.link.ExportedPort;
+import io.qonnect.kb.link.LinkKind;
+import io.qonnect.kb.link.LinkLabels;
+import io.qonnect.kb.name.DnsLabel;
+import io.qonnect.planner.connectivity.driver.ClusterNetwork;
+import io.qonnect.planner.connectivity.driver.ConnectivityDriver;
+import io.qonnect.planner.connectivity.driver.LinkExports;
+import io.qonnect.planner.connectivity.driver.ProvidedService;
+import io.qonnect.planner.connectivity.driver.ServiceLink;
+import io.qonnect.planner.connectivity.driver.Way;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Gives the caller's Service EndpointSlices with the provider's pods, node ports or load balancer. */
+public final class ServiceDriver implements ConnectivityDriver {
+    /** Kubernetes takes no more endpoints in one slice. */
+    private static final int SLICE_SIZE = 1000;
+
+    @Override
+    public Optional<Way> way(ClusterNetwork from, ClusterNetwork to) {
+        return Way.plain(from, to);
+    }
+
+    @Override
+    public List<ObjectNode> offer(ProvidedService service, ClusterNetwork here, Set<Way> ways, boolean wanted) {
+        ObjectNode export = LinkExports.service(service, here, ways);
+        Map<String, ExportedPort> ports = new TreeMap<>();
+        service.spec().path("ports").forEach(port -> ports.put(port.path("name").asText(), ExportedPort.of(port)));
+        ExportedPort.write(ports, export);
+        return List.of(export);
+    }
+
+    /** Returns slices whose names do not depend on the addresses, so that one write replaces the old by the new. */
+    @Override
+    public List<ObjectNode> lead(List<ServiceLink> links) {
+        ProvidedService service = links.get(0).service();
+        Map<Group, Set<Endpoint>> groups = new TreeMap<>(Comparator.comparing(Group::family)
+                .thenComparing(group -> group.ports().toString())
+                .thenComparing(Group::balanced));
+        for (ServiceLink link : links) {
+            for (Endpoint endpoint : link.endpoints()) {
+                Group group = new Group(
+                        Endpoint.family(endpoint.address()), ports(service, endpoint), link.way() == Way.LOAD_BALANCER);
+                groups.computeIfAbsent(group, key -> new LinkedHashSet<>()).add(endpoint);
+            }
+        }
+        List<ObjectNode> slices = new ArrayList<>();
+        groups.forEach((group, members) -> {
+            List<Endpoint> endpoints = List.copyOf(members);
+            for (int from = 0; from < endpoints.size(); from += SLICE_SIZE) {
+                int to = Math.min(endpoints.size(), from + SLICE_SIZE);
+                slices.add(slice(service, slices.size(), group, endpoints.subList(from, to)));
+            }
+        });
+        return slices;
+    }
+
+    /** What the endpoints of one slice have in common. */
+    private record Group(String family, ArrayNode ports, boolean balanced) {}
+
+    /** Returns the ports of a slice, named as in the caller's Service even if the provider reports other names. */
+    private static ArrayNode ports(ProvidedService service, Endpoint endpoint) {
+        ArrayNode ports = JsonNodeFactory.instance.arrayNode();
+        for (JsonNode own : service.spec().path("ports")) {
+            Integer target = endpoint.portFor(ExportedPort.of(own));
+            if (target != null) {
+                ObjectNode port = own.deepCopy();
+                ports.add(port.retain("name", "protocol", "appProtocol").put("port", target));
+            }
+        }
+        return ports;
+    }
+
+    private static ObjectNode slice(ProvidedService service, int number, Group group, List<Endpoint> endpoints) {
+        // the type of a slice cannot be changed
+        String name = service.linkName() + "-" + group.family().toLowerCase(Locale.ROOT) + "-" + number;
+        ObjectNode slice = service.object(LinkKind.ENDPOINT_SLICE, name).put("addressType", group.family());
+        ObjectNode labels = slice.withObject("/metadata/labels")
+                .put(LinkLabels.SERVICE_NAME, service.name())
+                .put(LinkLabels.MANAGED_BY, "qonnect.io");
+        if (group.balanced()) {
+            labels.put(LinkLabels.TO_LOAD_BALANCER, "true");
+        }
+        slice.set("ports", group.ports());
+        for (Endpoint endpoint : endpoints) {
+            ObjectNode entry = slice.withArray("endpoints").addObject();
+            entry.putArray("addresses").add(endpoint.address());
+            entry.putObject("conditions").put("ready", true);
+            String hostname = endpoint.hostname();
+            if (service.isHeadless() && hostname != null && DnsLabel.is(hostname)) {
+                entry.put("hostname", hostname);
+            }
+        }
+        return slice;
+    }
+}

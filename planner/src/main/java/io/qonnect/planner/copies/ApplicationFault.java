@@ -1,0 +1,35 @@
+package io.qonnect.planner.copies;
+
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Detects copies that failed because of their image or manifest, such as a command that the image does not contain.
+ * They would fail on every cluster, so no other cluster is tried unless the same wish works somewhere.
+ */
+final class ApplicationFault {
+    private static final Set<String> NOT_STARTED = Set.of("StartError", "RunContainerError", "ContainerCannotRun");
+    private static final Pattern NO_COMMAND =
+            Pattern.compile("no such file or directory|executable file not found", Pattern.CASE_INSENSITIVE);
+
+    private ApplicationFault() {}
+
+    static boolean is(DecisionDraft draft, CopyDraft copy) {
+        ObservedCopy seen = copy.before == null ? null : draft.input.seen(copy.before);
+        return seen != null
+                && !draft.input.resumed()
+                && isSaid(seen)
+                && draft.copiesOf(copy.component).stream()
+                        .noneMatch(c -> c.generation == copy.generation && draft.confirmed(c));
+    }
+
+    private static boolean isSaid(ObservedCopy seen) {
+        String reason = seen.reason();
+        String text = seen.text();
+        return reason != null
+                && (reason.equals("InvalidImageName")
+                        || (NOT_STARTED.contains(reason)
+                                && text != null
+                                && NO_COMMAND.matcher(text).find()));
+    }
+}

@@ -1,0 +1,16 @@
+package io.qonnect.planner.copies;
+
+/** Causes of a decision. The first one in this order becomes the decision's trigger. */
+public enum Cause {
+    Deleted,
+    WishChanged,
+    ClusterLost,
+    ClusterReturned,
+    ConstraintBroken,
+    ClusterDrained,
+    Deadline,
+    CopyReported,
+    BetterOffer,
+    CapacityFreed,
+    AddressChanged
+}

@@ -1,0 +1,176 @@
+package io.qonnect.planner.copies;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.application.ClusterAffinity;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.planner.selection.ClusterSelector;
+import io.qonnect.planner.selection.Pick;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps components with persistent volume claims on the cluster that holds their data, because a copy on another
+ * cluster would start empty. Such a component is not moved for a better offer, a drain or a limit, and waits for a Lost
+ * cluster to return. It moves only if the wish names other clusters, or if the cluster is removed for good. Rationale:
+ * docs/decisions.md.
+ */
+final class ClaimRule {
+    private ClaimRule() {}
+
+    /** Whether the component has persistent volume claims, directly or through a StatefulSet. */
+    static boolean hasClaims(ComponentSpec component) {
+        return component.manifests().stream().anyMatch(ClaimRule::claims);
+    }
+
+    private static boolean claims(JsonNode manifest) {
+        return manifest.path("kind").asText().equals("PersistentVolumeClaim")
+                || (manifest.path("kind").asText().equals("StatefulSet")
+                        && !manifest.path("spec").path("volumeClaimTemplates").isEmpty());
+    }
+
+    /** Records the cluster that holds the data of each component, which is where it last served. */
+    static void apply(DecisionDraft draft) {
+        ClusterFacts facts = draft.input.facts();
+        draft.forgetKept(kept -> facts.forgotten(kept.cluster()));
+        draft.homes.values().removeIf(facts::forgotten);
+        draft.homes.keySet().removeIf(component -> !wantsClaims(draft, component));
+        for (CopyDraft copy : draft.all()) {
+            if (draft.isTarget(copy)
+                    && copy.is(CopyState.Serving)
+                    && copy.claims()
+                    && wantsClaims(draft, copy.component)
+                    && !facts.forgotten(copy.cluster)
+                    && hasWritten(draft, copy)) {
+                draft.homes.put(copy.component, copy.cluster);
+            }
+        }
+    }
+
+    /**
+     * Whether the data of the component is still wanted. A wish without a decision does not count, because it may never
+     * be decided.
+     */
+    private static boolean wantsClaims(DecisionDraft draft, String component) {
+        return draft.input.waitsForSheet()
+                || draft.heldUpByData.contains(component)
+                || draft.input
+                        .spec()
+                        .component(component)
+                        .filter(ClaimRule::hasClaims)
+                        .isPresent();
+    }
+
+    /**
+     * Whether a serving copy may hold data. A copy that starts to serve in this step has no data yet, so the component
+     * returns to its old cluster if that is allowed again.
+     */
+    private static boolean hasWritten(DecisionDraft draft, CopyDraft copy) {
+        boolean served = copy.before != null && copy.before.state() == CopyState.Serving;
+        return served || home(draft, copy.component) == null;
+    }
+
+    /** Returns the cluster that holds the data of the component; null = the component may run anywhere. */
+    static @Nullable String home(DecisionDraft draft, String component) {
+        String home = draft.homes.get(component);
+        boolean allowed = home != null
+                && draft.input
+                        .spec()
+                        .component(component)
+                        .filter(c -> allows(c.affinity(), home))
+                        .isPresent();
+        return allowed ? home : null;
+    }
+
+    /**
+     * Whether the wish allows the cluster by name. Labels and tiers are ignored: they may change with a node or a
+     * registration, without any intention to abandon the data.
+     */
+    static boolean allows(ClusterAffinity affinity, String cluster) {
+        return !affinity.exclude().contains(cluster)
+                && (affinity.clusterNames().isEmpty() || affinity.clusterNames().contains(cluster));
+    }
+
+    /** Whether the component can run only on one cluster. */
+    static boolean isTied(DecisionDraft draft, String component) {
+        return home(draft, component) != null;
+    }
+
+    /** Whether a copy can replace the others of its component: it can not if the data is on another cluster. */
+    static boolean hasData(DecisionDraft draft, CopyDraft copy) {
+        String home = home(draft, copy.component);
+        return home == null || copy.cluster.equals(home);
+    }
+
+    /** Whether the component is bound to a cluster on which it cannot start now. */
+    static boolean waits(DecisionDraft draft, String component) {
+        Pending pending = draft.pending.get(component);
+        return isTied(draft, component) && pending != null && pending.has(Pending.DATA_KEPT);
+    }
+
+    /** Returns the scores to choose from: only those of the home cluster if the component has one. */
+    static ComponentScores scores(@Nullable String home, ComponentScores all) {
+        if (home == null) {
+            return all;
+        }
+        var candidates =
+                all.candidates().stream().filter(c -> c.cluster().equals(home)).toList();
+        var rejections =
+                all.rejections().stream().filter(r -> r.cluster().equals(home)).toList();
+        return new ComponentScores(all.component(), candidates, candidates.size(), Map.of(), rejections);
+    }
+
+    /** Whether the sheet, which lists only the best clusters, does not mention the home cluster. */
+    static boolean isUnlisted(String home, ComponentScores all) {
+        return all.feasible() > all.candidates().size()
+                && all.candidates().stream().noneMatch(c -> c.cluster().equals(home))
+                && all.rejections().stream().noneMatch(r -> r.cluster().equals(home));
+    }
+
+    /** Returns the scores without rejections, so that a component that stays anyway gets its newest wish. */
+    static ComponentScores withoutRejections(ComponentScores scores) {
+        return new ComponentScores(scores.component(), scores.candidates(), scores.feasible(), Map.of(), List.of());
+    }
+
+    /** Returns the reason for a placement without comparison. */
+    static List<String> why(String component, String home) {
+        return List.of(component + " -> " + home + ": its data is there, in its claims, so nothing is compared.");
+    }
+
+    /** Records why a component stays with its data although it should leave or cannot run. */
+    static void explain(DecisionDraft draft, ComponentScores scores, Pick pick) {
+        String name = scores.component();
+        String home = home(draft, name);
+        Pending pending = draft.pending.get(name);
+        boolean stays = pick.kind() == Pick.Kind.Stuck || pick.kind() == Pick.Kind.Nowhere;
+        if (home == null || !stays || pending == null || pending.has(Pending.REPEATEDLY_FAILED)) {
+            return;
+        }
+        CopyDraft copy = draft.targetCopy(name);
+        boolean runs = copy != null && copy.state.runs() && draft.heard(copy);
+        draft.pending.put(
+                name,
+                new Pending(
+                        name,
+                        Map.of(Pending.DATA_KEPT, 1),
+                        cause(draft, scores, pick, home) + "; the data of " + name + " is there, in its claims: it "
+                                + (runs ? "stays" : "waits for " + home)
+                                + ". To have it start elsewhere without its data, exclude " + home
+                                + " under its clusterAffinity"));
+    }
+
+    private static String cause(DecisionDraft draft, ComponentScores scores, Pick pick, String home) {
+        String leaving = draft.input.facts().leaving(home);
+        if (leaving != null) {
+            return leaving;
+        }
+        if (!draft.input.facts().state(home).heard()) {
+            return home + " is " + draft.input.facts().state(home);
+        }
+        String excluded = ClusterSelector.excluded(scores, home);
+        return excluded == null ? pick.refused().getOrDefault(home, home + " cannot run it now") : excluded;
+    }
+}

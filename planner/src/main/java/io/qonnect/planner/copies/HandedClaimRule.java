@@ -1,0 +1,125 @@
+package io.qonnect.planner.copies;
+
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.decision.CopyObjects;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Pending;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Ties components to the clusters of the claims that a new version gives them. If a component would have data in
+ * several clusters, it would start with an empty claim in any of them. No claim changes its component then, because
+ * the home of a component is the only record of where the data of its claims is.
+ */
+final class HandedClaimRule {
+    private HandedClaimRule() {}
+
+    /** @param donors the entries with objects that go to other components */
+    static void apply(DecisionDraft draft, List<CopyObjects> donors) {
+        Map<String, List<String>> clustersByTaker = new TreeMap<>();
+        Set<String> involved = new TreeSet<>();
+        for (ComponentSpec component : draft.input.spec().components()) {
+            List<CopyObjects> givers = donors.stream()
+                    .filter(donor -> givesData(draft, donor, component.name()))
+                    .toList();
+            if (!givers.isEmpty()) {
+                clustersByTaker.put(component.name(), clusters(draft, component, givers));
+                involved.add(component.name());
+                givers.forEach(giver -> involved.add(giver.component()));
+            }
+        }
+        String divided = clustersByTaker.keySet().stream()
+                .filter(taker -> clustersByTaker.getOrDefault(taker, List.of()).size() > 1)
+                .findFirst()
+                .orElse(null);
+        if (divided == null) {
+            clustersByTaker.forEach((taker, clusters) -> tie(draft, taker, clusters.get(0)));
+        } else {
+            involved.forEach(
+                    component -> holdUp(draft, component, divided, clustersByTaker.getOrDefault(divided, List.of())));
+        }
+    }
+
+    /** Gives a component its home back when a version returns its claims before their lost cluster could hand them over. */
+    static void takeBack(DecisionDraft draft) {
+        for (CopyDraft copy : draft.all()) {
+            List<String> wanted = draft.objects.wantedBy(copy.component);
+            if (isCutOff(draft, copy)
+                    && !draft.homes.containsKey(copy.component)
+                    && draft.objects.of(copy).all().stream()
+                            .anyMatch(id -> ObjectIds.isClaim(id) && wanted.contains(id))
+                    && !draft.input.facts().forgotten(copy.cluster)) {
+                tie(draft, copy.component, copy.cluster);
+            }
+        }
+    }
+
+    /** Whether a copy has served, and its cluster cannot be reached now. */
+    private static boolean isCutOff(DecisionDraft draft, CopyDraft copy) {
+        return copy.is(CopyState.Stranded) || (copy.is(CopyState.Serving) && !draft.reachable(copy));
+    }
+
+    /** Whether an entry has the data of a claim that a component lists, and does not have at its own home. */
+    private static boolean givesData(DecisionDraft draft, CopyObjects donor, String taker) {
+        CopyDraft copy = draft.copy(donor.component(), donor.cluster());
+        // in a lost cluster nothing is handed over, so the home has passed on without the claim
+        boolean hasData = donor.cluster().equals(draft.homes.get(donor.component()))
+                || (copy != null && isCutOff(draft, copy) && draft.homes.containsValue(donor.cluster()));
+        return hasData
+                && draft.objects.passedOn(donor).stream()
+                        .anyMatch(id -> ObjectIds.isClaim(id)
+                                && draft.objects.wantedBy(taker).contains(id)
+                                && !claimsAtHome(draft, taker).contains(id));
+    }
+
+    private static List<String> claimsAtHome(DecisionDraft draft, String component) {
+        String home = draft.homes.get(component);
+        return home == null
+                ? List.of()
+                : draft.objects.of(component, home).all().stream()
+                        .filter(ObjectIds::isClaim)
+                        .toList();
+    }
+
+    /** Returns the clusters with data of a component that its affinity allows; one that it forbids if there is none. */
+    private static List<String> clusters(DecisionDraft draft, ComponentSpec component, List<CopyObjects> givers) {
+        TreeSet<String> clusters = new TreeSet<>();
+        givers.forEach(giver -> clusters.add(giver.cluster()));
+        String own = draft.homes.get(component.name());
+        if (own != null
+                && claimsAtHome(draft, component.name()).stream()
+                        .anyMatch(draft.objects.wantedBy(component.name())::contains)) {
+            clusters.add(own);
+        }
+        List<String> allowed = clusters.stream()
+                .filter(cluster -> ClaimRule.allows(component.affinity(), cluster))
+                .toList();
+        return allowed.isEmpty() ? List.of(clusters.first()) : allowed;
+    }
+
+    private static void tie(DecisionDraft draft, String component, String home) {
+        draft.homes.put(component, home);
+        if (ClaimRule.isTied(draft, component) && !home.equals(draft.target(component))) {
+            draft.choosePlace(component, home, 0, ClaimRule.why(component, home));
+        }
+    }
+
+    private static void holdUp(DecisionDraft draft, String component, String divided, List<String> clusters) {
+        draft.adopted.add(component);
+        draft.heldUpByData.add(component);
+        draft.pending.put(
+                component,
+                new Pending(
+                        component,
+                        Map.of(Pending.DATA_KEPT, 1),
+                        "the claims of " + divided + " have their data in " + String.join(" and in ", clusters)
+                                + ", and a component runs in one cluster, so no claim changes its component. Keep the claims in separate components, or name one"
+                                + " cluster under the clusterAffinity of " + divided
+                                + ": its other claims then start empty"));
+    }
+}

@@ -1,0 +1,104 @@
+package io.qonnect.planner.copies;
+
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyObjects;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Kept;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The objects that each component has in each cluster during a planning step, and who lists them in the newest wish. */
+final class ObjectLedger {
+    private final Map<String, CopyObjects> entries = new TreeMap<>();
+    private final Map<String, List<String>> wantedByComponent = new HashMap<>();
+    private final Map<String, List<String>> componentsByObject = new HashMap<>();
+
+    ObjectLedger(PlanningInput input) {
+        Decision current = input.current();
+        if (current != null) {
+            current.objects().forEach(this::put);
+        }
+        for (ComponentSpec component :
+                input.wish().wanted().map(ApplicationSpec::components).orElse(List.of())) {
+            Set<String> ids = ObjectIds.listedBy(component);
+            ids.addAll(component.shared());
+            wantedByComponent.put(component.name(), List.copyOf(ids));
+            ids.forEach(id -> componentsByObject
+                    .computeIfAbsent(id, none -> new ArrayList<>())
+                    .add(component.name()));
+        }
+    }
+
+    CopyObjects of(String component, String cluster) {
+        CopyObjects known = entries.get(component + "/" + cluster);
+        return known == null ? CopyObjects.unknown(component, cluster) : known;
+    }
+
+    /** Whether the objects of a copy are recorded. An older lead records none; a donor may have none left. */
+    boolean knows(String component, String cluster) {
+        return entries.containsKey(component + "/" + cluster);
+    }
+
+    CopyObjects of(CopyDraft copy) {
+        return of(copy.component, copy.cluster);
+    }
+
+    void put(CopyObjects entry) {
+        entries.put(entry.component() + "/" + entry.cluster(), entry);
+    }
+
+    List<CopyObjects> all() {
+        return List.copyOf(entries.values());
+    }
+
+    /** Returns the objects that the newest wish gives a component, sorted. */
+    List<String> wantedBy(String component) {
+        return wantedByComponent.getOrDefault(component, List.of());
+    }
+
+    /** Returns the components that the newest wish gives an object to, unless the present holder is among them. */
+    List<String> takers(String holder, String id) {
+        List<String> components = componentsByObject.getOrDefault(id, List.of());
+        return components.contains(holder) ? List.of() : components;
+    }
+
+    /** Returns the objects of an entry that the newest wish gives to other components. */
+    List<String> passedOn(CopyObjects entry) {
+        return entry.all().stream()
+                .filter(id -> !takers(entry.component(), id).isEmpty())
+                .toList();
+    }
+
+    /** Whether an entry has claims that the newest wish gives to another component. These must not be deleted. */
+    boolean hasWantedClaims(CopyObjects entry) {
+        return passedOn(entry).stream().anyMatch(ObjectIds::isClaim);
+    }
+
+    /** Returns the entries for a decision: those of its copies, and the claims of those that were left behind. */
+    List<CopyObjects> finish(List<Copy> copies, List<Kept> kept) {
+        Stream<CopyObjects> ofCopies = copies.stream()
+                .filter(copy -> knows(copy.component(), copy.cluster()))
+                .map(copy -> of(copy.component(), copy.cluster()));
+        Stream<CopyObjects> leftBehind = kept.stream()
+                .map(claims -> of(claims.component(), claims.cluster()))
+                .map(entry -> new CopyObjects(
+                        entry.component(),
+                        entry.cluster(),
+                        entry.all().stream().filter(ObjectIds::isClaim).toList(),
+                        List.of(),
+                        false))
+                .filter(entry -> !entry.all().isEmpty());
+        return Stream.concat(ofCopies, leftBehind)
+                .sorted(Comparator.comparing(CopyObjects::component).thenComparing(CopyObjects::cluster))
+                .toList();
+    }
+}

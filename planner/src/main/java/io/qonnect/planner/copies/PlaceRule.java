@@ -1,0 +1,277 @@
+package io.qonnect.planner.copies;
+
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.decision.Choice;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Extent;
+import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.planner.selection.ClusterSelector;
+import io.qonnect.planner.selection.CurrentPlace;
+import io.qonnect.planner.selection.EarlierAttempts;
+import io.qonnect.planner.selection.Pick;
+import io.qonnect.planner.selection.RemainingCapacity;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the cluster of each component. Components are handled in the order of the wish, and each one sees the
+ * capacity that is left by those before it. A component keeps its last choice while a copy runs there. If that copy is
+ * lost, stopped or failed, the component gets the next best candidate, or the cluster of another copy that still runs.
+ * Where the distances between components count, {@link JointRule} chooses for all of them at once.
+ */
+final class PlaceRule {
+    private final DecisionDraft draft;
+    private final PlanningInput input;
+    private final ScoreSheet sheet;
+    private final RemainingCapacity room;
+
+    private PlaceRule(DecisionDraft draft, ScoreSheet sheet) {
+        this.draft = draft;
+        this.input = draft.input;
+        this.sheet = sheet;
+        this.room = draft.room;
+    }
+
+    static void apply(DecisionDraft draft) {
+        ScoreSheet sheet = draft.input.usableSheet();
+        if (sheet == null) {
+            withoutSheet(draft);
+            return;
+        }
+        PlaceRule rule = new PlaceRule(draft, sheet);
+        if (JointRule.apply(draft, sheet, rule)) {
+            return;
+        }
+        PickRecorder recorder = new PickRecorder(draft);
+        for (ComponentSpec component : draft.input.spec().components()) {
+            Open open = rule.open(component);
+            if (open != null) {
+                recorder.record(open, rule.pick(open, true, null));
+            }
+        }
+    }
+
+    /**
+     * A component that is to be decided on in this step.
+     *
+     * @param scores the scores to choose from
+     * @param present the copy that represents its present place; null = none
+     */
+    record Open(
+            ComponentSpec component,
+            ComponentScores scores,
+            @Nullable CopyDraft present) {}
+
+    /**
+     * Without a sheet no new cluster can be chosen. If the chosen one has no working copy, falls back to a copy that
+     * still runs.
+     */
+    private static void withoutSheet(DecisionDraft draft) {
+        for (ComponentSpec component : draft.input.spec().components()) {
+            CopyDraft target = draft.targetCopy(component.name());
+            boolean serves = target != null && target.state.runs() && !target.is(CopyState.Stranded);
+            if (!serves && !draft.isDone(component.name())) {
+                CopyDraft fallback = PresentCopy.fallback(draft, component.name(), target);
+                if (fallback != null) {
+                    draft.choosePlace(component.name(), fallback.cluster, 0, List.of(PresentCopy.stillRuns(fallback)));
+                }
+            }
+        }
+    }
+
+    /** Prepares the choice for a component; null = nothing is to be chosen now. */
+    @Nullable
+    Open open(ComponentSpec component) {
+        ComponentScores all = sheet.component(component.name()).orElse(null);
+        if (all == null
+                || draft.isDone(component.name())
+                || draft.adopted.contains(component.name())
+                || EntryRule.decides(draft, component)) {
+            return null;
+        }
+        String home = ClaimRule.home(draft, component.name());
+        if (home == null && input.spec().isExclusive() && ExclusiveRule.waits(draft, component.name())) {
+            return null;
+        }
+        if (home != null && !home.equals(draft.target(component.name()))) {
+            draft.choosePlace(component.name(), home, 0, ClaimRule.why(component.name(), home));
+        }
+        CopyDraft present = PresentCopy.of(draft, component.name());
+        boolean awaitsJob = home == null && RunningJobs.awaited(draft, present) != null;
+        ComponentScores scores = EntryWays.reachable(
+                draft, component, ClaimRule.scores(awaitsJob && present != null ? present.cluster : home, all));
+        if (present == null && ExclusiveRule.isOnItsWay(draft, component, scores)) {
+            draft.pending.remove(component.name());
+            return null;
+        }
+        if (present == null && home != null && input.facts().state(home).heard() && ClaimRule.isUnlisted(home, all)) {
+            Set<String> others = new TreeSet<>(input.full().getOrDefault(component.name(), Set.of()));
+            all.candidates().forEach(c -> others.add(c.cluster()));
+            draft.full.put(component.name(), others);
+        }
+        return new Open(component, scores, present);
+    }
+
+    /**
+     * Chooses for one component by itself.
+     *
+     * @param offers whether better offers count
+     * @param tooFar why it must leave because of a distance; null = it need not
+     */
+    Pick pick(Open open, boolean offers, @Nullable String tooFar) {
+        ComponentSpec component = open.component();
+        CopyDraft present = open.present();
+        if (present == null) {
+            return selector(component, open.scores()).place(!PresentCopy.isLastResort(draft, component.name()));
+        }
+        CurrentPlace place = place(component, present, offers, tooFar);
+        return cooled(component, present, keep(component, open.scores(), present, place));
+    }
+
+    /** Returns the present place of a component. The last two parameters are those of {@link #pick}. */
+    CurrentPlace place(ComponentSpec component, CopyDraft present, boolean offers, @Nullable String tooFar) {
+        String relapse = relapse(present);
+        String leave = relapse == null ? leave(present) : relapse;
+        Extent holds = draft.holds(present);
+        return new CurrentPlace(
+                present.cluster,
+                holds.request(),
+                holds.replicas(),
+                offers && mayMove(component, present),
+                newWish(present),
+                leave == null ? tooFar : leave);
+    }
+
+    /** Returns why a copy broke on the cluster where it serves; null = it did not. */
+    @Nullable
+    String relapse(CopyDraft present) {
+        return draft.isTarget(present) ? draft.relapses.get(present.component) : null;
+    }
+
+    private Pick keep(ComponentSpec component, ComponentScores scores, CopyDraft present, CurrentPlace place) {
+        String relapse = relapse(present);
+        Pick pick = selector(component, relapse == null ? scores : previousFirst(component.name(), scores))
+                .keep(place);
+        if (relapse != null) {
+            if (pick.kind() == Pick.Kind.Stuck) {
+                return selector(component, scores).keep(place.staying());
+            }
+            draft.addFailure(present.component, present.cluster, relapse);
+            return pick;
+        }
+        if (RetryExhaustedRule.staysWhereItServes(draft, present)) {
+            return pick.kind() == Pick.Kind.Stay ? pick : stuck(present, pick);
+        }
+        boolean tied = isTied(present);
+        if ((place.leave() != null || tied) && pick.kind() == Pick.Kind.Stuck) {
+            ComponentScores counted = tied ? ClaimRule.withoutRejections(scores) : scores;
+            Pick otherwise = selector(component, counted).keep(place.staying());
+            if (otherwise.kind() != Pick.Kind.Stuck) {
+                draft.allowStay(component.name());
+            }
+        }
+        return pick;
+    }
+
+    /** Moves the cluster on which the component worked before to the front, if it is a candidate. */
+    private ComponentScores previousFirst(String component, ComponentScores scores) {
+        Choice choice = draft.choices.get(component);
+        String previous = choice == null ? null : choice.previous();
+        List<Candidate> candidates = new ArrayList<>(scores.candidates());
+        candidates.sort(Comparator.comparing(c -> !c.cluster().equals(previous)));
+        return new ComponentScores(
+                scores.component(), candidates, scores.feasible(), scores.reasons(), scores.rejections());
+    }
+
+    /** Returns why a copy has to leave although its scores allow the cluster; null = it may stay, or not leave yet. */
+    private @Nullable String leave(CopyDraft present) {
+        String leaving = input.facts().leaving(present.cluster);
+        return leaving != null
+                        && (RetryExhaustedRule.staysWhereItServes(draft, present)
+                                || isTied(present)
+                                || draft.hasTurn(MoveReason.Drain))
+                ? leaving
+                : null;
+    }
+
+    /** Whether the component stays in its cluster whatever happens, with its data or until its Job has finished. */
+    private boolean isTied(CopyDraft present) {
+        return ClaimRule.isTied(draft, present.component) || RunningJobs.awaited(draft, present) != null;
+    }
+
+    ClusterSelector selector(ComponentSpec component, ComponentScores scores) {
+        return new ClusterSelector(
+                component,
+                scores,
+                room,
+                new EarlierAttempts(
+                        draft.failuresOf(component.name()), input.full().getOrDefault(component.name(), Set.of())),
+                input.spec().minImprovementPercent());
+    }
+
+    /**
+     * Whether the component may move. A new wish may move any component, and a failed move is retried on a few other
+     * clusters. Otherwise only a serving component without unfinished moves may move.
+     */
+    private boolean mayMove(ComponentSpec component, CopyDraft present) {
+        if (draft.exhausted(component.name())) {
+            return false;
+        }
+        return newWish(present) || failedMove(component.name(), present) || settled(component.name(), present);
+    }
+
+    private boolean newWish(CopyDraft present) {
+        return input.newGeneration() || present.generation < input.wish().generation();
+    }
+
+    private boolean failedMove(String component, CopyDraft present) {
+        String target = draft.target(component);
+        return present.is(CopyState.Serving)
+                && target != null
+                && !draft.isTarget(present)
+                && draft.failuresOf(component).containsKey(target);
+    }
+
+    private boolean settled(String component, CopyDraft present) {
+        return present.is(CopyState.Serving)
+                && draft.confirmed(present)
+                && draft.copiesOf(component).stream().allMatch(c -> c == present || c.is(CopyState.Retired));
+    }
+
+    /**
+     * Delays a better offer within a generation until the component's cooldown is over and few other applications move.
+     * A single price change may produce offers for all of them.
+     */
+    private Pick cooled(ComponentSpec component, CopyDraft present, Pick pick) {
+        boolean waits = pick.kind() == Pick.Kind.Offer && !newWish(present) && draft.isTarget(present);
+        if (!waits) {
+            return pick;
+        }
+        long until = cooldownEnd(component.name());
+        if (input.facts().nanos() >= until) {
+            return draft.hasTurn(MoveReason.Offer) ? pick : stay(present, pick, "others move first");
+        }
+        draft.wakeAt(until);
+        return stay(present, pick, "its cooldown is not over");
+    }
+
+    long cooldownEnd(String component) {
+        return input.clocks().placedSince(component) + input.spec().cooldownSeconds() * 1_000_000_000L;
+    }
+
+    private static Pick stay(CopyDraft present, Pick offer, String why) {
+        return new Pick(Pick.Kind.Stay, present.cluster, 0, why, Map.of(), offer.refused(), null);
+    }
+
+    /** Returns a pick for a component that should leave but is tried nowhere else. */
+    private static Pick stuck(CopyDraft present, Pick pick) {
+        return new Pick(Pick.Kind.Stuck, present.cluster, 0, pick.text(), Map.of(), pick.refused(), null);
+    }
+}

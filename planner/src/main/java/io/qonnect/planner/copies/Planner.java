@@ -1,0 +1,166 @@
+package io.qonnect.planner.copies;
+
+import io.qonnect.kb.decision.Choice;
+import io.qonnect.kb.decision.Citation;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyObjects;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.decision.Trigger;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.score.ScoreSheet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Plans one application: computes its next decision from the newest one and the present state, if anything must change.
+ * The planner compares states and does not process events, so start, takeover, repair and all other triggers share this
+ * one function.
+ */
+public final class Planner {
+    private Planner() {}
+
+    /** Runs one planning step. The stamp is that of the resulting decision. */
+    public static Plan plan(PlanningInput input, Stamp stamp) {
+        Decision current = input.current();
+        if (current != null && input.wish().generation() < current.generation()) {
+            return nothing(input, Long.MAX_VALUE);
+        }
+        DecisionDraft draft = new DecisionDraft(input);
+        if (input.wish().deleted()) {
+            StrayCopyRule.apply(draft);
+            if (current == null && draft.all().isEmpty()) {
+                return nothing(input, draft.wake());
+            }
+            ObservationRule.retired(draft);
+            RetirementRule.application(draft);
+        } else {
+            live(draft);
+        }
+        return finish(draft, stamp);
+    }
+
+    /**
+     * Runs the rules in the order in which they depend on each other: what the new wish takes away or hands over, what the
+     * clusters report, where each component belongs, which copies start, whom they call, and last which copies end, when
+     * no other rule can need them any more.
+     */
+    private static void live(DecisionDraft draft) {
+        HandoverRule.learn(draft);
+        ScoreSheet sheet = draft.input.usableSheet();
+        if (sheet != null) {
+            HandoverRule.forgetTaken(draft);
+            InheritanceRule.apply(draft, sheet);
+            RetirementRule.components(draft);
+        }
+        ObservationRule.apply(draft);
+        AdoptionRule.apply(draft);
+        StrayCopyRule.apply(draft);
+        CompletedJobRule.apply(draft);
+        ClaimRule.apply(draft);
+        DeadlineRule.apply(draft);
+        BrokenCopyRule.apply(draft);
+        PlaceRule.apply(draft);
+        EntryRule.apply(draft);
+        if (draft.input.spec().isExclusive()) {
+            ExclusiveRule.apply(draft);
+        } else {
+            RunRule.apply(draft);
+        }
+        TurnBackRule.apply(draft);
+        BindingRule.apply(draft);
+        SuccessionRule.apply(draft);
+        EntryOverlap.apply(draft);
+        GraceRule.apply(draft);
+        HandoverRule.apply(draft);
+        ExclusiveRule.recordGrace(draft);
+    }
+
+    private static Plan nothing(PlanningInput input, long wakeAt) {
+        return new Plan(null, input.failures(), Map.of(), Set.of(), Set.of(), Set.of(), wakeAt);
+    }
+
+    private static Plan finish(DecisionDraft draft, Stamp stamp) {
+        PlanningInput input = draft.input;
+        Decision current = input.current();
+        List<Copy> copies = draft.finish(stamp);
+        List<Pending> pending = List.copyOf(draft.pending.values());
+        List<Choice> choices = List.copyOf(draft.choices.values());
+        List<CopyObjects> objects = draft.objects.finish(copies, draft.kept());
+        boolean waits = input.waitsForSheet();
+        long generation = waits
+                ? (current == null ? 0 : current.generation())
+                : input.wish().generation();
+        boolean same = current == null
+                ? waits
+                : current.generation() == generation
+                        && current.deleted() == input.wish().deleted()
+                        && current.copies().equals(copies)
+                        && current.pending().equals(pending)
+                        && current.choices().equals(choices)
+                        && current.kept().equals(draft.kept())
+                        && current.objects().equals(objects)
+                        && current.homes().equals(draft.homes)
+                        && (waits || current.failures().equals(draft.failures));
+        Plan.Body body = same
+                ? null
+                : new Plan.Body(
+                        generation,
+                        input.wish().deleted(),
+                        copies,
+                        pending,
+                        choices,
+                        draft.kept(),
+                        draft.homes,
+                        waits && current != null ? current.failures() : draft.failures,
+                        objects,
+                        trigger(withoutCause(draft, objects), draft),
+                        citation(input, generation, copies));
+        return new Plan(
+                body,
+                draft.failures,
+                draft.full,
+                draft.waitsFor(),
+                draft.silences(),
+                draft.waitsForTurns(),
+                draft.wake());
+    }
+
+    private static Trigger trigger(Trigger otherwise, DecisionDraft draft) {
+        if (draft.input.newGeneration() && !draft.input.wish().deleted()) {
+            draft.addCause(
+                    Cause.WishChanged,
+                    "the wish of generation " + draft.input.wish().generation() + " is newer");
+        }
+        return draft.causes().entrySet().stream()
+                .findFirst()
+                .map(e -> new Trigger(e.getKey().name(), e.getValue()))
+                .orElse(otherwise);
+    }
+
+    /** Returns the trigger of a decision that changes only explanations, failures or the record of objects. */
+    private static Trigger withoutCause(DecisionDraft draft, List<CopyObjects> objects) {
+        Decision current = draft.input.current();
+        if (current != null && !current.objects().equals(objects)) {
+            return new Trigger(Cause.CopyReported.name(), "the objects of its copies are recorded");
+        }
+        if (current == null || current.failures().equals(draft.failures)) {
+            return new Trigger(Cause.CapacityFreed.name(), "the reasons of what is pending changed");
+        }
+        return new Trigger(
+                Cause.Deadline.name(),
+                draft.input.resumed()
+                        ? "an operator asked to retry it where it failed"
+                        : "the clusters where it failed are recorded");
+    }
+
+    private static Citation citation(PlanningInput input, long generation, List<Copy> copies) {
+        Map<String, Long> sequences = new TreeMap<>();
+        copies.forEach(c -> sequences.put(c.cluster(), input.facts().sequence(c.cluster())));
+        @Nullable ScoreSheet sheet = input.usableSheet();
+        return new Citation(generation, sheet == null ? -1 : sheet.profileOffset(), sequences);
+    }
+}

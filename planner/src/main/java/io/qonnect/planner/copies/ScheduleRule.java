@@ -1,0 +1,198 @@
+package io.qonnect.planner.copies;
+
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.report.Work;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps each CronJob active in one copy. A new copy starts with its CronJobs suspended. The old copy keeps them until
+ * its grace is over, so that a move which is given up never touches them. Then it suspends them and reports its last
+ * runs, and the new copy continues from there. The old copy stays until its runs have ended.
+ *
+ * <p>A copy in a Lost cluster is not waited for, so first placements and failovers start their CronJobs at once.
+ */
+final class ScheduleRule {
+    private final DecisionDraft draft;
+
+    ScheduleRule(DecisionDraft draft) {
+        this.draft = draft;
+    }
+
+    /** @param graceIsOver whether a Draining copy has run for its grace, and its successor has lasted */
+    void apply(Predicate<CopyDraft> graceIsOver) {
+        RunningJobs.endForced(draft);
+        for (ComponentSpec component : draft.input.spec().components()) {
+            for (CronJobCopies cronJob : CronJobCopies.of(draft, component)) {
+                List<CopyDraft> copies = draft.copiesOf(component.name()).stream()
+                        .filter(c -> c.state.runs() && !isGivenUp(draft, c) && !cronJob.isUnknownTo(c))
+                        .toList();
+                copies.stream()
+                        .min(Comparator.comparing((CopyDraft c) -> !keeps(cronJob, c, graceIsOver))
+                                .thenComparing(c -> !c.is(CopyState.Serving))
+                                .thenComparing(c -> !draft.isTarget(c)))
+                        .ifPresent(keeper -> passTo(keeper, cronJob, copies));
+            }
+        }
+    }
+
+    /** Whether a copy is in a Lost cluster, and is not waited for. */
+    static boolean isGivenUp(DecisionDraft draft, CopyDraft copy) {
+        return copy.is(CopyState.Stranded) || (!copy.is(CopyState.Serving) && !draft.reachable(copy));
+    }
+
+    /** Whether a copy has the CronJob and need not pass it on yet. It does so only when nothing delays its successor. */
+    private boolean keeps(CronJobCopies cronJob, CopyDraft copy, Predicate<CopyDraft> graceIsOver) {
+        if (isNew(copy) || !cronJob.isActiveIn(copy) || copy.is(CopyState.Preparing)) {
+            return false;
+        }
+        return copy.is(CopyState.Serving)
+                || !graceIsOver.test(copy)
+                || !others(copy).allMatch(cronJob::isQuietIn);
+    }
+
+    private static boolean isNew(CopyDraft copy) {
+        return copy.before == null || !copy.before.state().runs();
+    }
+
+    private Stream<CopyDraft> others(CopyDraft copy) {
+        return draft.copiesOf(copy.component).stream().filter(other -> other != copy);
+    }
+
+    private void passTo(CopyDraft keeper, CronJobCopies cronJob, List<CopyDraft> copies) {
+        List<CopyDraft> former = cronJob.formerOwners(keeper);
+        // the command of a former owner lists the CronJob only until it gets the newest wish
+        Stream<CopyDraft> listing = former.stream()
+                .filter(c -> c.state.runs()
+                        && !isGivenUp(draft, c)
+                        && c.generation < keeper.generation
+                        && keeper.generation == draft.input.wish().generation());
+        for (CopyDraft copy : Stream.concat(copies.stream(), listing).toList()) {
+            if (copy != keeper && cronJob.isActiveIn(copy)) {
+                copy.suspend(cronJob.name);
+                if (!isNew(copy)) {
+                    draft.addCause(Cause.CopyReported, "CronJob " + cronJob.name + " is suspended in " + copy.cluster);
+                }
+            }
+        }
+        boolean suspended = keeper.suspended().contains(cronJob.name);
+        boolean gains = !former.isEmpty() && keeper.changed() && !cronJob.isReportedBy(keeper);
+        if (!suspended && !((isNew(keeper) || gains) && cronJob.isActiveIn(keeper))) {
+            return;
+        }
+        boolean free = Stream.concat(others(keeper), former.stream())
+                .allMatch(other -> cronJob.isQuietIn(other) && !forbids(cronJob, other));
+        if (!free) {
+            keeper.suspend(cronJob.name);
+        } else if (suspended || !former.isEmpty()) {
+            keeper.resume(cronJob.name, cronJob.lastRun(keeper));
+            draft.addCause(Cause.CopyReported, "CronJob " + cronJob.name + " continues in " + keeper.cluster);
+        }
+    }
+
+    /** Whether a run in this copy keeps the CronJob from starting another one. */
+    private boolean forbids(CronJobCopies cronJob, CopyDraft copy) {
+        return cronJob.hasPolicy("Forbid") && awaitedRuns(copy).anyMatch(run -> cronJob.name.equals(run.cronJob()));
+    }
+
+    /** Returns the runs of a copy that are waited for. One that cannot start is waited for until the start deadline. */
+    private Stream<Work.Run> awaitedRuns(CopyDraft copy) {
+        if (isGivenUp(draft, copy) || draft.input.facts().forced(copy.cluster)) {
+            return Stream.empty();
+        }
+        long deadline = draft.input.limits().startDeadline();
+        return RunningJobs.lastReported(draft, copy).runs().stream()
+                .filter(run -> !run.stuck() || !hasWaited(copy, deadline));
+    }
+
+    private boolean hasWaited(CopyDraft copy, long nanos) {
+        long until = (copy.before == null || copy.changed()
+                        ? draft.input.facts().nanos()
+                        : draft.input.clocks().since(copy.before))
+                + nanos;
+        if (draft.input.facts().nanos() < until) {
+            draft.wakeAt(until);
+            return false;
+        }
+        return true;
+    }
+
+    /** Whether a Draining copy has a run that must end first, or may still start one. */
+    boolean hasWork(CopyDraft copy) {
+        ComponentSpec component = draft.input.spec().component(copy.component).orElse(null);
+        if (component == null || isGivenUp(draft, copy)) {
+            return false;
+        }
+        Set<String> replaced = new HashSet<>();
+        for (CronJobCopies cronJob : CronJobCopies.of(draft, component)) {
+            // a cluster that does not confirm the suspension is stopped in the end, which also ends its schedule
+            if (cronJob.isActiveIn(copy)
+                    || !(cronJob.isQuietIn(copy)
+                            || hasWaited(copy, draft.input.limits().progressDeadline()))) {
+                return true;
+            }
+            if (cronJob.hasPolicy("Replace") && cronJob.hasNewerRunThan(copy)) {
+                replaced.add(cronJob.name);
+            }
+        }
+        return awaitedRuns(copy)
+                .anyMatch(run -> run.manifest() == null
+                        ? !replaced.contains(run.cronJob())
+                        : RunningJobs.isWished(draft, copy, run));
+    }
+
+    /**
+     * Whether a copy keeps its generation for a moment, to suspend a CronJob that the newest wish gives to a component
+     * in another cluster.
+     */
+    boolean suspendsFirst(CopyDraft copy) {
+        boolean first = false;
+        for (Work.Schedule schedule : RunningJobs.lastReported(draft, copy).schedules()) {
+            boolean leaves = CronJobCopies.takers(draft, copy.component, schedule.name()).stream()
+                    .map(draft::target)
+                    .anyMatch(target -> target != null && !target.equals(copy.cluster));
+            first |= leaves && (draft.input.newGeneration() || isSuspending(copy, schedule.name()));
+        }
+        if (first && draft.input.newGeneration()) {
+            draft.wakeAt(draft.input.facts().nanos() + 1);
+        }
+        return first;
+    }
+
+    /**
+     * Whether a copy must keep a CronJob that another component has now: a run goes on or may still begin, or the other
+     * component has yet to continue from the last run, which only this copy reports.
+     */
+    boolean isFinishing(@Nullable CopyDraft copy, String id) {
+        String name = ObjectIds.name(id);
+        return copy != null
+                && ObjectIds.kind(id).equals("CronJob")
+                && (isSuspending(copy, name)
+                        || isLastRunAwaited(copy, name)
+                        || awaitedRuns(copy).anyMatch(run -> name.equals(run.cronJob())));
+    }
+
+    private boolean isLastRunAwaited(CopyDraft copy, String name) {
+        return !isGivenUp(draft, copy)
+                && RunningJobs.lastReported(draft, copy).schedule(name) != null
+                && CronJobCopies.takers(draft, copy.component, name).stream()
+                        .map(draft::targetCopy)
+                        .anyMatch(taker -> taker != null && taker.suspended().contains(name));
+    }
+
+    private boolean isSuspending(CopyDraft copy, String name) {
+        Work.Schedule last = RunningJobs.lastReported(draft, copy).schedule(name);
+        return copy.suspended().contains(name)
+                && last != null
+                && !last.suspended()
+                && !isGivenUp(draft, copy)
+                && !hasWaited(copy, draft.input.limits().progressDeadline());
+    }
+}

@@ -1,0 +1,8 @@
+package io.qonnect.planner.joint;
+
+/**
+ * The round trip between two clusters.
+ *
+ * @param noise by how many milliseconds the true value may differ; 0 for a declared one
+ */
+public record Distance(double millis, double noise) {}

@@ -1,0 +1,169 @@
+package io.qonnect.planner.joint;
+
+import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.score.Candidate;
+import io.qonnect.planner.selection.ClusterAvailability.Closed;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Where the members of a joint choice are, and what is to be said about the distances between them. */
+public final class Layout {
+    /** Maximum number of connections, and of better clusters, that are named for one component. */
+    private static final int MAX_NAMED = 3;
+
+    private final List<Member> members;
+    private final List<Connection> connections;
+    private final DistanceTable table;
+    private final Map<String, Integer> indexes = new HashMap<>();
+    private final int[] places;
+
+    Layout(List<Member> members, List<Connection> connections, DistanceTable table, int[] places) {
+        this.members = members;
+        this.connections = connections;
+        this.table = table;
+        this.places = places;
+        members.forEach(member -> indexes.put(member.name(), indexes.size()));
+    }
+
+    /** A connection of a component, if the component is in that cluster. */
+    private record Reach(
+            Connection connection,
+            int member,
+            String cluster,
+            double millis,
+            @Nullable String whyNoWay) {
+        int other() {
+            return connection.other(member);
+        }
+
+        boolean isForbidden() {
+            return connection.forbids(millis) || whyNoWay != null;
+        }
+    }
+
+    /** Records that a component got a place after all. */
+    public void put(String component, String cluster) {
+        places[index(component)] = table.index(cluster);
+    }
+
+    /** Returns why a component cannot go to a cluster while the others are where they are; null = it can. */
+    public @Nullable Closed refusal(String component, String cluster) {
+        return reaches(component, cluster).stream()
+                .filter(Reach::isForbidden)
+                .findFirst()
+                .map(r -> new Closed(r.whyNoWay() == null ? Pending.TOO_FAR : Pending.NO_WAY, text(r)))
+                .orElse(null);
+    }
+
+    /** Returns a required limit that is broken, or a way that is missing, between a component and one that it consumes; null = none. */
+    public @Nullable String broken(String component, String cluster) {
+        return reaches(component, cluster).stream()
+                .filter(r ->
+                        r.connection().from() == r.member() && r.connection().heard() && r.isForbidden())
+                .findFirst()
+                .map(this::text)
+                .orElse(null);
+    }
+
+    /**
+     * Returns the sentences that say with what a component was placed, and why not in a cluster that is better for it
+     * alone; empty = it has no connection that counts, and got its best cluster.
+     *
+     * @param refused clusters that could not take it anyway
+     */
+    public List<String> reasons(String component, String cluster, Map<String, String> refused) {
+        Member member = members.get(index(component));
+        Candidate chosen = member.candidate(cluster);
+        List<String> better = member.scores().candidates().stream()
+                .takeWhile(c -> chosen != null && (Candidate.RANK.compare(c, chosen) < 0 || c.total() > chosen.total()))
+                .map(Candidate::cluster)
+                .filter(c -> !refused.containsKey(c) && !member.failed().contains(c))
+                .filter(c -> !member.isIn(c) || member.mustLeave() == null)
+                .limit(MAX_NAMED)
+                .toList();
+        List<Reach> reaches = reaches(component, cluster);
+        if (reaches.isEmpty() && (better.isEmpty() || member.isIn(cluster))) {
+            return List.of();
+        }
+        List<String> why = new ArrayList<>();
+        why.add(component + " -> " + cluster + ": placed together with " + partners(reaches)
+                + ", in one choice for the whole application.");
+        reaches.stream().limit(MAX_NAMED).forEach(reach -> why.add(text(reach) + "."));
+        better.forEach(other -> why.add("Not " + other + ", which is better for " + component + " alone: "
+                + against(member, other, cluster) + "."));
+        return why;
+    }
+
+    private String partners(List<Reach> reaches) {
+        List<String> names = reaches.stream()
+                .map(r -> members.get(r.other()).name())
+                .distinct()
+                .toList();
+        String named = names.stream().limit(MAX_NAMED).collect(Collectors.joining(", "));
+        if (names.size() > MAX_NAMED) {
+            return named + " and " + (names.size() - MAX_NAMED) + " more";
+        }
+        return names.isEmpty() ? "the other components" : named;
+    }
+
+    /** Returns the worst connection that would be longer from another cluster than from the chosen one. */
+    private String against(Member member, String other, String chosen) {
+        return reaches(member.name(), other).stream()
+                .filter(r -> r.isForbidden()
+                        || Double.isNaN(r.millis())
+                        || r.millis() > table.millis(table.index(chosen), places[r.other()], false))
+                .findFirst()
+                .map(this::text)
+                .orElse(member.isIn(chosen) ? "the application gains too little" : "other components need the room");
+    }
+
+    /** Returns the connections of a component to those that have a place: forbidden ones, then the longest first. */
+    private List<Reach> reaches(String component, String cluster) {
+        int member = index(component);
+        return connections.stream()
+                .filter(c -> c.touches(member) && places[c.other(member)] != Option.NOWHERE)
+                .map(c -> reach(c, member, cluster))
+                .sorted(Comparator.comparing(Reach::isForbidden)
+                        .thenComparingDouble(Reach::millis)
+                        .reversed())
+                .toList();
+    }
+
+    private Reach reach(Connection connection, int member, String cluster) {
+        int here = table.index(cluster);
+        int there = places[connection.other(member)];
+        String whyNoWay =
+                connection.from() == member ? connection.whyNoWay(here, there) : connection.whyNoWay(there, here);
+        return new Reach(connection, member, cluster, table.millis(here, there, false), whyNoWay);
+    }
+
+    private String text(Reach reach) {
+        Connection connection = reach.connection();
+        String there = table.clusters().get(places[reach.other()]);
+        boolean consumes = connection.from() == reach.member();
+        String from = members.get(connection.from()).name();
+        String to = members.get(connection.to()).name();
+        if (there.equals(reach.cluster())) {
+            return from + " calls " + to + " within " + there + connection.verdict(reach.millis());
+        }
+        String caller = from + " in " + (consumes ? reach.cluster() : there);
+        String called = to + " in " + (consumes ? there : reach.cluster());
+        return reach.whyNoWay() == null
+                ? caller + " calls " + called + " over " + connection.text(reach.millis())
+                        + connection.verdict(reach.millis())
+                : caller + " has no way to " + called + ": " + reach.whyNoWay();
+    }
+
+    private int index(String component) {
+        Integer index = indexes.get(component);
+        if (index == null) {
+            throw new IllegalArgumentException(component + " is not part of the joint choice");
+        }
+        return index;
+    }
+}

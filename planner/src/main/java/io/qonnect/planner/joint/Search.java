@@ -1,0 +1,284 @@
+package io.qonnect.planner.joint;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Finds one option for each component so that the sum of all costs is least. Branch and bound solves small problems
+ * exactly. Where it runs out of steps, it is run again and again on a few related components while the others stay as
+ * in the best solution so far. Limits count steps, not time, so the same problem always has the same solution.
+ */
+final class Search {
+    /** Limits in steps. A step looks at one option once. */
+    private static final long STEPS_FOR_ALL = 150_000;
+
+    private static final long STEPS_FOR_PARTS = 500_000;
+    private static final long STEPS_FOR_ONE_PART = 15_000;
+
+    /** Number of components in a part. */
+    private static final int PART = 6;
+
+    private static final int OPEN = -1;
+
+    /** A connection between two components, by their indexes. */
+    interface Link {
+        int from();
+
+        int to();
+
+        /** Returns the {@link Cost} of the connection if its ends get these options. */
+        long cost(Option from, Option to);
+    }
+
+    /** The capacity of the clusters. */
+    interface Room {
+        /** Whether a cluster holds all these components. The set is not kept. */
+        boolean holds(int cluster, BitSet components);
+    }
+
+    private final Option[][] options;
+    private final List<List<Link>> links = new ArrayList<>();
+    private final Room room;
+    private final BitSet[] inCluster;
+
+    /** Cost of each option, with that of its links to components that have an option. */
+    private final long[][] costs;
+
+    /** Number of those links that forbid each option. */
+    private final int[][] bans;
+
+    /** Counts the changes of each cluster's components, from 1. */
+    private final int[] versions;
+
+    /** Version of its cluster at which each option was last checked for room; negative if it had none. */
+    private final int[][] checked;
+
+    private final int[] chosen;
+    private int[] best;
+    private long bestCost;
+    private long steps;
+    private long limit;
+    private long random;
+
+    /**
+     * @param options by component. One that can stay has that as its first option. The last option must always be
+     *     possible together with the present places and the last options of all others
+     */
+    private Search(List<List<Option>> options, List<Link> all, Room room, int clusters) {
+        this.options = options.stream().map(o -> o.toArray(Option[]::new)).toArray(Option[][]::new);
+        this.room = room;
+        inCluster = IntStream.range(0, clusters).mapToObj(c -> new BitSet()).toArray(BitSet[]::new);
+        costs = options.stream()
+                .map(o -> o.stream().mapToLong(Option::cost).toArray())
+                .toArray(long[][]::new);
+        bans = options.stream().map(o -> new int[o.size()]).toArray(int[][]::new);
+        checked = options.stream().map(o -> new int[o.size()]).toArray(int[][]::new);
+        versions = new int[clusters];
+        Arrays.fill(versions, 1);
+        options.forEach(o -> links.add(new ArrayList<>()));
+        for (Link link : all) {
+            links.get(link.from()).add(link);
+            links.get(link.to()).add(link);
+        }
+        chosen = new int[options.size()];
+        Arrays.fill(chosen, OPEN);
+        best = chosen.clone();
+    }
+
+    /** Returns the option of each component. Nothing changes unless that costs less. */
+    static List<Option> best(List<List<Option>> options, List<Link> links, Room room, int clusters) {
+        Search search = new Search(options, links, room, clusters);
+        search.run();
+        return IntStream.range(0, options.size())
+                .mapToObj(i -> options.get(i).get(search.best[i]))
+                .toList();
+    }
+
+    private void run() {
+        int count = options.length;
+        for (int i = 0; i < count; i++) {
+            bestCost += choose(i, options[i][0].present() && isPossible(i, 0) ? 0 : options[i].length - 1);
+        }
+        best = chosen.clone();
+        for (int i = count - 1; i >= 0; i--) {
+            undo(i);
+        }
+        limit = STEPS_FOR_ALL;
+        if (branch(0)) {
+            return;
+        }
+        long end = steps + STEPS_FOR_PARTS;
+        for (int round = 0; steps < end; round++) {
+            improve(part(round % count));
+        }
+    }
+
+    /** Returns a component with some that are connected to it or share its cluster, and some others. */
+    private BitSet part(int first) {
+        BitSet part = new BitSet();
+        List<Integer> members = new ArrayList<>(List.of(first));
+        part.set(first);
+        while (members.size() < Math.min(PART, options.length)) {
+            int next = related(members.get(next(members.size())));
+            if (!part.get(next)) {
+                part.set(next);
+                members.add(next);
+            }
+        }
+        return part;
+    }
+
+    private int related(int component) {
+        List<Link> own = links.get(component);
+        int way = next(4);
+        if (way < 2 && !own.isEmpty()) {
+            Link link = own.get(next(own.size()));
+            return link.from() == component ? link.to() : link.from();
+        }
+        int cluster = options[component][best[component]].cluster();
+        int other = next(options.length);
+        while (way == 2 && options[other][best[other]].cluster() != cluster) {
+            other = (other + 1) % options.length;
+        }
+        return other;
+    }
+
+    /** Returns the next number below the bound from a fixed pseudo-random sequence (Knuth's MMIX constants). */
+    private int next(int bound) {
+        random = random * 6364136223846793005L + 1442695040888963407L;
+        return (int) ((random >>> 33) % bound);
+    }
+
+    private void improve(BitSet part) {
+        long cost = 0;
+        for (int i = 0; i < options.length; i++) {
+            cost += part.get(i) ? 0 : choose(i, best[i]);
+        }
+        limit = steps + STEPS_FOR_ONE_PART;
+        branch(cost);
+        for (int i = options.length - 1; i >= 0; i--) {
+            if (!part.get(i)) {
+                undo(i);
+            }
+        }
+    }
+
+    /**
+     * Tries the options of the open component that would lose most without its best one. Returns whether all were
+     * tried or ruled out. The first is tried even without steps left, so that every search reaches a solution.
+     */
+    private boolean branch(long cost) {
+        long bound = cost;
+        int next = OPEN;
+        long mostRegret = -1;
+        long leastOfNext = 0;
+        for (int i = 0; i < options.length; i++) {
+            if (chosen[i] != OPEN) {
+                continue;
+            }
+            long least = Cost.FORBIDDEN;
+            long second = Cost.FORBIDDEN;
+            for (int o = 0; o < options[i].length; o++) {
+                if (costs[i][o] < second && isPossible(i, o)) {
+                    second = Math.max(least, costs[i][o]);
+                    least = Math.min(least, costs[i][o]);
+                }
+            }
+            steps += options[i].length;
+            if (least == Cost.FORBIDDEN) {
+                return true;
+            }
+            bound += least;
+            long regret = second == Cost.FORBIDDEN ? second : second - least;
+            if (regret > mostRegret) {
+                next = i;
+                mostRegret = regret;
+                leastOfNext = least;
+            }
+        }
+        if (bound >= bestCost) {
+            return true;
+        }
+        if (next == OPEN) {
+            best = chosen.clone();
+            bestCost = cost;
+            return true;
+        }
+        return tryOptions(next, cost, bound - leastOfNext);
+    }
+
+    private boolean tryOptions(int component, long cost, long boundOfOthers) {
+        long[] own = costs[component];
+        List<Integer> cheapestFirst = IntStream.range(0, own.length)
+                .filter(o -> boundOfOthers + own[o] < bestCost && isPossible(component, o))
+                .boxed()
+                .sorted(Comparator.comparingLong(o -> own[o]))
+                .toList();
+        for (int option : cheapestFirst) {
+            if (boundOfOthers + own[option] >= bestCost) {
+                break;
+            }
+            boolean whole = branch(cost + choose(component, option));
+            undo(component);
+            if (!whole || steps > limit) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean isPossible(int component, int index) {
+        Option option = options[component][index];
+        if (bans[component][index] > 0 || !option.proper()) {
+            return bans[component][index] == 0;
+        }
+        int version = versions[option.cluster()];
+        if (Math.abs(checked[component][index]) != version) {
+            BitSet there = inCluster[option.cluster()];
+            there.set(component);
+            checked[component][index] = room.holds(option.cluster(), there) ? version : -version;
+            there.clear(component);
+        }
+        return checked[component][index] > 0;
+    }
+
+    /** Gives a component an option, and returns what that adds to the cost. */
+    private long choose(int component, int option) {
+        chosen[component] = option;
+        spread(component, 1);
+        return costs[component][option];
+    }
+
+    /** Takes back the last choice. */
+    private void undo(int component) {
+        spread(component, -1);
+        chosen[component] = OPEN;
+    }
+
+    /** Adds the effects of a component's option on the room and on open components, or subtracts them. */
+    private void spread(int component, int sign) {
+        Option mine = options[component][chosen[component]];
+        steps++;
+        if (mine.proper()) {
+            inCluster[mine.cluster()].set(component, sign > 0);
+            versions[mine.cluster()]++;
+        }
+        for (Link link : links.get(component)) {
+            boolean consumes = link.from() == component;
+            int other = consumes ? link.to() : link.from();
+            for (int o = 0; chosen[other] == OPEN && o < options[other].length; o++) {
+                long cost = consumes ? link.cost(mine, options[other][o]) : link.cost(options[other][o], mine);
+                if (cost == Cost.FORBIDDEN) {
+                    bans[other][o] += sign;
+                } else {
+                    costs[other][o] += sign * cost;
+                }
+                steps++;
+            }
+        }
+    }
+}

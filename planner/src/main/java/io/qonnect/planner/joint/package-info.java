@@ -1,0 +1,5 @@
+/** Choice of clusters for all components of an application at once, by the distances between them. */
+@NullMarked
+package io.qonnect.planner.joint;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,92 @@
+package io.qonnect.planner.lead;
+
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.planner.copies.StateTimes;
+import io.qonnect.planner.copies.StrayCopy;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Everything the lead knows about one application. */
+final class AppState {
+    final AppKey key;
+    final StateTimes clocks;
+    int partition = -1;
+
+    @Nullable
+    Wish wish;
+
+    @Nullable
+    ScoreSheet sheet;
+
+    /** The newest decision: effective, or appended in this term and not yet read back. */
+    @Nullable
+    Decision decision;
+
+    /** Clusters on which the newest generation failed, with the reason, by component. */
+    Map<String, Map<String, String>> failures = Map.of();
+
+    /** Whether an operator asked to retry components that were given up. Reset by the next decision. */
+    boolean resumed;
+
+    /** Clusters that would have been chosen but cannot take the application now. */
+    Set<String> waitsFor = Set.of();
+
+    /** Copies that clusters report as running although no decision places them there. */
+    final Set<StrayCopy> strays = new HashSet<>();
+
+    /** Clusters that Score was asked to omit from the sheets of the newest wish, by component. */
+    Map<String, Set<String>> full = Map.of();
+
+    /** Generation and profile offset of the sheet for which a rescore was last requested. */
+    String rescoredSheet = "";
+
+    /** Generation for which a DecisionTooLarge event was emitted; -1 = none. */
+    long tooLargeGeneration = -1;
+
+    /** Trace of the newest input about the application. */
+    @Nullable
+    String trace;
+
+    AppState(AppKey key, long nanos) {
+        this.key = key;
+        this.clocks = new StateTimes(nanos);
+    }
+
+    /** Remembers the trace of an input about the application. */
+    void causedBy(Arrival arrival) {
+        if (arrival.trace() != null) {
+            trace = arrival.trace();
+        }
+    }
+
+    /**
+     * Records a component that a cluster reports as running. Returns whether no decision places the component there.
+     */
+    boolean addIfStray(StrayCopy copy) {
+        boolean stray = !isDecided(copy);
+        if (stray) {
+            strays.add(copy);
+        }
+        return stray;
+    }
+
+    boolean isDecided(StrayCopy copy) {
+        Decision last = decision;
+        return last != null && last.copy(copy.component(), copy.cluster()) != null;
+    }
+
+    /** Whether the sheet was read before the wish it was computed from. */
+    boolean awaitsWish() {
+        return wish == null || (sheet != null && sheet.generation() > wish.generation());
+    }
+
+    /** Whether the application is deleted and no copy of it is left. */
+    boolean isFullyDeleted() {
+        return decision == null && wish != null && wish.deleted() && strays.isEmpty();
+    }
+}

@@ -1,0 +1,196 @@
+package io.qonnect.planner.lead;
+
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.application.WishHash;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Kept;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.planner.copies.StrayCopy;
+import io.qonnect.planner.liveness.Deadlines;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All applications, with the set that must be planned again and an index by cluster, so that an event costs only the
+ * applications it concerns.
+ */
+final class Applications {
+    private final Map<AppKey, AppState> all = new LinkedHashMap<>();
+    private final Map<AppKey, Deleted> deleted = new HashMap<>();
+
+    /** Applications read or decided since the last {@link #archive}. */
+    private final Set<AppKey> maybeDeleted = new HashSet<>();
+
+    private final Map<String, Set<AppKey>> byCluster = new TreeMap<>();
+    private final Map<String, Set<AppKey>> waiting = new TreeMap<>();
+
+    private final TreeSet<AppKey> dirty = new TreeSet<>();
+
+    /** The last application planned in the current pass. */
+    private @Nullable AppKey cursor;
+
+    private final Deadlines<AppKey> deadlines = new Deadlines<>();
+
+    /** State that is kept of a deleted application without copies. */
+    private record Deleted(long generation, int partition) {}
+
+    AppState state(AppKey key, long nanos) {
+        maybeDeleted.add(key);
+        return all.computeIfAbsent(key, k -> begin(k, nanos));
+    }
+
+    private AppState begin(AppKey key, long nanos) {
+        AppState state = new AppState(key, nanos);
+        Deleted before = deleted.remove(key);
+        if (before != null) {
+            state.wish = new Wish(key, before.generation, WishHash.DELETED, true, null);
+            state.partition = before.partition;
+        }
+        return state;
+    }
+
+    /** Reduces deleted applications without copies to their generation, because their number only grows. */
+    void archive() {
+        for (AppKey key : maybeDeleted) {
+            AppState state = all.get(key);
+            if (state != null && state.wish != null && state.isFullyDeleted() && !state.awaitsWish()) {
+                deleted.put(key, new Deleted(state.wish.generation(), state.partition));
+                setWaitsFor(state, Set.of());
+                deadlines.clear(key);
+                dirty.remove(key);
+                all.remove(key);
+            }
+        }
+        maybeDeleted.clear();
+    }
+
+    @Nullable
+    AppState find(AppKey key) {
+        return all.get(key);
+    }
+
+    /** Returns an application, deleted or not; null = no record of it was ever read. */
+    @Nullable
+    AppState findOrRestore(AppKey key, long nanos) {
+        return deleted.containsKey(key) ? state(key, nanos) : all.get(key);
+    }
+
+    /** Records that a cluster no longer runs a component. */
+    void removeStray(ComponentKey component, String cluster) {
+        AppState state = all.get(component.application());
+        if (state != null && state.strays.remove(new StrayCopy(component.component(), cluster))) {
+            maybeDeleted.add(state.key);
+        }
+    }
+
+    Set<AppKey> keys() {
+        return all.keySet();
+    }
+
+    void touch(AppKey key) {
+        dirty.add(key);
+    }
+
+    void touchAll() {
+        dirty.addAll(all.keySet());
+    }
+
+    void touchOn(String cluster) {
+        dirty.addAll(byCluster.getOrDefault(cluster, new TreeSet<>()));
+    }
+
+    /** Returns the applications with a copy, or with claims left behind, on the cluster. */
+    Set<AppKey> on(String cluster) {
+        return Set.copyOf(byCluster.getOrDefault(cluster, new TreeSet<>()));
+    }
+
+    /** Marks the applications that would be placed on the cluster if it had capacity. */
+    void touchWaiting(String cluster) {
+        dirty.addAll(waiting.getOrDefault(cluster, new TreeSet<>()));
+    }
+
+    /** Replaces the set of clusters that an application waits for. */
+    void setWaitsFor(AppState state, Set<String> clusters) {
+        state.waitsFor.forEach(c -> remove(waiting, c, state.key));
+        state.waitsFor = Set.copyOf(clusters);
+        clusters.forEach(c -> waiting.computeIfAbsent(c, k -> new TreeSet<>()).add(state.key));
+    }
+
+    void touchDue(long nanos) {
+        dirty.addAll(deadlines.takeDue(nanos));
+    }
+
+    int dirty() {
+        return dirty.size();
+    }
+
+    /**
+     * Removes and returns the next application to plan. The order is that of the keys, not that in which they were
+     * marked.
+     */
+    AppKey takeDirty() {
+        AppKey next = cursor == null ? null : dirty.higher(cursor);
+        cursor = next == null ? dirty.first() : next;
+        dirty.remove(cursor);
+        return cursor;
+    }
+
+    /** Ends a planning pass. A pass that was cut short resumes where it stopped, so that no application starves. */
+    void endPass(boolean cutShort) {
+        if (!cutShort) {
+            cursor = null;
+        }
+    }
+
+    void wakeAt(AppKey key, long nanos) {
+        if (nanos == Long.MAX_VALUE) {
+            deadlines.clear(key);
+        } else {
+            deadlines.set(key, nanos);
+        }
+    }
+
+    long nextDeadline() {
+        return deadlines.next().orElse(Long.MAX_VALUE);
+    }
+
+    /** Sets the newest decision of an application; null = no decision is left. */
+    void decide(AppState state, @Nullable Decision decision, long nanos) {
+        Decision old = state.decision;
+        if (old != null) {
+            clusters(old).forEach(c -> remove(byCluster, c, state.key));
+        }
+        state.decision = decision;
+        state.strays.removeIf(state::isDecided);
+        maybeDeleted.add(state.key);
+        state.clocks.see(decision, nanos);
+        if (decision != null) {
+            clusters(decision)
+                    .forEach(c ->
+                            byCluster.computeIfAbsent(c, k -> new TreeSet<>()).add(state.key));
+        }
+    }
+
+    /** Returns the clusters with a copy or with claims left behind. */
+    private static Stream<String> clusters(Decision decision) {
+        return Stream.concat(
+                decision.copies().stream().map(Copy::cluster),
+                decision.kept().stream().map(Kept::cluster));
+    }
+
+    private static void remove(Map<String, Set<AppKey>> index, String cluster, AppKey key) {
+        Set<AppKey> keys = index.get(cluster);
+        if (keys != null && keys.remove(key) && keys.isEmpty()) {
+            index.remove(cluster);
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package io.qonnect.planner.lead;
+
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.link.Connectivity;
+import io.qonnect.planner.connectivity.driver.ClusterNetwork;
+import io.qonnect.planner.selection.ClusterAvailability;
+import io.qonnect.qos.filter.Codes;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The registrations of all clusters, and the networks by which other clusters reach them. */
+final class ClusterDirectory {
+    private final Map<String, ClusterRegistration> registrations = new TreeMap<>();
+
+    /** Networks from the cluster profiles, without overrides from registrations. */
+    private final Map<String, ClusterNetwork> profiled = new TreeMap<>();
+
+    private final Map<String, ClusterNetwork> networks = new TreeMap<>();
+
+    /** Applies a registration, or for null removes it. Returns whether anything that placements depend on changed. */
+    boolean register(String cluster, @Nullable ClusterRegistration registration) {
+        ClusterRegistration old =
+                registration == null ? registrations.remove(cluster) : registrations.put(cluster, registration);
+        return updateNetwork(cluster)
+                || old == null
+                || registration == null
+                || old.cordoned() != registration.cordoned()
+                || old.draining() != registration.draining()
+                || old.forced() != registration.forced()
+                || old.forgotten() != registration.forgotten();
+    }
+
+    /** Applies a profile. Returns whether the way other clusters reach this one changed. */
+    boolean profile(ClusterProfile profile) {
+        String cluster = profile.cluster();
+        profiled.put(cluster, new ClusterNetwork(cluster, profile.gatewayAddress(), Connectivity.NONE));
+        return updateNetwork(cluster);
+    }
+
+    /** Recomputes how other clusters reach this one. Returns whether that changed. */
+    private boolean updateNetwork(String cluster) {
+        ClusterNetwork before = network(cluster);
+        ClusterNetwork now =
+                profiled.getOrDefault(cluster, ClusterNetwork.unknown(cluster)).with(registrations.get(cluster));
+        networks.put(cluster, now);
+        return !now.equals(before);
+    }
+
+    ClusterNetwork network(String cluster) {
+        ClusterNetwork network = networks.get(cluster);
+        return network == null ? ClusterNetwork.unknown(cluster) : network;
+    }
+
+    Set<String> registered() {
+        return Collections.unmodifiableSet(registrations.keySet());
+    }
+
+    /** Returns why the registration of a cluster admits no new copy; null = it does. */
+    ClusterAvailability.@Nullable Closed closed(String cluster) {
+        ClusterRegistration registration = registrations.get(cluster);
+        if (registration == null) {
+            return new ClusterAvailability.Closed(Codes.NOT_REGISTERED, cluster + " is not registered");
+        }
+        if (registration.draining()) {
+            return new ClusterAvailability.Closed(Codes.CORDONED, cluster + " is being drained");
+        }
+        return registration.closed() ? new ClusterAvailability.Closed(Codes.CORDONED, cluster + " is cordoned") : null;
+    }
+
+    /** Returns why copies must leave a cluster; null = they may stay. */
+    @Nullable
+    String leaving(String cluster) {
+        ClusterRegistration registration = registrations.get(cluster);
+        if (registration == null) {
+            return cluster + " is not registered any more";
+        }
+        return registration.draining() ? cluster + " is being drained" : null;
+    }
+
+    boolean forgotten(String cluster) {
+        ClusterRegistration registration = registrations.get(cluster);
+        return registration != null && registration.forgotten();
+    }
+
+    boolean forced(String cluster) {
+        ClusterRegistration registration = registrations.get(cluster);
+        return registration != null && registration.draining() && registration.forced();
+    }
+}

@@ -1,0 +1,330 @@
+package io.qonnect.planner.lead;
+
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.event.Event;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.report.Heartbeat;
+import io.qonnect.kb.report.LinkReport;
+import io.qonnect.planner.copies.ClusterFacts;
+import io.qonnect.planner.copies.StrayCopy;
+import io.qonnect.planner.liveness.Liveness;
+import io.qonnect.planner.liveness.LivenessChange;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies registrations, profiles, reports and heartbeats of clusters, and marks the affected applications for
+ * planning. Returns events for operators, which only the leader sends.
+ */
+final class ClusterInputHandler {
+    private final ClusterStore clusters;
+    private final Liveness liveness;
+    private final Applications applications;
+    private final Decider decider;
+    private final DecisionEvents decisionEvents;
+    private final UnavailableCopyEvents unavailableCopies;
+    private final CopyEvents copyEvents;
+
+    private final LivenessSignals signals = new LivenessSignals();
+
+    /** Unregistered clusters that run a managed component, or did at the last check. */
+    private final TreeSet<String> unregisteredClusters = new TreeSet<>();
+
+    /** Clusters that another leader declared Lost, as read from the log since the last {@link #advance}. */
+    private final TreeSet<String> lostElsewhere = new TreeSet<>();
+
+    /** Suspected clusters for which it is unknown whether unread reports are waiting in Kafka. */
+    private final TreeSet<String> suspects = new TreeSet<>();
+
+    ClusterInputHandler(
+            Settings settings,
+            ClusterStore clusters,
+            Applications applications,
+            Decider decider,
+            DecisionEvents decisionEvents) {
+        this.clusters = clusters;
+        this.liveness = clusters.liveness();
+        this.applications = applications;
+        this.decider = decider;
+        this.decisionEvents = decisionEvents;
+        this.unavailableCopies =
+                new UnavailableCopyEvents(settings.copies().progressDeadline(), applications, decisionEvents);
+        this.copyEvents = new CopyEvents(decisionEvents);
+    }
+
+    List<Event> registration(Instant at, Input.RegistrationRead read) {
+        String cluster = read.cluster();
+        boolean monitored = clusters.registered(cluster) || unregisteredClusters.remove(cluster);
+        if (clusters.register(cluster, read.registration())) {
+            decider.registered(cluster);
+            // the cluster may still run what it had when it was given up
+            clusters.running(cluster).forEach(component -> addIfStray(component, cluster, clusters.nanos()));
+        }
+        if (read.registration() != null) {
+            return monitored ? List.of() : startMonitoring(at, cluster);
+        }
+        if (monitored) {
+            unregisteredClusters.add(cluster);
+        }
+        return List.of();
+    }
+
+    /**
+     * Handles a decision read from the log. Clusters with copies are monitored even when they are not registered. A
+     * cluster that another leader declared Lost must report its copies again, even if this replica never saw it silent
+     * for that long.
+     */
+    List<Event> decided(Instant at, @Nullable Decision before, Decision decision) {
+        List<Event> events = new ArrayList<>();
+        for (Copy copy : decision.copies()) {
+            if (copy.state() == CopyState.Stranded && !isStranded(before, copy)) {
+                lostElsewhere.add(copy.cluster());
+            }
+            if (!clusters.registered(copy.cluster()) && unregisteredClusters.add(copy.cluster())) {
+                events.addAll(startMonitoring(at, copy.cluster()));
+            }
+        }
+        return events;
+    }
+
+    private static boolean isStranded(@Nullable Decision decision, Copy copy) {
+        Copy there = decision == null ? null : decision.copy(copy.component(), copy.cluster());
+        return there != null && there.state() == CopyState.Stranded;
+    }
+
+    /** Starts to monitor the liveness of a cluster, using the heartbeats read so far. */
+    private List<Event> startMonitoring(Instant at, String cluster) {
+        Long since = signals.since(cluster);
+        liveness.add(cluster, since == null ? clusters.nanos() : since);
+        List<Event> events = new ArrayList<>();
+        signals.of(cluster).forEach(signal -> events.addAll(applySignal(at, cluster, signal)));
+        return events;
+    }
+
+    /**
+     * Handles an invalid registration, which changes nothing. If the log holds no valid one before it, the cluster
+     * still counts as registered, so that a typing error does not evict its copies. Its gateway is then taken from its
+     * profile.
+     */
+    List<Event> refused(Instant at, Input.RegistrationRefused refused) {
+        String cluster = refused.cluster();
+        if (clusters.registered(cluster)) {
+            return List.of();
+        }
+        ClusterRegistration member = ClusterRegistration.open(cluster, Tier.UNKNOWN, null, null, Map.of(), Map.of());
+        return registration(at, new Input.RegistrationRead(cluster, member));
+    }
+
+    void profile(Input.ProfileRead read) {
+        if (clusters.profile(read.profile())) {
+            applications.touchOn(read.profile().cluster());
+        }
+    }
+
+    List<Event> report(Arrival arrival, Input.ReportRead read) {
+        ComponentReport copy = read.report().component();
+        ComponentReport before = copy == null ? null : clusters.reported(read.cluster(), copy.component());
+        ClusterStore.Change change = clusters.report(read);
+        Heartbeat heartbeat = read.report().heartbeat();
+        if (change == ClusterStore.Change.Present) {
+            applications.touchOn(read.cluster());
+            clusters.running(read.cluster()).forEach(key -> addIfStray(key, read.cluster(), arrival.nanos()));
+        }
+        if (change == ClusterStore.Change.Present || change == ClusterStore.Change.Room) {
+            applications.touchWaiting(read.cluster());
+        }
+        LinkReport links = read.report().links();
+        if (change == ClusterStore.Change.Routes && links != null) {
+            replan(links.application());
+        }
+        if (heartbeat != null) {
+            return heartbeat(arrival, read, heartbeat);
+        }
+        if (change == ClusterStore.Change.Copy && copy != null) {
+            AppState state = applications.find(copy.component().application());
+            if (state != null) {
+                applications.touch(state.key);
+                state.causedBy(arrival);
+            }
+            if (copy.condition() == CopyCondition.Gone) {
+                applications.removeStray(copy.component(), read.cluster());
+            } else if (!read.old()) {
+                addIfStray(copy.component(), read.cluster(), arrival.nanos());
+            }
+            unavailableCopies.reported(read.cluster(), copy, arrival.nanos());
+            return copyEvents.of(arrival.at(), read.cluster(), before, copy).stream()
+                    .toList();
+        }
+        return List.of();
+    }
+
+    /** Looks for copies that were reported before the first wish of their application was read. */
+    void findStrays(Wish first, long nanos) {
+        for (ComponentSpec component :
+                first.wanted().map(ApplicationSpec::components).orElse(List.of())) {
+            ComponentKey key = first.application().component(component.name());
+            for (String cluster : clusters.registered()) {
+                ComponentReport report = clusters.reported(cluster, key);
+                if (report != null && report.condition() != CopyCondition.Gone) {
+                    addIfStray(key, cluster, nanos);
+                }
+            }
+        }
+    }
+
+    private void addIfStray(ComponentKey component, String cluster, long nanos) {
+        AppState state = applications.findOrRestore(component.application(), nanos);
+        if (state != null && state.addIfStray(new StrayCopy(component.component(), cluster))) {
+            applications.touch(state.key);
+        }
+    }
+
+    void forgotten(Input.ReportForgotten read) {
+        clusters.forget(read.cluster(), read.component());
+        applications.removeStray(read.component(), read.cluster());
+        unavailableCopies.forget(read.cluster(), read.component());
+    }
+
+    void forgotten(Input.LinksForgotten read) {
+        clusters.forgetRoutes(read.cluster(), read.application());
+        replan(read.application());
+    }
+
+    private void replan(AppKey application) {
+        if (applications.find(application) != null) {
+            applications.touch(application);
+        }
+    }
+
+    private List<Event> heartbeat(Arrival arrival, Input.ReportRead read, Heartbeat heartbeat) {
+        String cluster = read.cluster();
+        if (clusters.silences().heard(cluster, heartbeat, arrival.nanos())) {
+            applications.touchWaiting(cluster);
+        }
+        LivenessSignal signal = new LivenessSignal(
+                arrival.nanos(), sign(read, heartbeat), heartbeat.stopping() && heartbeat.apiServerReachable());
+        signals.add(cluster, signal);
+        // the liveness of an unregistered cluster without managed components does not matter
+        boolean monitored = clusters.registered(cluster) || unregisteredClusters.contains(cluster);
+        return monitored ? applySignal(arrival.at(), cluster, signal) : List.of();
+    }
+
+    private LivenessSignal.Sign sign(Input.ReportRead read, Heartbeat heartbeat) {
+        if (read.old()) {
+            return LivenessSignal.Sign.Remembered;
+        }
+        if (!heartbeat.apiServerReachable()) {
+            return LivenessSignal.Sign.Unanswered;
+        }
+        return clusters.ledger().isDown(read.cluster()) ? LivenessSignal.Sign.Unready : LivenessSignal.Sign.Lives;
+    }
+
+    private List<Event> applySignal(Instant at, String cluster, LivenessSignal signal) {
+        List<Event> events = List.of();
+        switch (signal.sign()) {
+            case Remembered -> liveness.remembered(cluster, signal.nanos());
+            case Unanswered -> liveness.unanswered(cluster, signal.nanos());
+            case Unready -> liveness.unready(cluster, signal.nanos());
+            case Lives -> events = changes(at, liveness.heard(cluster, signal.nanos()));
+        }
+        liveness.awaitAgent(cluster, signal.last());
+        return events;
+    }
+
+    /** Handles that the reports of a cluster are read to their end. */
+    void caughtUp(String cluster) {
+        clusters.readToEnd(cluster);
+        clusters.running(cluster).forEach(component -> addIfStray(component, cluster, clusters.nanos()));
+        applications.touchOn(cluster);
+        applications.touchWaiting(cluster);
+    }
+
+    void readTo(Input.ReportsReadTo read) {
+        clusters.readTo(read.cluster(), read.askedNanos());
+        liveness.readTo(read.cluster(), clusters.nanos());
+        applications.touchOn(read.cluster());
+    }
+
+    /** Handles an operator's confirmation that the silent clusters are really gone. */
+    List<Event> resume(Arrival arrival) {
+        return changes(arrival.at(), liveness.resume(arrival.nanos()));
+    }
+
+    /** Evaluates all timeouts up to the arrival's time. */
+    List<Event> advance(Arrival arrival) {
+        unregisteredClusters.removeIf(this::hasNoCopies);
+        // applied only here, because decisions and reports are read in no fixed order
+        lostElsewhere.forEach(clusters::lostElsewhere);
+        lostElsewhere.clear();
+        if (clusters.distances().advance(arrival.nanos())) {
+            applications.touchWaiting(ClusterFacts.DISTANCES);
+        }
+        List<Event> events = new ArrayList<>(changes(arrival.at(), liveness.advance(arrival.nanos())));
+        events.addAll(unavailableCopies.advance(arrival));
+        return events;
+    }
+
+    /**
+     * Whether an unregistered cluster has no managed copies left. Checked only after all available input was read,
+     * because a decision may name copies on a cluster that has left.
+     */
+    private boolean hasNoCopies(String cluster) {
+        boolean gone = applications.on(cluster).isEmpty();
+        if (gone) {
+            liveness.forget(cluster);
+        }
+        return gone;
+    }
+
+    /**
+     * Returns requests to read the reports of silent or lost clusters to their end. Each cluster is asked for once
+     * until the answer arrives.
+     */
+    List<Effect> readRequests(long nanos) {
+        suspects.removeIf(cluster -> !liveness.isUnread(cluster));
+        List<Effect> requests = new ArrayList<>();
+        for (String cluster : suspects) {
+            if (clusters.silences().ask(cluster, nanos)) {
+                requests.add(new Effect.ReadReports(cluster, nanos));
+            }
+        }
+        for (String cluster : clusters.unread()) {
+            if (clusters.silences().askToEnd(cluster)) {
+                requests.add(new Effect.ReadReports(cluster, nanos));
+            }
+        }
+        return requests;
+    }
+
+    private List<Event> changes(Instant at, List<LivenessChange> changes) {
+        List<Event> events = new ArrayList<>();
+        for (LivenessChange change : changes) {
+            String cluster = change.cluster();
+            if (cluster != null) {
+                if (change.kind() == LivenessChange.Kind.Lost) {
+                    clusters.lost(cluster);
+                } else if (change.kind() == LivenessChange.Kind.Suspected) {
+                    suspects.add(cluster);
+                }
+                applications.touchOn(cluster);
+                applications.touchWaiting(cluster);
+            }
+            events.add(LivenessEvents.of(decisionEvents, at, change));
+        }
+        return events;
+    }
+}

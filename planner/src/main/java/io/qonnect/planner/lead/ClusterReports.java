@@ -1,0 +1,160 @@
+package io.qonnect.planner.lead;
+
+import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.report.Heartbeat;
+import io.qonnect.kb.report.Report;
+import io.qonnect.planner.copies.CopyHistory;
+import io.qonnect.planner.copies.MissingKindFailure;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The newest reports of one cluster's agent. */
+final class ClusterReports {
+    /**
+     * Number of heartbeats after which all reports that the agent buffered during a silence have been read. The agent
+     * sends a heartbeat only after the previous one is in the log. The first one may date from before the silence, and
+     * buffered reports may follow the first and the second.
+     */
+    private static final int BUFFERED_HEARTBEATS = 3;
+
+    /**
+     * How long heartbeats are ignored as a source of missing kinds after a copy failed for a missing kind. A heartbeat
+     * made before the failure would not list the kind, and the copy would be retried again and again.
+     */
+    private static final long IGNORE_KINDS_NANOS = 30_000_000_000L;
+
+    private String incarnation = "";
+    private long sequence;
+    final Map<ComponentKey, Entry> components = new HashMap<>();
+    private int busy;
+
+    /** Heartbeats of an agent that reaches its API server, since the agent started or the cluster was Lost. */
+    private int beats;
+
+    /** Kinds that were requested and that the cluster does not serve; null = unknown. */
+    private @Nullable List<String> missingKinds;
+
+    /** Monotonic time from which heartbeats update the missing kinds; null = now. */
+    private @Nullable Long kindsFrom;
+
+    /** Whether reports from before the cluster was Lost may still be unread. They say nothing about the present. */
+    private boolean unread;
+
+    /** Monotonic time up to which the reports must be read before {@code unread} can be cleared. */
+    private long unreadTo;
+
+    /**
+     * A report of a copy.
+     *
+     * @param unsure whether the cluster has been Lost, or may have been, since the report
+     * @param history history of the copy at its stamp
+     */
+    record Entry(ComponentReport report, String incarnation, boolean unsure, CopyHistory history) {
+        /**
+         * Whether the cluster is working on the copy. A copy that waits for an image, a build or a node does not delay
+         * others.
+         */
+        boolean isBusy() {
+            return report.condition() == CopyCondition.Progressing && !report.deadlinePaused();
+        }
+    }
+
+    /** Returns whether the report is new, and remembers its sequence. */
+    boolean read(Report report) {
+        if (report.incarnation().equals(incarnation) && report.sequence() <= sequence) {
+            return false;
+        }
+        if (!report.incarnation().equals(incarnation)) {
+            beats = 0;
+        }
+        incarnation = report.incarnation();
+        sequence = report.sequence();
+        return true;
+    }
+
+    String incarnation() {
+        return incarnation;
+    }
+
+    long sequence() {
+        return sequence;
+    }
+
+    /** Counts a heartbeat. Returns whether reports from before a silence have just become reliable again. */
+    boolean beat(Heartbeat heartbeat) {
+        return heartbeat.apiServerReachable() && !unread && ++beats == BUFFERED_HEARTBEATS;
+    }
+
+    /** Updates the missing kinds. Returns whether they changed. */
+    boolean kinds(Heartbeat heartbeat, long nanos) {
+        if (kindsFrom != null && nanos < kindsFrom) {
+            return false;
+        }
+        kindsFrom = null;
+        boolean changed = !Objects.equals(missingKinds, heartbeat.missingKinds());
+        missingKinds = heartbeat.missingKinds();
+        return changed;
+    }
+
+    @Nullable
+    List<String> missingKinds() {
+        return missingKinds;
+    }
+
+    /** Marks all reports as unreliable because the cluster became Lost. */
+    void lost() {
+        beats = 0;
+        components.replaceAll((key, entry) -> new Entry(entry.report(), entry.incarnation(), true, entry.history()));
+    }
+
+    /**
+     * Like {@link #lost()}, for a cluster that another leader declared Lost; that leader may have read more reports.
+     */
+    void lostElsewhere(long nanos) {
+        lost();
+        unread = true;
+        unreadTo = nanos;
+    }
+
+    /** Handles that the reports are read up to that time. Returns whether all reports from before the loss are read. */
+    boolean readTo(long nanos) {
+        unread &= nanos < unreadTo;
+        return !unread;
+    }
+
+    /** Whether the report of a copy describes its present state. */
+    boolean isPresent(Entry entry) {
+        return !entry.unsure() || (entry.incarnation().equals(incarnation) && beats >= BUFFERED_HEARTBEATS);
+    }
+
+    /** Returns how many copies the cluster is starting or stopping. */
+    int busy() {
+        return busy;
+    }
+
+    /** @param old whether the report existed before this process started */
+    void put(ComponentReport report, boolean old, long nanos) {
+        Entry before = components.get(report.component());
+        remove(report.component());
+        CopyHistory history = before != null && before.report().stamp().equals(report.stamp())
+                ? before.history().with(report, nanos, busy)
+                : CopyHistory.begun(report, nanos, busy);
+        Entry entry = new Entry(report, incarnation, old || unread, history);
+        components.put(report.component(), entry);
+        busy += entry.isBusy() ? 1 : 0;
+        if (MissingKindFailure.REASON.equals(report.reason())) {
+            missingKinds = null;
+            kindsFrom = nanos + IGNORE_KINDS_NANOS;
+        }
+    }
+
+    void remove(ComponentKey component) {
+        Entry before = components.remove(component);
+        busy -= before != null && before.isBusy() ? 1 : 0;
+    }
+}

@@ -1,0 +1,371 @@
+package io.qonnect.planner.lead;
+
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.report.Report;
+import io.qonnect.kb.report.ReportPosition;
+import io.qonnect.planner.capacity.CapacityLedger;
+import io.qonnect.planner.capacity.FreeCapacity;
+import io.qonnect.planner.connectivity.ReportedLinks;
+import io.qonnect.planner.connectivity.driver.ClusterNetwork;
+import io.qonnect.planner.copies.ClusterFacts;
+import io.qonnect.planner.copies.ClusterSilence;
+import io.qonnect.planner.copies.MoveReason;
+import io.qonnect.planner.copies.ObservedCopy;
+import io.qonnect.planner.joint.Distance;
+import io.qonnect.planner.liveness.ClusterState;
+import io.qonnect.planner.liveness.Liveness;
+import io.qonnect.planner.selection.ClusterAvailability;
+import io.qonnect.qos.filter.Codes;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** State of all clusters: registrations, gateways, liveness, capacity, and the last report of every copy. */
+final class ClusterStore implements ClusterFacts {
+    private final ReportedLinks links = new ReportedLinks();
+    private final ClusterDirectory directory = new ClusterDirectory();
+    private final Map<String, ClusterReports> reports = new TreeMap<>();
+    private final TreeSet<String> caughtUp = new TreeSet<>();
+    private final TreeSet<String> unread = new TreeSet<>();
+    private final Liveness liveness;
+    private final MoveLimiter moveLimiter;
+    private final SilenceTracker silences = new SilenceTracker();
+    private final CapacityLedger ledger = new CapacityLedger();
+    private final Distances distances = new Distances();
+    private long nanos;
+
+    ClusterStore(Liveness liveness, MoveLimiter moveLimiter) {
+        this.liveness = liveness;
+        this.moveLimiter = moveLimiter;
+    }
+
+    void at(long now) {
+        nanos = now;
+    }
+
+    Liveness liveness() {
+        return liveness;
+    }
+
+    SilenceTracker silences() {
+        return silences;
+    }
+
+    CapacityLedger ledger() {
+        return ledger;
+    }
+
+    Distances distances() {
+        return distances;
+    }
+
+    @Override
+    public @Nullable Distance distance(String one, String other) {
+        return distances.between(one, other);
+    }
+
+    /** Applies a registration. Returns whether anything that placements depend on changed. */
+    boolean register(String cluster, @Nullable ClusterRegistration registration) {
+        distances.declare(cluster, registration);
+        boolean moreRoom = ledger.declared(cluster, registration);
+        return directory.register(cluster, registration) || moreRoom;
+    }
+
+    /** Applies a profile. Returns whether the way other clusters reach this one changed. */
+    boolean profile(ClusterProfile profile) {
+        return directory.profile(profile);
+    }
+
+    /** The change that a report made. */
+    enum Change {
+        /** The report was read before, or does not affect placements. */
+        Nothing,
+        /** The state of a copy. */
+        Copy,
+        /** Where the calls of an application go. */
+        Routes,
+        /** The cluster can take more than before. */
+        Room,
+        /** Reports from before a silence are reliable again. The cluster may also have more capacity. */
+        Present
+    }
+
+    /** Applies a report. */
+    Change report(Input.ReportRead read) {
+        String cluster = read.cluster();
+        Report report = read.report();
+        ClusterReports of = reports.computeIfAbsent(cluster, c -> new ClusterReports());
+        if (!of.read(report)) {
+            return Change.Nothing;
+        }
+        distances.measure(cluster, report.network(), nanos);
+        ComponentReport component = report.component();
+        if (component != null) {
+            of.put(component, read.old(), nanos);
+            moveLimiter.setPaused(
+                    component.component(),
+                    cluster,
+                    component.deadlinePaused() || component.workOrNone().isFinishing());
+            ledger.component(cluster, report.incarnation(), report.sequence(), component);
+            return Change.Copy;
+        }
+        if (report.links() != null) {
+            return links.put(cluster, report.links()) ? Change.Routes : Change.Nothing;
+        }
+        if (report.heartbeat() != null) {
+            links.heartbeat(cluster, report.heartbeat().takesLinks());
+            boolean kinds = of.kinds(report.heartbeat(), nanos);
+            boolean room = ledger.heartbeat(cluster, report.incarnation()) || kinds;
+            boolean present = !read.old() && of.beat(report.heartbeat());
+            return present ? Change.Present : room ? Change.Room : Change.Nothing;
+        }
+        boolean more =
+                report.node() != null && ledger.node(cluster, report.incarnation(), report.sequence(), report.node());
+        return more ? Change.Room : Change.Nothing;
+    }
+
+    /** Removes the report of a copy that is gone and that the agent has forgotten. */
+    void forget(String cluster, ComponentKey component) {
+        ClusterReports of = reports.get(cluster);
+        ClusterReports.Entry last = of == null ? null : of.components.get(component);
+        if (of != null && last != null && last.report().condition() == CopyCondition.Gone) {
+            of.remove(component);
+        }
+    }
+
+    void forgetRoutes(String cluster, AppKey application) {
+        links.remove(cluster, application);
+    }
+
+    @Override
+    public ReportedLinks links() {
+        return links;
+    }
+
+    /** Returns the components that a cluster reports and that are not gone. */
+    List<ComponentKey> running(String cluster) {
+        ClusterReports of = reports.get(cluster);
+        return of == null
+                ? List.of()
+                : of.components.values().stream()
+                        .map(ClusterReports.Entry::report)
+                        .filter(r -> r.condition() != CopyCondition.Gone)
+                        .map(ComponentReport::component)
+                        .toList();
+    }
+
+    /** Returns the last report of a copy; null = none. */
+    @Nullable
+    ComponentReport reported(String cluster, ComponentKey component) {
+        ClusterReports of = reports.get(cluster);
+        ClusterReports.Entry entry = of == null ? null : of.components.get(component);
+        return entry == null ? null : entry.report();
+    }
+
+    void lost(String cluster) {
+        ClusterReports of = reports.get(cluster);
+        if (of != null) {
+            of.lost();
+        }
+    }
+
+    /** Marks a cluster that another leader declared Lost. */
+    void lostElsewhere(String cluster) {
+        ClusterReports of = reports.get(cluster);
+        if (of != null) {
+            of.lostElsewhere(nanos);
+            unread.add(cluster);
+        }
+    }
+
+    /** Returns clusters that another leader declared Lost and whose earlier reports may still be unread. */
+    Set<String> unread() {
+        return Collections.unmodifiableSet(unread);
+    }
+
+    /** Handles that the reports of a cluster are read up to that time. */
+    void readTo(String cluster, long nanos) {
+        silences.readTo(cluster, nanos);
+        ClusterReports of = reports.get(cluster);
+        if (of != null && of.readTo(nanos)) {
+            unread.remove(cluster);
+        }
+    }
+
+    /**
+     * Removes the report of a copy that a decision with that stamp dropped, unless the report has a later stamp. A
+     * report that does not say Gone is kept: the cluster was given up, and may return without a new report.
+     */
+    void forget(String cluster, ComponentKey component, Stamp stamp) {
+        ClusterReports of = reports.get(cluster);
+        ClusterReports.Entry entry = of == null ? null : of.components.get(component);
+        if (of != null
+                && entry != null
+                && entry.report().condition() == CopyCondition.Gone
+                && entry.report().stamp().isBelow(stamp)) {
+            of.remove(component);
+        }
+    }
+
+    /** Starts a term. No cluster gets new copies before its existing reports are read to their end. */
+    void termStarts() {
+        caughtUp.clear();
+        silences.forgetQuestions();
+    }
+
+    void readToEnd(String cluster) {
+        caughtUp.add(cluster);
+        ClusterReports of = reports.get(cluster);
+        if (of != null) {
+            of.components.values().stream()
+                    .filter(e -> e.unsure() && e.report().condition() == CopyCondition.Available)
+                    .forEach(e -> ledger.counted(cluster, e.report().component()));
+        }
+    }
+
+    @Override
+    public @Nullable List<String> missingKinds(String cluster) {
+        ClusterReports of = reports.get(cluster);
+        return of == null ? null : of.missingKinds();
+    }
+
+    @Override
+    public boolean isCaughtUp(String cluster) {
+        return caughtUp.contains(cluster);
+    }
+
+    @Override
+    public long nanos() {
+        return nanos;
+    }
+
+    @Override
+    public ClusterState state(String cluster) {
+        return liveness.state(cluster);
+    }
+
+    @Override
+    public long stateSince(String cluster) {
+        return liveness.since(cluster).orElse(nanos);
+    }
+
+    @Override
+    public @Nullable String lack(String cluster) {
+        return liveness.lack(cluster, nanos);
+    }
+
+    @Override
+    public @Nullable ClusterSilence silence(String cluster) {
+        return silences.of(cluster);
+    }
+
+    @Override
+    public ClusterAvailability.@Nullable Closed closed(String cluster) {
+        ClusterAvailability.Closed declared = directory.closed(cluster);
+        if (declared != null) {
+            return declared;
+        }
+        if (!caughtUp.contains(cluster)) {
+            return new ClusterAvailability.Closed(
+                    Codes.NOT_READY, "the reports of " + cluster + " are not read to their end yet");
+        }
+        ClusterState state = liveness.state(cluster);
+        return state == ClusterState.Alive
+                ? null
+                : new ClusterAvailability.Closed(Codes.NOT_READY, cluster + " is " + state);
+    }
+
+    @Override
+    public FreeCapacity free(String cluster, ComponentKey component) {
+        return ledger.freeFor(cluster, component);
+    }
+
+    Set<String> registered() {
+        return directory.registered();
+    }
+
+    boolean registered(String cluster) {
+        return directory.registered().contains(cluster);
+    }
+
+    @Override
+    public @Nullable String leaving(String cluster) {
+        return directory.leaving(cluster);
+    }
+
+    @Override
+    public boolean forced(String cluster) {
+        return directory.forced(cluster);
+    }
+
+    boolean isLeft(String cluster) {
+        return leaving(cluster) != null;
+    }
+
+    @Override
+    public boolean mayMove(AppKey application, MoveReason reason) {
+        return moveLimiter.mayMove(application, reason);
+    }
+
+    @Override
+    public boolean forgotten(String cluster) {
+        return directory.forgotten(cluster);
+    }
+
+    @Override
+    public ClusterNetwork network(String cluster) {
+        return directory.network(cluster);
+    }
+
+    @Override
+    public @Nullable ObservedCopy observed(String cluster, ComponentKey component) {
+        ClusterReports of = reports.get(cluster);
+        ClusterReports.Entry entry = of == null ? null : of.components.get(component);
+        if (of == null || entry == null) {
+            return null;
+        }
+        ComponentReport report = entry.report();
+        String text = report.message() == null ? report.reason() : report.message();
+        return new ObservedCopy(
+                report.stamp(),
+                report.condition(),
+                of.isPresent(entry),
+                report.reason(),
+                text,
+                report.readyReplicas(),
+                report.wantedReplicas(),
+                report.completed(),
+                report.kept(),
+                report.workOrNone(),
+                report.entries(),
+                entry.history());
+    }
+
+    @Override
+    public int busy(String cluster) {
+        ClusterReports of = reports.get(cluster);
+        return of == null ? 0 : of.busy();
+    }
+
+    @Override
+    public @Nullable ReportPosition heard(String cluster) {
+        ClusterReports of = reports.get(cluster);
+        return of == null || of.incarnation().isEmpty() ? null : new ReportPosition(of.incarnation(), of.sequence());
+    }
+
+    @Override
+    public long sequence(String cluster) {
+        ClusterReports of = reports.get(cluster);
+        return of == null ? -1 : of.sequence();
+    }
+}

@@ -1,0 +1,74 @@
+package io.qonnect.planner.lead;
+
+import io.qonnect.kb.event.Event;
+import io.qonnect.kb.event.Event.Severity;
+import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyCondition;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates events from agents' reports: manual changes to managed objects, and problems that keep a copy from being
+ * Available. Agents write only reports, so the leader emits the events.
+ */
+final class CopyEvents {
+    private static final Set<String> DRIFT = Set.of("DriftCorrected", "Contested", "NotPutBack");
+
+    /**
+     * Numbers in messages, such as a container's age in seconds. A message that differs only in its numbers is not new.
+     */
+    private static final Pattern NUMBERS = Pattern.compile("[0-9]+");
+
+    private final DecisionEvents decisionEvents;
+
+    /** Last reported problem by cluster and component, without its numbers. Removed when the copy is Available. */
+    private final Map<String, String> reported = new HashMap<>();
+
+    CopyEvents(DecisionEvents decisionEvents) {
+        this.decisionEvents = decisionEvents;
+    }
+
+    /**
+     * Returns the event of a report, if the report says something new.
+     *
+     * @param before previous report of the copy; null = none
+     */
+    Optional<Event> of(Instant at, String cluster, @Nullable ComponentReport before, ComponentReport now) {
+        String reason = now.reason();
+        String message = now.message();
+        String place = cluster + "/" + now.component();
+        boolean works = now.condition() == CopyCondition.Available || now.condition() == CopyCondition.Gone;
+        if (works) {
+            reported.remove(place);
+        }
+        if (reason == null || message == null) {
+            return Optional.empty();
+        }
+        if (DRIFT.contains(reason)) {
+            boolean known = before != null && reason.equals(before.reason()) && message.equals(before.message());
+            return known ? Optional.empty() : Optional.of(event(at, reason, cluster, now.component(), message));
+        }
+        String trouble = NUMBERS.matcher(message).replaceAll("");
+        return works || trouble.equals(reported.put(place, trouble))
+                ? Optional.empty()
+                : Optional.of(event(at, "CopyTrouble", cluster, now.component(), message));
+    }
+
+    private Event event(Instant at, String reason, String cluster, ComponentKey component, String message) {
+        String name = component.component();
+        return decisionEvents.event(
+                at,
+                Severity.Warning,
+                reason,
+                component.application(),
+                name,
+                cluster,
+                name + " in " + cluster + ": " + message);
+    }
+}

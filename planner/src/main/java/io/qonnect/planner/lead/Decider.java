@@ -1,0 +1,310 @@
+package io.qonnect.planner.lead;
+
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.event.Event.Severity;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.score.Rescore;
+import io.qonnect.planner.copies.ClusterFacts;
+import io.qonnect.planner.copies.CopyLimits;
+import io.qonnect.planner.copies.Plan;
+import io.qonnect.planner.copies.Planner;
+import io.qonnect.planner.copies.PlanningInput;
+import io.qonnect.planner.leadership.Leadership;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Plans the marked applications one after the other, each until its plan no longer changes. */
+final class Decider {
+    /**
+     * Maximum number of unacknowledged records. Further decisions wait, because a later decision knows more, and a long
+     * producer queue would exceed the delivery timeout.
+     */
+    private static final int MAX_IN_FLIGHT = 256;
+
+    /** Maximum number of consecutive decisions for one application. More indicate a bug that would loop forever. */
+    private static final int MAX_STEPS = 16;
+
+    private final Settings settings;
+    private final ClusterStore clusters;
+    private final Applications applications;
+    private final DecisionEvents decisionEvents;
+    private final MoveLimiter moveLimiter;
+    private final CopyLimits limits;
+    private final TreeSet<Integer> caughtUp = new TreeSet<>();
+    private long notBefore;
+
+    Decider(
+            Settings settings,
+            ClusterStore clusters,
+            Applications applications,
+            DecisionEvents decisionEvents,
+            MoveLimiter moveLimiter) {
+        this.settings = settings;
+        this.clusters = clusters;
+        this.applications = applications;
+        this.decisionEvents = decisionEvents;
+        this.moveLimiter = moveLimiter;
+        limits = settings.copies();
+    }
+
+    void termStarts(long nanos) {
+        caughtUp.clear();
+        restart(nanos);
+        applications.touchAll();
+    }
+
+    /**
+     * Restarts the deadlines of all copies. Applications are not marked for planning: a deadline set earlier fires too
+     * early and is then set again, and planning all of them could take so long that it counts as another pause.
+     */
+    void restart(long nanos) {
+        notBefore = nanos;
+    }
+
+    void caughtUp(int partition) {
+        caughtUp.add(partition);
+        applications.touchAll();
+    }
+
+    /** Sets the newest decision of an application and updates reservations and move limits. */
+    void decide(AppState state, @Nullable Decision decision, long nanos) {
+        ReservationUpdates.follow(clusters.ledger(), state, decision).forEach(applications::touchWaiting);
+        applications.decide(state, decision, nanos);
+        moveLimiter.update(state.key, decision, state.failures, clusters::isLeft);
+    }
+
+    /**
+     * Removes the reports of copies that an effective decision dropped. This must not happen earlier: a decision that
+     * is only appended may fail, and the copy must then still be known to be gone.
+     */
+    void effective(@Nullable Decision before, Decision decision) {
+        AppKey key = decision.application();
+        if (before == null || key == null) {
+            return;
+        }
+        for (Copy copy : before.copies()) {
+            if (decision.copy(copy.component(), copy.cluster()) == null) {
+                clusters.forget(copy.cluster(), key.component(copy.component()), decision.stamp());
+            }
+        }
+    }
+
+    List<Effect> decide(Arrival arrival, Leadership leadership, Map<Long, AppKey> unconfirmed) {
+        List<Effect> effects = new ArrayList<>();
+        int left = applications.dirty();
+        for (; left > 0 && leadership.inFlight() < MAX_IN_FLIGHT; left--) {
+            planApplication(applications.takeDirty(), arrival, leadership, unconfirmed, effects);
+        }
+        applications.endPass(left > 0);
+        // the remaining applications are planned once an append is acknowledged
+        while (leadership.inFlight() < MAX_IN_FLIGHT) {
+            AppKey key = moveLimiter.takeNext();
+            if (key == null) {
+                break;
+            }
+            planApplication(key, arrival, leadership, unconfirmed, effects);
+        }
+        return effects;
+    }
+
+    private void planApplication(
+            AppKey key, Arrival arrival, Leadership leadership, Map<Long, AppKey> unconfirmed, List<Effect> effects) {
+        AppState state = applications.find(key);
+        if (state == null || state.wish == null) {
+            return;
+        }
+        if (!caughtUp.contains(state.partition)) {
+            applications.touch(key);
+            return;
+        }
+        steps(arrival, state, leadership, unconfirmed, effects);
+    }
+
+    /** Handles a changed registration. */
+    void registered(String cluster) {
+        for (AppKey key : applications.on(cluster)) {
+            AppState state = applications.find(key);
+            if (state != null) {
+                moveLimiter.update(key, state.decision, state.failures, clusters::isLeft);
+            }
+        }
+        applications.touchOn(cluster);
+        applications.touchWaiting(cluster);
+        applications.touchWaiting(ClusterFacts.WAYS);
+    }
+
+    private void steps(
+            Arrival arrival,
+            AppState state,
+            Leadership leadership,
+            Map<Long, AppKey> unconfirmed,
+            List<Effect> effects) {
+        state.clocks.restart(notBefore);
+        for (int step = 0; step < MAX_STEPS; step++) {
+            Plan plan = plan(state, leadership.next());
+            failures(arrival, state, plan, effects);
+            requestRescore(state, plan, effects);
+            plan.silences().stream()
+                    .filter(c -> clusters.silences().ask(c, arrival.nanos()))
+                    .forEach(c -> effects.add(new Effect.ReadReports(c, arrival.nanos())));
+            applications.wakeAt(state.key, plan.wakeAt());
+            applications.setWaitsFor(state, plan.waitsFor());
+            moveLimiter.setWaiting(state.key, plan.waitsForTurns());
+            Plan.Body body = plan.body();
+            if (body == null) {
+                Decision last = state.decision;
+                state.sheet = ReducedSheet.kept(state.sheet, last == null ? List.of() : last.copies());
+                return;
+            }
+            Decision decision = decision(arrival, state, leadership, body);
+            int tooLarge = DecisionSize.tooLarge(decision);
+            if (tooLarge > 0) {
+                reportTooLarge(arrival, state, tooLarge, effects);
+                return;
+            }
+            state.resumed = false;
+            Decision old = state.decision;
+            effects.add(new Effect.Append(decision, state.trace));
+            appended(arrival, state, leadership, unconfirmed, decision);
+            decisionEvents.tell(old, decision).forEach(e -> effects.add(new Effect.Emit(e)));
+        }
+        effects.add(new Effect.Emit(decisionEvents.event(
+                arrival.at(),
+                Severity.Warning,
+                "DecisionsDoNotRest",
+                state.key,
+                null,
+                null,
+                state.key + " was decided for " + MAX_STEPS
+                        + " times in a row; it is looked at again with the next input")));
+    }
+
+    /**
+     * Leaves an application unchanged because its decision would be too large. It is planned again with the next input
+     * that concerns it.
+     */
+    private void reportTooLarge(Arrival arrival, AppState state, int bytes, List<Effect> effects) {
+        applications.wakeAt(state.key, Long.MAX_VALUE);
+        long generation = state.wish == null ? 0 : state.wish.generation();
+        if (state.tooLargeGeneration != generation) {
+            state.tooLargeGeneration = generation;
+            effects.add(new Effect.Emit(decisionEvents.event(
+                    arrival.at(),
+                    Severity.Warning,
+                    "DecisionTooLarge",
+                    state.key,
+                    null,
+                    null,
+                    "the decision on " + state.key + " would have " + bytes + " bytes, at most "
+                            + DecisionSize.MAX_BYTES
+                            + " are taken; it is left as it is. Make several applications of it")));
+        }
+    }
+
+    /** Appends the newest decision of an application again; empty = the application has none. */
+    Optional<Effect> refresh(AppKey key, Arrival arrival, Leadership leadership, Map<Long, AppKey> unconfirmed) {
+        AppState state = applications.find(key);
+        Decision newest = state == null ? null : state.decision;
+        if (state == null || newest == null) {
+            return Optional.empty();
+        }
+        Decision again = newest.refreshed(leadership.next(), leadership.term(), arrival.at(), settings.name());
+        appended(arrival, state, leadership, unconfirmed, again);
+        return Optional.of(new Effect.Append(again, null));
+    }
+
+    private void appended(
+            Arrival arrival, AppState state, Leadership leadership, Map<Long, AppKey> unconfirmed, Decision decision) {
+        unconfirmed.put(decision.seq(), state.key);
+        leadership.appended(arrival.nanos());
+        decide(state, decision.isLast() ? null : decision, arrival.nanos());
+    }
+
+    private Plan plan(AppState state, Stamp stamp) {
+        if (state.wish == null) {
+            throw new IllegalStateException(state.key + " has no wish");
+        }
+        return Planner.plan(
+                new PlanningInput(
+                        state.wish,
+                        state.decision,
+                        state.sheet,
+                        state.failures,
+                        state.full,
+                        Set.copyOf(state.strays),
+                        state.resumed,
+                        state.clocks,
+                        clusters,
+                        limits),
+                stamp);
+    }
+
+    private Decision decision(Arrival arrival, AppState state, Leadership leadership, Plan.Body body) {
+        Stamp stamp = leadership.next();
+        return Decision.change(stamp, leadership.term(), settings.systemId(), arrival.at(), settings.name())
+                .application(state.key, body.generation())
+                .deleted(body.deleted())
+                .copies(body.copies())
+                .pending(body.pending())
+                .trigger(body.trigger())
+                .cited(body.cited())
+                .choices(body.choices())
+                .kept(body.kept())
+                .homes(body.homes())
+                .failures(body.failures())
+                .objects(body.objects())
+                .build();
+    }
+
+    private void failures(Arrival arrival, AppState state, Plan plan, List<Effect> effects) {
+        plan.failures()
+                .forEach((component, byCluster) -> byCluster.forEach((cluster, reason) -> {
+                    if (!isKnown(state, component, cluster)) {
+                        effects.add(new Effect.Emit(decisionEvents.event(
+                                arrival.at(), Severity.Warning, "CopyFailed", state.key, component, cluster, reason)));
+                    }
+                }));
+        Map<String, Map<String, String>> copy = new TreeMap<>();
+        plan.failures().forEach((component, byCluster) -> copy.put(component, new TreeMap<>(byCluster)));
+        if (!copy.equals(state.failures)) {
+            state.failures = copy;
+            moveLimiter.update(state.key, state.decision, copy, clusters::isLeft);
+        }
+    }
+
+    /** Whether this leader or an earlier one already reported that the component failed on the cluster. */
+    private static boolean isKnown(AppState state, String component, String cluster) {
+        Decision last = state.decision;
+        return state.failures.getOrDefault(component, Map.of()).containsKey(cluster)
+                || (last != null
+                        && last.failures().getOrDefault(component, Map.of()).containsKey(cluster));
+    }
+
+    /**
+     * Requests other candidates from Score, once per sheet and set of full clusters. Each request lists all full
+     * clusters, because Score does not remember earlier ones.
+     */
+    private void requestRescore(AppState state, Plan plan, List<Effect> effects) {
+        if (plan.full().isEmpty() || state.sheet == null || state.wish == null) {
+            return;
+        }
+        String sheet = state.sheet.generation() + "/" + state.sheet.profileOffset();
+        Map<String, Set<String>> full = new TreeMap<>(state.full);
+        full.putAll(plan.full());
+        if (!sheet.equals(state.rescoredSheet) || !full.equals(state.full)) {
+            state.rescoredSheet = sheet;
+            state.full = full;
+            Map<String, List<String>> names = new TreeMap<>();
+            full.forEach((component, clusters) -> names.put(component, List.copyOf(clusters)));
+            effects.add(new Effect.Ask(new Rescore(state.key, state.wish.generation(), names)));
+        }
+    }
+}

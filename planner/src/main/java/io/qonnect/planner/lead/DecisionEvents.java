@@ -1,0 +1,149 @@
+package io.qonnect.planner.lead;
+
+import io.qonnect.kb.decision.Choice;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Kept;
+import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.event.Event;
+import io.qonnect.kb.event.Event.Severity;
+import io.qonnect.kb.name.AppKey;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Describes the difference between two consecutive decisions as events. */
+final class DecisionEvents {
+    private final String source;
+
+    DecisionEvents(String source) {
+        this.source = source;
+    }
+
+    List<Event> tell(@Nullable Decision old, Decision next) {
+        AppKey key = next.application();
+        List<Event> events = new ArrayList<>();
+        if (key == null) {
+            return events;
+        }
+        Map<String, Choice> before = new TreeMap<>();
+        Map<String, Pending> pendingBefore = new TreeMap<>();
+        if (old != null) {
+            old.choices().forEach(c -> before.put(c.component(), c));
+            old.pending().forEach(p -> pendingBefore.put(p.component(), p));
+        }
+        next.choices().forEach(c -> choice(events, key, before.get(c.component()), c, next));
+        next.pending().stream()
+                .filter(p -> !p.equals(pendingBefore.get(p.component())))
+                .forEach(p ->
+                        events.add(event(next.at(), Severity.Warning, code(p), key, p.component(), null, p.message())));
+        next.copies()
+                .forEach(c -> copy(events, key, old == null ? null : old.copy(c.component(), c.cluster()), c, next));
+        claims(events, key, old == null ? List.of() : old.kept(), next);
+        if (next.deleted() && (old == null || !old.deleted())) {
+            events.add(event(next.at(), Severity.Normal, "DeleteStarted", key, null, null, key + " is being deleted"));
+        }
+        if (next.isLast()) {
+            events.add(event(next.at(), Severity.Normal, "Deleted", key, null, null, "nothing of " + key + " is left"));
+        }
+        return events;
+    }
+
+    private static String code(Pending pending) {
+        return Stream.of(Pending.FENCE_AWAITED, Pending.DATA_KEPT)
+                .filter(pending::has)
+                .findFirst()
+                .orElse("Unschedulable");
+    }
+
+    private void choice(List<Event> events, AppKey key, @Nullable Choice old, Choice now, Decision next) {
+        if (old != null && old.cluster().equals(now.cluster())) {
+            return;
+        }
+        String why = now.why().isEmpty()
+                ? now.component() + " -> " + now.cluster()
+                : now.why().get(0);
+        events.add(event(next.at(), Severity.Normal, "PlacementDecided", key, now.component(), now.cluster(), why));
+        if (old == null) {
+            return;
+        }
+        boolean stranded = next.copiesOf(now.component()).stream().anyMatch(c -> c.state() == CopyState.Stranded);
+        String text = now.component() + " goes from " + old.cluster() + " to " + now.cluster();
+        events.add(
+                stranded
+                        ? event(
+                                next.at(),
+                                Severity.Warning,
+                                "FailoverStarted",
+                                key,
+                                now.component(),
+                                now.cluster(),
+                                text)
+                        : event(next.at(), Severity.Normal, "MoveStarted", key, now.component(), now.cluster(), text));
+    }
+
+    private void copy(List<Event> events, AppKey key, @Nullable Copy old, Copy now, Decision next) {
+        CopyState before = old == null ? null : old.state();
+        if (before == now.state()) {
+            return;
+        }
+        String code = switch (now.state()) {
+            case Serving -> before == CopyState.Stranded ? "CopyReturned" : "CopyServing";
+            case Stranded -> "CopyStranded";
+            case Draining -> "CopyDraining";
+            case Retired -> before == CopyState.Draining ? "MoveCompleted" : "CopyRetired";
+            case Preparing, UNKNOWN -> "";
+        };
+        if (!code.isEmpty()) {
+            Severity severity = now.state() == CopyState.Stranded ? Severity.Warning : Severity.Normal;
+            String text = now.component() + " in " + now.cluster() + " is " + now.state() + ": " + now.reason();
+            events.add(event(next.at(), severity, code, key, now.component(), now.cluster(), text));
+        }
+    }
+
+    /**
+     * Adds events for claims that a component left behind, and for earlier claims found where a component starts again.
+     */
+    private void claims(List<Event> events, AppKey key, List<Kept> before, Decision next) {
+        for (Kept left : next.kept()) {
+            if (!before.contains(left)) {
+                String text = left.component() + " left its data in " + left.cluster() + ", in its claims "
+                        + left.claims() + ": they stay until it is deleted";
+                events.add(event(next.at(), Severity.Normal, "DataLeft", key, left.component(), left.cluster(), text));
+            }
+        }
+        for (Kept left : before) {
+            Copy copy = next.copy(left.component(), left.cluster());
+            if (copy != null && copy.state().runs()) {
+                String text = left.component() + " starts in " + left.cluster()
+                        + " with the data that it left there, in its" + " claims " + left.claims();
+                events.add(
+                        event(next.at(), Severity.Warning, "DataFound", key, left.component(), left.cluster(), text));
+            }
+        }
+    }
+
+    Event event(
+            Instant at,
+            Severity severity,
+            String reason,
+            @Nullable AppKey application,
+            @Nullable String component,
+            @Nullable String cluster,
+            String message) {
+        return new Event(
+                at,
+                severity,
+                reason,
+                source,
+                application == null ? null : application.toString(),
+                component,
+                cluster,
+                message);
+    }
+}

@@ -1,0 +1,126 @@
+package io.qonnect.planner.lead;
+
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.Metric;
+import io.qonnect.kb.quantity.MetricValue;
+import io.qonnect.kb.report.NetworkReport;
+import io.qonnect.planner.joint.Distance;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The round trips between clusters, as operators declare them and agents measure them. A declared one wins. What one
+ * cluster says holds for both directions; where both say something, the worse counts.
+ */
+final class Distances {
+    /** Age at which a measurement is forgotten, in milliseconds. */
+    private static final long MAX_AGE = 300_000;
+
+    /** How long a value outlives failing connections, in milliseconds: the other agent may only be starting again. */
+    private static final long GRACE = 90_000;
+
+    /** A measurement replaces the last one only if it differs by more than this share, and more than the least noise. */
+    private static final double NOISE_SHARE = 0.1;
+
+    private static final double LEAST_NOISE_MILLIS = 2;
+    private static final long NANOS = 1_000_000;
+
+    private final Map<String, Map<String, Distance>> declared = new HashMap<>();
+    private final Map<String, Map<String, Measured>> measured = new HashMap<>();
+    private long nextEnd = Long.MAX_VALUE;
+    private boolean changed;
+
+    /**
+     * What one cluster measured towards another.
+     *
+     * @param distance null = connections fail
+     * @param end monotonic time at which it is forgotten
+     */
+    private record Measured(@Nullable Distance distance, long end) {}
+
+    /** Applies a registration; null = the cluster is not registered any more. */
+    void declare(String cluster, @Nullable ClusterRegistration registration) {
+        Map<String, Distance> now = new HashMap<>();
+        if (registration != null) {
+            registration
+                    .connectivityOrNone()
+                    .distances()
+                    .forEach((other, text) -> MetricValue.parse(Metric.LATENCY, text)
+                            .value()
+                            .ifPresent(millis -> now.put(other, new Distance(millis, 0))));
+        }
+        changed |= !now.equals(declared.getOrDefault(cluster, Map.of()));
+        declared.put(cluster, now);
+    }
+
+    /** Applies the measurements of a report; null = it has none. Those that it does not name stay until they are old. */
+    void measure(String cluster, @Nullable NetworkReport report, long nanos) {
+        if (report == null) {
+            return;
+        }
+        Map<String, Measured> from = measured.computeIfAbsent(cluster, c -> new HashMap<>());
+        for (NetworkReport.Connection connection : report.connections()) {
+            if (connection.peer() != null && connection.ageMillis() < MAX_AGE) {
+                Measured before = from.get(connection.peer().cluster());
+                Measured now = next(before, connection, nanos);
+                from.put(connection.peer().cluster(), now);
+                changed |= before == null || !Objects.equals(before.distance(), now.distance());
+                nextEnd = Math.min(nextEnd, now.end());
+            }
+        }
+    }
+
+    private static Measured next(@Nullable Measured before, NetworkReport.Connection connection, long nanos) {
+        long end = nanos + (MAX_AGE - Math.max(0, connection.ageMillis())) * NANOS;
+        Distance held = before == null ? null : before.distance();
+        Double millis = connection.millis();
+        if (millis != null && connection.failure() == null && millis >= 0 && Double.isFinite(millis)) {
+            boolean same = held != null && Math.abs(millis - held.millis()) <= held.noise();
+            double noise = Math.max(LEAST_NOISE_MILLIS, NOISE_SHARE * millis);
+            return new Measured(same ? held : new Distance(millis, noise), end);
+        }
+        if (before == null || held == null) {
+            return new Measured(null, end);
+        }
+        return new Measured(held, Math.min(before.end(), nanos + GRACE * NANOS));
+    }
+
+    /** Forgets what is old. Returns whether any distance changed since the last call. */
+    boolean advance(long nanos) {
+        if (nanos >= nextEnd) {
+            nextEnd = Long.MAX_VALUE;
+            for (Map<String, Measured> from : measured.values()) {
+                changed |= from.values().removeIf(m -> m.end() <= nanos);
+                from.values().forEach(m -> nextEnd = Math.min(nextEnd, m.end()));
+            }
+        }
+        boolean any = changed;
+        changed = false;
+        return any;
+    }
+
+    /** Returns the round trip between two different clusters; null = unknown. */
+    @Nullable
+    Distance between(String one, String other) {
+        Distance said = longer(get(declared, one, other), get(declared, other, one));
+        if (said != null) {
+            return said;
+        }
+        Measured there = get(measured, one, other);
+        Measured back = get(measured, other, one);
+        if ((there != null && there.distance() == null) || (back != null && back.distance() == null)) {
+            return null;
+        }
+        return longer(there == null ? null : there.distance(), back == null ? null : back.distance());
+    }
+
+    private static <T> @Nullable T get(Map<String, Map<String, T>> all, String from, String to) {
+        return all.getOrDefault(from, Map.of()).get(to);
+    }
+
+    private static @Nullable Distance longer(@Nullable Distance one, @Nullable Distance other) {
+        return one == null || (other != null && other.millis() > one.millis()) ? other : one;
+    }
+}

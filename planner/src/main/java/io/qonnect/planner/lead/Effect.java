@@ -1,0 +1,49 @@
+package io.qonnect.planner.lead;
+
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.event.Event;
+import io.qonnect.kb.score.Rescore;
+import io.qonnect.planner.leadership.TermEnd;
+import org.jspecify.annotations.Nullable;
+
+/** An action that {@link LeadCore} requests. Actions are carried out in order. */
+public sealed interface Effect {
+    /**
+     * Append to {@code decisions}, after all earlier records, with the producer of the term. The answer is
+     * {@link Input.AppendAcked} or {@link Input.AppendFailed}. The first record of a term is its barrier.
+     *
+     * @param trace trace of the input that caused the decision; null = start a new trace
+     */
+    record Append(Decision decision, @Nullable String trace) implements Effect {}
+
+    /**
+     * End the term: close its producer without flushing, revoke the lease, and do not campaign before the back-off has
+     * passed. No answer is expected.
+     *
+     * @param reason stable code
+     * @param detail one sentence
+     * @param backOffNanos how long not to campaign; at least 0
+     */
+    record EndTerm(TermEnd.Reason reason, String detail, long backOffNanos) implements Effect {}
+
+    /**
+     * Delete the records of {@code decisions} before that offset. The answer is {@link Input.LogStart} or
+     * {@link Input.TrimFailed}.
+     */
+    record Trim(long before) implements Effect {}
+
+    /** Send a request to {@code rescore}. */
+    record Ask(Rescore rescore) implements Effect {}
+
+    /**
+     * Answer with {@link Input.ReportsReadTo} once all reports that the cluster's topic holds now were delivered. At
+     * most one request per cluster is open.
+     */
+    record ReadReports(String cluster, long askedNanos) implements Effect {}
+
+    /** Send an event to {@code events}. */
+    record Emit(Event event) implements Effect {}
+
+    /** Deliver {@link Input.Drained} at this monotonic time at the latest. Replaces the previous request. */
+    record WakeAt(long nanos) implements Effect {}
+}

@@ -1,0 +1,128 @@
+package io.qonnect.planner.lead;
+
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.report.Report;
+import io.qonnect.kb.score.ScoreSheet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An input of {@link LeadCore}. Every replica, leader or not, receives all records from the start of each topic, in
+ * offset order per partition. Inputs are never revoked.
+ */
+public sealed interface Input {
+    /** A record of {@code applications}. */
+    record WishRead(int partition, Wish wish) implements Input {}
+
+    /** A record of {@code clusters}. A null registration is a tombstone: the cluster was removed. */
+    record RegistrationRead(String cluster, @Nullable ClusterRegistration registration) implements Input {}
+
+    /** An invalid record of {@code clusters}. The previous registration stays in force. */
+    record RegistrationRefused(String cluster) implements Input {}
+
+    /** A record of {@code cluster-profiles}. Every partition holds all profiles, so one is enough. */
+    record ProfileRead(ClusterProfile profile) implements Input {}
+
+    /** A record of {@code score-sheets}. */
+    record SheetRead(ScoreSheet sheet) implements Input {}
+
+    /**
+     * A record of {@code reports.<cluster>}.
+     *
+     * @param old whether the record existed before this process started to read; such a record does not show that the
+     *     cluster is alive now
+     */
+    record ReportRead(String cluster, Report report, boolean old) implements Input {
+        /** A report written after this process started. */
+        public ReportRead(String cluster, Report report) {
+            this(cluster, report, false);
+        }
+    }
+
+    /**
+     * A tombstone in {@code reports.<cluster>}: the copy has been gone for so long that its report is no longer needed.
+     */
+    record ReportForgotten(String cluster, ComponentKey component) implements Input {}
+
+    /** A tombstone in {@code reports.<cluster>}: the cluster has no links of the application any more. */
+    record LinksForgotten(String cluster, AppKey application) implements Input {}
+
+    /**
+     * A record of {@code decisions}, including those of this replica.
+     *
+     * @param bytes uncompressed size; 0 = unknown
+     */
+    record DecisionRead(long offset, Decision decision, int bytes) implements Input {
+        public DecisionRead(long offset, Decision decision) {
+            this(offset, decision, 0);
+        }
+    }
+
+    /** A record of {@code decisions} that could not be decoded. */
+    record DecisionUnreadable(long offset) implements Input {}
+
+    /**
+     * This replica won the campaign and holds the leader key. {@link LeadCore} appends the barrier or ends the term.
+     */
+    record TermGranted(long epoch, String termId) implements Input {}
+
+    /** The lease was renewed. This replica may act until that time (see {@code LeaseGuard}). */
+    record LeaseRenewed(long mayActUntilNanos) implements Input {}
+
+    /** The lease expired, or another replica holds the leader key. */
+    record LeaseLost(String why) implements Input {}
+
+    /** The broker acknowledged a record of this term. */
+    record AppendAcked(Stamp stamp, long offset) implements Input {}
+
+    /** An append failed or its outcome is unknown. The term ends. */
+    record AppendFailed(Stamp stamp, String why) implements Input {}
+
+    /**
+     * End offset of {@code decisions}, as answered by the partition leader. Requested every ttl/4 during a term.
+     *
+     * @param foldedWhenAsked {@code fold().nextOffset()} when the request was sent
+     */
+    record LogEnd(long endOffset, long foldedWhenAsked) implements Input {}
+
+    /** Start offset of {@code decisions}. Also the answer to {@link Effect.Trim}. */
+    record LogStart(long offset) implements Input {}
+
+    /** The log could not be trimmed. */
+    record TrimFailed(String why) implements Input {}
+
+    /**
+     * {@code clusters} and {@code cluster-profiles} were delivered up to the end offsets requested after the barrier
+     * was acknowledged.
+     */
+    record SharedCaughtUp() implements Input {}
+
+    /** One partition of {@code applications} and {@code score-sheets} was delivered up to those end offsets. */
+    record PartitionCaughtUp(int partition) implements Input {}
+
+    /** The reports of one cluster were delivered up to those end offsets. */
+    record ReportsCaughtUp(String cluster) implements Input {}
+
+    /** The answer to {@link Effect.ReadReports}: all reports that existed at that time were delivered. */
+    record ReportsReadTo(String cluster, long askedNanos) implements Input {}
+
+    /**
+     * An operator ran {@code qonnect resume}. Without an application, this ends a mass-failure stop. With an
+     * application, its repeatedly failed components are retried.
+     *
+     * @param seen stamp of the decision that the operator saw; null exactly when application is null
+     */
+    record ResumeRequested(
+            @Nullable AppKey application, @Nullable Stamp seen) implements Input {}
+
+    /**
+     * All available inputs were delivered, and {@link LeadCore} may decide. Sent after each batch, and without new
+     * inputs at the time requested by {@link Effect.WakeAt}.
+     */
+    record Drained() implements Input {}
+}

@@ -1,0 +1,100 @@
+package io.qonnect.planner.lead;
+
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.decision.Choice;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.planner.liveness.ClusterState;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** A read-only view of what a replica knows, for monitoring. Use it only from the loop that feeds the core. */
+public final class LeadView {
+    private final Applications applications;
+    private final ClusterStore clusters;
+
+    /** The state of a component, compared with its newest wish. */
+    public enum ComponentState {
+        /** The chosen copy runs the newest wish, serves and is Available, or the component has done its work. */
+        AsWished,
+        /** No decision has taken the newest wish into account. */
+        Undecided,
+        /** No cluster can take the component. */
+        Pending,
+        /** The chosen copy does not serve yet, or its cluster is lost. */
+        NotServing,
+        /** The chosen copy serves, but is not Available with the newest wish. */
+        NotAvailable
+    }
+
+    LeadView(Applications applications, ClusterStore clusters) {
+        this.applications = applications;
+        this.clusters = clusters;
+    }
+
+    /** Returns the state of each registered cluster. */
+    public Map<String, ClusterState> clusters() {
+        return clusters.registered().stream().collect(Collectors.toMap(cluster -> cluster, clusters::state));
+    }
+
+    /** Returns whether so many clusters are silent that none is declared Lost. */
+    public boolean isMassFailure() {
+        return clusters.liveness().massFailure().isPresent();
+    }
+
+    public Set<AppKey> applications() {
+        return Collections.unmodifiableSet(applications.keys());
+    }
+
+    /** Returns the generation of an application's newest wish; -1 = none is known. */
+    public long generation(AppKey application) {
+        AppState state = applications.find(application);
+        return state == null || state.wish == null ? -1 : state.wish.generation();
+    }
+
+    /** Returns the state of each wanted component, by name; empty for a deleted or unknown application. */
+    public Map<String, ComponentState> components(AppKey application) {
+        AppState state = applications.find(application);
+        Wish wish = state == null ? null : state.wish;
+        Map<String, ComponentState> states = new HashMap<>();
+        if (state != null && wish != null) {
+            wish.wanted()
+                    .ifPresent(spec -> spec.components()
+                            .forEach(component ->
+                                    states.put(component.name(), state(wish, state.decision, component.name()))));
+        }
+        return states;
+    }
+
+    private ComponentState state(Wish wish, @Nullable Decision decision, String component) {
+        if (decision == null || decision.generation() < wish.generation()) {
+            return ComponentState.Undecided;
+        }
+        Choice choice = decision.choice(component);
+        if (choice == null || decision.pending(component) != null) {
+            return ComponentState.Pending;
+        }
+        if (choice.done() != null) {
+            return ComponentState.AsWished;
+        }
+        Copy copy = decision.copy(component, choice.cluster());
+        if (copy == null || copy.state() != CopyState.Serving) {
+            return ComponentState.NotServing;
+        }
+        ComponentReport report =
+                clusters.reported(copy.cluster(), wish.application().component(component));
+        boolean available = copy.generation() >= wish.generation()
+                && report != null
+                && !report.stamp().isBelow(copy.stamp())
+                && report.condition() == CopyCondition.Available;
+        return available ? ComponentState.AsWished : ComponentState.NotAvailable;
+    }
+}

@@ -1,0 +1,21 @@
+package io.qonnect.planner.lead;
+
+/**
+ * The part of a heartbeat that matters for liveness.
+ *
+ * @param nanos monotonic time at which the heartbeat was read
+ * @param last whether the agent is shutting down cleanly while its cluster keeps running
+ */
+record LivenessSignal(long nanos, Sign sign, boolean last) {
+    /** State of the cluster according to the heartbeat. */
+    enum Sign {
+        /** The heartbeat existed before this process started: the cluster was alive at some time. */
+        Remembered,
+        /** The agent runs, but its API server does not answer. */
+        Unanswered,
+        /** The API server answers, but no node is ready. */
+        Unready,
+        /** The cluster can run pods. */
+        Lives
+    }
+}

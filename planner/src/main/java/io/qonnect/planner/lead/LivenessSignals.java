@@ -1,0 +1,42 @@
+package io.qonnect.planner.lead;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The last heartbeats of every cluster, monitored or not. Topics are read independently, so the record that makes a
+ * cluster monitored may be read after its heartbeats. Not thread safe.
+ */
+final class LivenessSignals {
+    /**
+     * The heartbeats of one cluster.
+     *
+     * @param since monotonic time at which the first heartbeat was read
+     * @param last the last heartbeat of each sign, the newest last. An older sign is kept, because a cluster that now
+     *     has no ready node was still alive before
+     */
+    private record Beats(long since, Map<LivenessSignal.Sign, LivenessSignal> last) {}
+
+    private final Map<String, Beats> clusters = new TreeMap<>();
+
+    void add(String cluster, LivenessSignal beat) {
+        Beats beats = clusters.computeIfAbsent(cluster, c -> new Beats(beat.nanos(), new LinkedHashMap<>()));
+        beats.last().remove(beat.sign());
+        beats.last().put(beat.sign(), beat);
+    }
+
+    /** Returns when the first heartbeat of a cluster was read; null = none was. */
+    @Nullable
+    Long since(String cluster) {
+        Beats beats = clusters.get(cluster);
+        return beats == null ? null : beats.since();
+    }
+
+    List<LivenessSignal> of(String cluster) {
+        Beats beats = clusters.get(cluster);
+        return beats == null ? List.of() : List.copyOf(beats.last().values());
+    }
+}

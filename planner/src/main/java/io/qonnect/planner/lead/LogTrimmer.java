@@ -1,0 +1,78 @@
+package io.qonnect.planner.lead;
+
+import io.qonnect.kb.event.Event.Severity;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.planner.leadership.Leadership;
+import io.qonnect.planner.trimming.TrimPlanner;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Trims the decision log after refreshing the decisions that would be lost. A failure is reported as an event and has
+ * no other effect.
+ */
+final class LogTrimmer {
+    private final TrimPlanner trimming;
+    private final Decider decider;
+    private final DecisionEvents decisionEvents;
+    private boolean reportedCut;
+
+    LogTrimmer(TrimPlanner trimming, Decider decider, DecisionEvents decisionEvents) {
+        this.trimming = trimming;
+        this.decider = decider;
+        this.decisionEvents = decisionEvents;
+    }
+
+    void termStarts() {
+        trimming.termStarts();
+        reportedCut = false;
+    }
+
+    void folded(Input.DecisionRead effective) {
+        trimming.folded(effective.offset(), effective.decision(), effective.bytes());
+    }
+
+    boolean barrierDue() {
+        return trimming.barrierDue();
+    }
+
+    /** Returns the next actions: some refreshes, or the trim. */
+    List<Effect> next(Arrival arrival, Leadership leadership, Map<Long, AppKey> unconfirmed) {
+        List<Effect> effects = new ArrayList<>();
+        for (AppKey key : trimming.toRefresh()) {
+            decider.refresh(key, arrival, leadership, unconfirmed).ifPresent(effects::add);
+        }
+        trimming.free().ifPresent(before -> effects.add(new Effect.Trim(before)));
+        return effects;
+    }
+
+    Optional<Effect> begins(Instant at, long offset) {
+        if (trimming.begins(offset)) {
+            return event(at, Severity.Normal, "LogTrimmed", "the log of decisions was trimmed and begins at " + offset);
+        }
+        boolean news = trimming.isCut() && !reportedCut;
+        reportedCut = trimming.isCut();
+        return news
+                ? event(
+                        at,
+                        Severity.Warning,
+                        "LogCut",
+                        "the log of decisions begins at " + offset
+                                + ", in the middle of a term: what was before it was not"
+                                + " deleted by a lead. What this one has read of it is written again")
+                : Optional.empty();
+    }
+
+    Optional<Effect> failed(Instant at, String why) {
+        return trimming.failed()
+                ? event(at, Severity.Warning, "LogTrimFailed", "the log of decisions was not trimmed: " + why)
+                : Optional.empty();
+    }
+
+    private Optional<Effect> event(Instant at, Severity severity, String reason, String message) {
+        return Optional.of(new Effect.Emit(decisionEvents.event(at, severity, reason, null, null, null, message)));
+    }
+}

@@ -1,0 +1,57 @@
+package io.qonnect.planner.lead;
+
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.kb.score.ScoreSheet;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reduces a score sheet after a decision to save memory. Clusters and totals are kept; the score terms are kept only
+ * for the best candidates and the present places. These terms explain a later choice from the same sheet, and the gain
+ * of a move.
+ */
+final class ReducedSheet {
+    /** Number of best candidates that keep their terms; the same number that Score explains. */
+    private static final int EXPLAINED = 5;
+
+    private ReducedSheet() {}
+
+    /** @param copies present copies of the components */
+    static @Nullable ScoreSheet kept(@Nullable ScoreSheet sheet, List<Copy> copies) {
+        if (sheet == null || sheet.components().stream().allMatch(scores -> small(scores, copies))) {
+            return sheet;
+        }
+        return new ScoreSheet(
+                sheet.application(),
+                sheet.generation(),
+                sheet.profileOffset(),
+                sheet.algorithm(),
+                sheet.deleted(),
+                sheet.components().stream().map(scores -> kept(scores, copies)).toList());
+    }
+
+    private static boolean small(ComponentScores scores, List<Copy> copies) {
+        return scores.candidates().stream()
+                .skip(EXPLAINED)
+                .allMatch(c -> c.terms().isEmpty() || isThere(scores, c, copies));
+    }
+
+    private static boolean isThere(ComponentScores scores, Candidate candidate, List<Copy> copies) {
+        return copies.stream()
+                .anyMatch(copy -> copy.component().equals(scores.component())
+                        && copy.cluster().equals(candidate.cluster()));
+    }
+
+    private static ComponentScores kept(ComponentScores scores, List<Copy> copies) {
+        List<Candidate> candidates = new ArrayList<>();
+        for (Candidate c : scores.candidates()) {
+            boolean needed = candidates.size() < EXPLAINED || isThere(scores, c, copies);
+            candidates.add(needed ? c : c.with(List.of()));
+        }
+        return new ComponentScores(
+                scores.component(), candidates, scores.feasible(), scores.reasons(), scores.rejections());
+    }
+}

@@ -1,0 +1,147 @@
+package io.qonnect.planner.lead;
+
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.decision.Choice;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Extent;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.planner.capacity.CapacityLedger;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Updates capacity reservations when a decision follows another. A copy that starts reserves its whole request, a copy
+ * that grows in place reserves the difference, and a copy that stops or is dropped reserves nothing. A new stamp alone,
+ * as for a new binding, reserves nothing, because the replaced pods are already counted. The request of each copy is
+ * recorded in case its pods lose their nodes.
+ */
+final class ReservationUpdates {
+    private ReservationUpdates() {}
+
+    /** Applies the next decision. Returns the clusters that can take more than before. */
+    static Set<String> follow(CapacityLedger ledger, AppState state, @Nullable Decision next) {
+        AppKey key = state.key;
+        Decision old = state.decision;
+        Map<String, Copy> before = new TreeMap<>();
+        if (old != null) {
+            old.copies().forEach(c -> before.put(place(c), c));
+        }
+        Set<String> released = new TreeSet<>();
+        for (Copy copy : next == null ? List.<Copy>of() : next.copies()) {
+            Copy earlier = before.remove(place(copy));
+            if (copy.state().runs()) {
+                reserve(ledger, key, earlier, copy);
+                ledger.request(copy.cluster(), key.component(copy.component()), mayRequest(copy));
+                if (failedToStart(next, copy) && ledger.giveUp(copy.cluster(), key.component(copy.component()))) {
+                    released.add(copy.cluster());
+                }
+            } else if (ledger.release(copy.cluster(), key.component(copy.component()))) {
+                released.add(copy.cluster());
+            }
+        }
+        for (Copy copy : before.values()) {
+            if (ledger.release(copy.cluster(), key.component(copy.component()))) {
+                released.add(copy.cluster());
+            }
+        }
+        expect(ledger, state, old, next, released);
+        return released;
+    }
+
+    /**
+     * Applies a new wish, which may request more or less for a component that is on its way to a cluster. Returns the
+     * clusters that may be able to take more than before.
+     */
+    static Set<String> followWish(CapacityLedger ledger, AppState state) {
+        expect(ledger, state, null, state.decision, new TreeSet<>());
+        return state.decision == null
+                ? Set.of()
+                : new TreeSet<>(onTheirWay(state.decision).values());
+    }
+
+    private static boolean failedToStart(@Nullable Decision decision, Copy copy) {
+        return decision != null
+                && copy.state() == CopyState.Preparing
+                && decision.failures().getOrDefault(copy.component(), Map.of()).containsKey(copy.cluster());
+    }
+
+    /**
+     * Reserves capacity for components that stop elsewhere before they start on a cluster. Once the copy exists, it has
+     * a reservation of its own.
+     */
+    private static void expect(
+            CapacityLedger ledger,
+            AppState state,
+            @Nullable Decision old,
+            @Nullable Decision next,
+            Set<String> released) {
+        Map<String, String> now = next == null ? Map.of() : onTheirWay(next);
+        Map<String, String> before = old == null ? Map.of() : onTheirWay(old);
+        before.forEach((component, cluster) -> {
+            if (!cluster.equals(now.get(component)) && ledger.expectNoMore(cluster, state.key.component(component))) {
+                released.add(cluster);
+            }
+        });
+        if (next != null) {
+            now.forEach((component, cluster) ->
+                    ledger.expect(cluster, state.key.component(component), toCome(state, next, component)));
+        }
+    }
+
+    /** Returns exclusive components that stop before they start elsewhere, with their new cluster. */
+    private static Map<String, String> onTheirWay(Decision decision) {
+        Map<String, String> clusters = new TreeMap<>();
+        for (Choice choice : decision.choices()) {
+            List<Copy> copies = decision.copiesOf(choice.component());
+            if (copies.stream().anyMatch(c -> c.graceSeconds() != null)
+                    && copies.stream().noneMatch(c -> c.cluster().equals(choice.cluster()))) {
+                clusters.put(choice.component(), choice.cluster());
+            }
+        }
+        return clusters;
+    }
+
+    /** Returns the future request of a component. The newest wish may request more than the running copy. */
+    private static Resources toCome(AppState state, Decision decision, String component) {
+        Resources wished = Optional.ofNullable(state.wish)
+                .flatMap(Wish::wanted)
+                .flatMap(spec -> spec.component(component))
+                .map(ComponentSpec::totalRequest)
+                .orElse(Resources.ZERO);
+        return decision.copiesOf(component).stream().map(Copy::request).reduce(wished, Resources::most);
+    }
+
+    private static void reserve(CapacityLedger ledger, AppKey key, @Nullable Copy before, Copy now) {
+        if (before == null || !before.state().runs()) {
+            // A copy first seen as Serving (this process reads an old log) has its pods counted by the nodes already.
+            if (now.state() == CopyState.Preparing) {
+                ledger.reserve(now.cluster(), key.component(now.component()), now.stamp(), now.request());
+            }
+        } else if (!now.request().fitsIn(before.request())) {
+            Resources more = now.request().minus(before.request()).most(Resources.ZERO);
+            ledger.reserveMore(now.cluster(), key.component(now.component()), now.stamp(), more);
+        }
+    }
+
+    /**
+     * Returns what the pods of a copy may request: the earlier, larger request counts until the cluster has applied a
+     * smaller one.
+     */
+    private static Resources mayRequest(Copy copy) {
+        Extent had = copy.had();
+        return had == null ? copy.request() : copy.request().most(had.request());
+    }
+
+    private static String place(Copy copy) {
+        return copy.component() + "/" + copy.cluster();
+    }
+}

@@ -1,0 +1,261 @@
+package io.qonnect.planner.leadership;
+
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.DecisionFold;
+import io.qonnect.kb.decision.DecisionFold.Verdict;
+import io.qonnect.kb.name.Stamp;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The state of one replica in the protocol of terms. A follower is granted an epoch, appends its barrier, reads the
+ * barrier back as effective, applies all other inputs, and then leads until the term ends ({@link TermEnd}). No I/O;
+ * not thread safe. How terms fence each other: docs/architecture.md.
+ */
+public final class Leadership {
+    /** Phase of a replica within a term. */
+    public enum Phase {
+        Follower,
+        /** The barrier was appended and not yet read back. */
+        Starting,
+        /** The barrier is effective, but not all inputs that existed when it was acknowledged are applied. */
+        Folding,
+        Leading
+    }
+
+    private final TermTimes times;
+    private final String systemId;
+    private Phase phase = Phase.Follower;
+    private long epoch;
+    private String term = "";
+    private long nextSeq;
+    private long mayActUntil;
+    private long answeredAt;
+    private long ackedAt;
+    private long advancedAt;
+    private long barrierAt;
+    private boolean caughtUp;
+
+    /** Append times of unacknowledged records, by sequence number. */
+    private final TreeMap<Long, Long> unacked = new TreeMap<>();
+
+    public Leadership(TermTimes times, String systemId) {
+        this.times = times;
+        this.systemId = systemId;
+    }
+
+    /**
+     * Starts a term after a won campaign. Returns why the term cannot begin; empty = append {@link #next} as its
+     * barrier.
+     */
+    public Optional<TermEnd> granted(long granted, String termId, DecisionFold fold, long nanos) {
+        String logSystem = fold.systemId().orElse(systemId);
+        if (!logSystem.equals(systemId)) {
+            return floor("the log is of system \"" + logSystem + "\", and this is \"" + systemId + "\"");
+        }
+        if (granted <= fold.epoch()) {
+            return floor("epoch " + granted + " is not above " + fold.epoch()
+                    + ", the highest of the log: etcd was replaced or restored; run: qonnect adopt-etcd");
+        }
+        if (fold.isBehind()) {
+            return Optional.of(new TermEnd(
+                    TermEnd.Reason.NewerLog,
+                    "the log of decisions has records that only a newer version understands; bring this"
+                            + " replica to that version"));
+        }
+        phase = Phase.Starting;
+        epoch = granted;
+        term = termId;
+        nextSeq = 0;
+        caughtUp = false;
+        unacked.clear();
+        answeredAt = nanos;
+        ackedAt = nanos;
+        advancedAt = nanos;
+        barrierAt = nanos;
+        return Optional.empty();
+    }
+
+    private static Optional<TermEnd> floor(String detail) {
+        return Optional.of(new TermEnd(TermEnd.Reason.EpochFloor, detail));
+    }
+
+    /** Returns the stamp of the next record of this term. */
+    public Stamp next() {
+        return new Stamp(epoch, nextSeq);
+    }
+
+    /** Records that the next record is being appended. */
+    public void appended(long nanos) {
+        unacked.put(nextSeq, nanos);
+        nextSeq++;
+    }
+
+    public void acked(Stamp stamp, long nanos) {
+        if (stamp.epoch() == epoch) {
+            unacked.remove(stamp.seq());
+            ackedAt = nanos;
+        }
+    }
+
+    /** Handles a record read from the log. Returns why the term ends, if it does. */
+    public Optional<TermEnd> folded(Decision decision, Verdict verdict) {
+        if (phase == Phase.Follower) {
+            return Optional.empty();
+        }
+        boolean own = decision.epoch() == epoch && decision.term().equals(term);
+        if (!own) {
+            return foreign(decision, verdict);
+        }
+        if (verdict == Verdict.Effective) {
+            if (phase == Phase.Starting) {
+                phase = Phase.Folding;
+            }
+            return Optional.empty();
+        }
+        if (verdict == Verdict.Duplicate) {
+            return Optional.empty();
+        }
+        boolean floor = decision.seq() == 0 && (verdict == Verdict.StaleEpoch || verdict == Verdict.ForeignSystem);
+        return Optional.of(new TermEnd(
+                floor ? TermEnd.Reason.EpochFloor : TermEnd.Reason.NotEffective,
+                "record " + decision.stamp().text() + " of this term came back as " + verdict));
+    }
+
+    private Optional<TermEnd> foreign(Decision decision, Verdict verdict) {
+        if (verdict != Verdict.Effective || decision.epoch() < epoch) {
+            return Optional.empty();
+        }
+        boolean higher = decision.epoch() > epoch;
+        return Optional.of(new TermEnd(
+                higher ? TermEnd.Reason.HigherEpoch : TermEnd.Reason.ForeignBarrier,
+                higher
+                        ? "epoch " + decision.epoch() + " of " + decision.lead() + " is above the own " + epoch
+                        : "the barrier of epoch " + epoch + " is that of " + decision.lead()));
+    }
+
+    /**
+     * Handles that all inputs that existed when the barrier was acknowledged are applied, whether or not the barrier
+     * was read back.
+     */
+    public void caughtUp() {
+        caughtUp = phase != Phase.Follower;
+    }
+
+    /**
+     * Whether this replica starts to lead now, because its barrier was read back and all inputs are applied. Returns
+     * true once per term.
+     */
+    public boolean begins() {
+        if (phase != Phase.Folding || !caughtUp) {
+            return false;
+        }
+        phase = Phase.Leading;
+        return true;
+    }
+
+    /** Sets the time until which the lease allows acting. A later renewal resumes a paused term. */
+    public void renewed(long until) {
+        mayActUntil = until;
+    }
+
+    /** Handles the end offset of the log. Ends the term if the log is shorter than what was read before the request. */
+    public Optional<TermEnd> logEnd(long endOffset, long folded, long nanos) {
+        answeredAt = nanos;
+        return phase != Phase.Follower && endOffset < folded
+                ? Optional.of(new TermEnd(
+                        TermEnd.Reason.LogBehind, "the log ends at " + endOffset + ", and " + folded + " was folded"))
+                : Optional.empty();
+    }
+
+    /** Evaluates timeouts after the available inputs were handled, or as many as one round takes. */
+    public Optional<TermEnd> advance(long nanos) {
+        if (phase == Phase.Follower) {
+            return Optional.empty();
+        }
+        if (nanos - advancedAt > times.logSilence() / 2) {
+            // this replica was paused or busy for that long: an answer may be unread, and no new request was sent
+            answeredAt = nanos;
+            ackedAt = nanos;
+        }
+        advancedAt = nanos;
+        if (nanos - heardAt() >= times.logSilence()) {
+            return silent("the leader of the log has not answered", nanos - heardAt());
+        }
+        if (!unacked.isEmpty() && nanos - waitsSince() >= times.logSilence()) {
+            return silent("record " + epoch + "." + unacked.firstKey() + " is not acknowledged", nanos - waitsSince());
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the time of the last answer from the log's partition leader. Acknowledged appends count as answers,
+     * because in a burst a request for the end offset waits behind them.
+     */
+    private long heardAt() {
+        return Math.max(answeredAt, ackedAt);
+    }
+
+    /**
+     * Returns since when an append has been waiting without any acknowledgement. A log that works off a burst is slow,
+     * not silent.
+     */
+    private long waitsSince() {
+        return Math.max(ackedAt, unacked.firstEntry().getValue());
+    }
+
+    private static Optional<TermEnd> silent(String what, long nanos) {
+        return Optional.of(new TermEnd(TermEnd.Reason.LogSilent, what + " for " + nanos / 1_000_000 + " ms"));
+    }
+
+    /** Returns when {@link #advance} must be called at the latest; Long.MAX_VALUE for a follower. */
+    public long wakeAt() {
+        if (phase == Phase.Follower) {
+            return Long.MAX_VALUE;
+        }
+        long log = heardAt() + times.logSilence();
+        return unacked.isEmpty() ? log : Math.min(log, waitsSince() + times.logSilence());
+    }
+
+    /** Whether another barrier must be appended now. Returns true once per interval. */
+    public boolean barrierDue(long nanos) {
+        if (phase != Phase.Leading || nanos - barrierAt < times.barrierEvery()) {
+            return false;
+        }
+        barrierAt = nanos;
+        return true;
+    }
+
+    /** Ends the term and makes this replica a follower. */
+    public void end() {
+        phase = Phase.Follower;
+        unacked.clear();
+    }
+
+    /** Whether decisions may be made now: this replica leads, and its lease is valid. */
+    public boolean mayDecide(long nanos) {
+        return phase == Phase.Leading && nanos < mayActUntil;
+    }
+
+    /** Whether commands may be sent now: the own barrier was read back, and the lease is valid. */
+    public boolean mayCarry(long nanos) {
+        return (phase == Phase.Folding || phase == Phase.Leading) && nanos < mayActUntil;
+    }
+
+    public Phase phase() {
+        return phase;
+    }
+
+    public long epoch() {
+        return epoch;
+    }
+
+    public String term() {
+        return term;
+    }
+
+    /** Returns the number of unacknowledged records. */
+    public int inFlight() {
+        return unacked.size();
+    }
+}

@@ -1,0 +1,106 @@
+package io.qonnect.planner.liveness;
+
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** The liveness state of one cluster. Times are monotonic nanoseconds. */
+final class ClusterLiveness {
+    ClusterState state = ClusterState.Suspected;
+
+    /** Time at which the cluster entered its state. */
+    long since;
+
+    /** Time of the last heartbeat that counts as a sign of life. */
+    long heard;
+
+    /** Whether this process or an earlier one ever received a heartbeat. */
+    boolean everHeard;
+
+    /** Whether the last heartbeat announced a clean shutdown of the agent. */
+    boolean awaitsAgent;
+
+    /** Number of losses without a long calm period between them. */
+    int losses;
+
+    /** Start of the present period without a loss. */
+    private long settled;
+
+    /**
+     * While Suspected: time at which it was confirmed that no unread reports are left; {@link Long#MAX_VALUE} = not
+     * yet.
+     */
+    private long read;
+
+    private String failure = "";
+    private long failed;
+
+    ClusterLiveness(long nanos) {
+        since = nanos;
+        heard = nanos;
+        read = nanos;
+        failed = nanos;
+        settled = nanos;
+    }
+
+    void enter(ClusterState next, long nanos) {
+        state = next;
+        since = nanos;
+    }
+
+    /** Marks the cluster as Suspected. It may be silent, or its reports may be unread. */
+    void suspect(long nanos) {
+        enter(ClusterState.Suspected, nanos);
+        read = Long.MAX_VALUE;
+    }
+
+    /** Handles that all reports from before the cluster became Suspected are read. */
+    void readTo(long nanos) {
+        read = Math.min(read, nanos);
+    }
+
+    boolean isUnread() {
+        return state == ClusterState.Suspected && read == Long.MAX_VALUE;
+    }
+
+    /** Returns the part of the silence that does not count, because reports could not be read. */
+    long unread(long nanos) {
+        return state == ClusterState.Suspected ? Math.max(0, Math.min(read, nanos) - since) : 0;
+    }
+
+    /** Marks the cluster as Alive after it was alive for long enough since a loss. */
+    void settle(long nanos) {
+        enter(ClusterState.Alive, nanos);
+        settled = nanos;
+    }
+
+    /** Counts a loss. Earlier losses are forgotten after a calm period of the given length. */
+    void lose(long calm, long nanos) {
+        boolean forgiven = state != ClusterState.Returning && heard - settled > calm;
+        losses = forgiven ? 1 : losses + 1;
+        enter(ClusterState.Lost, nanos);
+    }
+
+    /** Records a heartbeat that reports the cluster as not working. */
+    void fails(String what, long nanos) {
+        failure = what;
+        failed = nanos;
+        readTo(nanos);
+    }
+
+    /** Returns the problem that the agent reports; null = none, or the agent is silent. */
+    @Nullable
+    String lack(long nanos, long suspectedAfter) {
+        return failed > heard && nanos - failed < suspectedAfter ? failure : null;
+    }
+
+    /** Describes the problem and its duration. */
+    String silence(String cluster, long nanos, long suspectedAfter) {
+        String lack = lack(nanos, suspectedAfter);
+        return (lack == null ? cluster + " is silent" : lack) + " for " + text(nanos - heard);
+    }
+
+    static String text(long nanos) {
+        Duration duration = Duration.ofNanos(nanos);
+        return duration.toMillis() < 10_000 ? duration.toMillis() + " ms" : duration.toSeconds() + " s";
+    }
+}

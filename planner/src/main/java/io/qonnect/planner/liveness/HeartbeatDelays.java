@@ -1,0 +1,64 @@
+package io.qonnect.planner.liveness;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Tracks recent heartbeat delays of live clusters, and adapts the silence after which a cluster is Lost. On a busy
+ * machine or link heartbeats arrive late. A fixed limit would declare slow clusters Lost, and replacing their copies
+ * would slow all of them down further (compare Hayashibara et al., The φ accrual failure detector, SRDS 2004). No I/O;
+ * not thread safe.
+ */
+final class HeartbeatDelays {
+    /** Maximum limit, as a multiple of the normal one. */
+    private static final int MAX_FACTOR = 4;
+
+    /** Time after which a delay is forgotten, as a multiple of the normal limit. */
+    private static final int MEMORY_FACTOR = 60;
+
+    private final long limit;
+    private final Map<String, Gap> longest = new HashMap<>();
+
+    private record Gap(long nanos, long endedAt) {}
+
+    /** @param limit silence until a cluster is Lost when no cluster is late, in nanoseconds */
+    HeartbeatDelays(long limit) {
+        this.limit = limit;
+    }
+
+    /** Records a silence that was not a loss. */
+    void heard(String cluster, long silentNanos, long now) {
+        if (silentNanos >= recent(cluster, now)) {
+            longest.put(cluster, new Gap(silentNanos, now));
+        }
+    }
+
+    void forget(String cluster) {
+        longest.remove(cluster);
+    }
+
+    /**
+     * Returns the silence after which a cluster is Lost: twice its own recent delay, or twice the second-longest delay
+     * of the other clusters. A single late cluster does not affect the others. The result is between the normal limit
+     * and four times that limit.
+     *
+     * @param unread time in nanoseconds for which the silence does not count, because reports were unread; the maximum
+     *     limit still applies, so an unreadable topic does not delay a loss forever
+     */
+    long limitFor(String cluster, long unread, long now) {
+        long first = 0;
+        long second = 0;
+        for (String other : longest.keySet()) {
+            long late = other.equals(cluster) ? 0 : recent(other, now);
+            second = Math.max(second, Math.min(first, late));
+            first = Math.max(first, late);
+        }
+        long late = Math.max(recent(cluster, now), second);
+        return Math.min(MAX_FACTOR * limit, Math.max(limit, 2 * late) + unread);
+    }
+
+    private long recent(String cluster, long now) {
+        Gap gap = longest.get(cluster);
+        return gap == null || now - gap.endedAt > MEMORY_FACTOR * limit ? 0 : gap.nanos;
+    }
+}

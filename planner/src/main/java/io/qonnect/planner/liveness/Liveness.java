@@ -1,0 +1,350 @@
+package io.qonnect.planner.liveness;
+
+import io.qonnect.planner.liveness.LivenessChange.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks the liveness of clusters: {@code Alive -> Suspected -> Lost -> Returning -> Alive}, from the monotonic times
+ * at which their heartbeats were received. A heartbeat is no sign of life if it says that the API server does not
+ * answer or that no node is ready: such a cluster cannot run new pods. A cluster without any heartbeat starts as
+ * Suspected. No I/O; not thread safe.
+ *
+ * <p>The silence until Lost is extended while heartbeats of live clusters arrive late ({@link HeartbeatDelays}), and by
+ * the time for which the reports of a Suspected cluster could not be read ({@link #readTo}). The failure of a broker is
+ * therefore no loss of the clusters that report to it.
+ *
+ * <p>It is also extended after an agent announced a clean shutdown ({@link #awaitAgent}).
+ *
+ * <p>Two mechanisms prevent needless moves: the {@link MassFailureStop}, and a growing hold time. Each loss doubles the
+ * time for which a cluster must be alive before it counts as Alive again, up to sixteenfold, until a long period
+ * without a loss.
+ */
+public final class Liveness {
+    private static final int MAX_DOUBLINGS = 4;
+
+    /** Length of the calm period after which earlier losses are forgotten, as a multiple of the shortest hold time. */
+    private static final int CALM_FACTOR = 32;
+
+    private final LivenessTimes times;
+    private final Map<String, ClusterLiveness> members = new TreeMap<>();
+    private final Deadlines<String> deadlines = new Deadlines<>();
+    private final HeartbeatDelays lateness;
+    private final MassFailureStop stop;
+
+    /**
+     * Factor for the silence until Lost after an agent shut down cleanly. The cluster keeps running, and the next agent
+     * may first have to pull its image, as when its node is drained.
+     */
+    private static final int NEXT_AGENT_FACTOR = 6;
+
+    /** Time until which a cluster known only from old heartbeats may still turn out to be silent. */
+    private long unsureUntil = Long.MIN_VALUE;
+
+    public Liveness(LivenessTimes times) {
+        this.times = times;
+        this.lateness = new HeartbeatDelays(times.lostAfter());
+        this.stop = new MassFailureStop(times.massShare(), members.values());
+    }
+
+    /** Starts to monitor a cluster, if it is not monitored yet. */
+    public void add(String cluster, long nanos) {
+        if (!members.containsKey(cluster)) {
+            members.put(cluster, new ClusterLiveness(nanos));
+            deadlines.set(cluster, nanos + times.lostAfter());
+        }
+    }
+
+    /** Stops monitoring a cluster. */
+    public void forget(String cluster) {
+        members.remove(cluster);
+        deadlines.clear(cluster);
+        lateness.forget(cluster);
+    }
+
+    /**
+     * Handles a heartbeat from before this process started: the cluster was alive at some time. The next heartbeat, or
+     * silence, shows whether it still is.
+     */
+    public void remembered(String cluster, long nanos) {
+        add(cluster, nanos);
+        ClusterLiveness member = member(cluster);
+        if (!member.state.heard()) {
+            // the cluster may have been declared Lost while the log was read
+            member.enter(ClusterState.Suspected, nanos);
+            member.everHeard = true;
+            member.heard = nanos;
+            deadlines.set(cluster, deadline(member, nanos));
+            // heartbeats of a cluster that is monitored only now may have been read earlier than those of others
+            unsureUntil = Math.max(unsureUntil, nanos + times.suspectedAfter());
+        }
+    }
+
+    /**
+     * Whether the first heartbeat in this process is still expected from a cluster that was alive before. Decisions
+     * wait for that.
+     */
+    public boolean isUnsure(long nanos) {
+        return nanos < unsureUntil
+                && members.values().stream().anyMatch(m -> m.everHeard && m.state == ClusterState.Suspected);
+    }
+
+    /**
+     * Handles a heartbeat that says that the API server does not answer. It counts as silence, but is reported as what
+     * it is.
+     */
+    public void unanswered(String cluster, long nanos) {
+        fails(cluster, "the API server of " + cluster + " has not answered its agent", nanos);
+    }
+
+    /** Handles a heartbeat of a cluster that has nodes but no ready one, in the same way. */
+    public void unready(String cluster, long nanos) {
+        fails(cluster, cluster + " has had no ready node", nanos);
+    }
+
+    private void fails(String cluster, String what, long nanos) {
+        add(cluster, nanos);
+        member(cluster).fails(what, nanos);
+    }
+
+    /** Handles a heartbeat of a cluster that can run pods. */
+    public List<LivenessChange> heard(String cluster, long nanos) {
+        add(cluster, nanos);
+        ClusterLiveness member = member(cluster);
+        long silent = nanos - member.heard;
+        member.heard = nanos;
+        List<LivenessChange> changes = new ArrayList<>();
+        if (!member.everHeard) {
+            // the cluster may have been declared Lost before its agent or nodes were ready, which was no real loss
+            member.everHeard = true;
+            member.losses = 0;
+            member.enter(ClusterState.Alive, nanos);
+            changes.add(new LivenessChange(Kind.Appeared, cluster, cluster + " is heard for the first time"));
+        } else if (member.state != ClusterState.Lost && !member.awaitsAgent) {
+            lateness.heard(cluster, silent, nanos);
+        }
+        switch (member.state) {
+            case Alive -> {}
+            case Suspected -> {
+                member.enter(ClusterState.Alive, nanos);
+                changes.add(new LivenessChange(
+                        Kind.Recovered, cluster, cluster + " is heard again after " + ClusterLiveness.text(silent)));
+            }
+            case Lost -> {
+                member.enter(ClusterState.Returning, nanos);
+                changes.add(new LivenessChange(
+                        Kind.Returning,
+                        cluster,
+                        cluster + " is heard again after " + ClusterLiveness.text(silent)
+                                + "; something new goes there after " + ClusterLiveness.text(hold(member))));
+            }
+            case Returning -> {
+                if (silent >= times.suspectedAfter()) {
+                    member.since = nanos;
+                } else if (nanos - member.since >= hold(member)) {
+                    changes.add(settle(cluster, member, nanos));
+                }
+            }
+        }
+        deadlines.set(cluster, deadline(member, nanos));
+        endMassFailure(changes, nanos);
+        return changes;
+    }
+
+    /** Sets whether the last heartbeat announced a clean shutdown of its agent. */
+    public void awaitAgent(String cluster, boolean stops) {
+        ClusterLiveness member = members.get(cluster);
+        if (member != null) {
+            member.awaitsAgent = stops;
+        }
+    }
+
+    /** Evaluates all timeouts up to that time. */
+    public List<LivenessChange> advance(long nanos) {
+        List<LivenessChange> changes = new ArrayList<>();
+        List<String> due = deadlines.takeDue(nanos);
+        for (String cluster : due) {
+            ClusterLiveness member = member(cluster);
+            if (member.state == ClusterState.Alive && nanos - member.heard >= times.suspectedAfter()) {
+                member.suspect(nanos);
+                changes.add(new LivenessChange(
+                        Kind.Suspected,
+                        cluster,
+                        member.silence(cluster, nanos, times.suspectedAfter()) + "; nothing new goes there"));
+            }
+        }
+        for (String cluster : due) {
+            advance(cluster, member(cluster), nanos, changes);
+        }
+        return changes;
+    }
+
+    private void advance(String cluster, ClusterLiveness member, long nanos, List<LivenessChange> changes) {
+        long silent = nanos - member.heard;
+        boolean over = silent >= lostAfter(cluster, member, nanos)
+                && (member.state == ClusterState.Suspected || member.state == ClusterState.Returning);
+        if (over && !stop.forbidsLoss(changes)) {
+            lose(cluster, member, nanos, changes);
+        } else if (member.state == ClusterState.Returning
+                && silent < times.suspectedAfter()
+                && nanos - member.since >= hold(member)) {
+            changes.add(settle(cluster, member, nanos));
+        }
+        boolean waits = member.state == ClusterState.Lost || (over && stop.holds());
+        if (!waits) {
+            long normal = deadline(member, nanos);
+            boolean late = silent >= times.lostAfter() && !over;
+            deadlines.set(cluster, late ? member.heard + lostAfter(cluster, member, nanos) : normal);
+        }
+    }
+
+    /**
+     * Returns the silence after which a cluster is Lost. Computes delays only for clusters that are silent for long.
+     */
+    private long lostAfter(String cluster, ClusterLiveness member, long nanos) {
+        long least = (member.awaitsAgent ? NEXT_AGENT_FACTOR : 1) * times.lostAfter();
+        return nanos - member.heard < least ? least : lateness.limitFor(cluster, member.unread(nanos), nanos);
+    }
+
+    /** Whether a cluster is Suspected while it is unknown whether its reports are read to the end. */
+    public boolean isUnread(String cluster) {
+        ClusterLiveness member = members.get(cluster);
+        return member != null && member.isUnread();
+    }
+
+    /** Handles that all reports of a Suspected cluster are read: the cluster is really silent. */
+    public void readTo(String cluster, long nanos) {
+        ClusterLiveness member = members.get(cluster);
+        if (member != null) {
+            member.readTo(nanos);
+        }
+    }
+
+    private void lose(String cluster, ClusterLiveness member, long nanos, List<LivenessChange> changes) {
+        member.lose(CALM_FACTOR * times.returningFor(), nanos);
+        String why = member.everHeard
+                ? member.silence(cluster, nanos, times.suspectedAfter())
+                : cluster + " was never heard";
+        changes.add(new LivenessChange(Kind.Lost, cluster, why + " and counts as Lost"));
+    }
+
+    private LivenessChange settle(String cluster, ClusterLiveness member, long nanos) {
+        member.settle(nanos);
+        return new LivenessChange(
+                Kind.Returned, cluster, cluster + " has lived for " + ClusterLiveness.text(hold(member)));
+    }
+
+    private void endMassFailure(List<LivenessChange> changes, long nanos) {
+        if (stop.endsByItself()) {
+            changes.add(new LivenessChange(
+                    Kind.MassFailureOver,
+                    null,
+                    "enough clusters are heard again; " + stop.silentNow() + " are still silent"));
+            wakeSilent(nanos);
+        }
+    }
+
+    /** Ends the mass-failure stop on an operator's request: clusters past their timeout become Lost now. */
+    public List<LivenessChange> resume(long nanos) {
+        List<LivenessChange> changes = new ArrayList<>();
+        if (!stop.ends()) {
+            return changes;
+        }
+        changes.add(new LivenessChange(
+                Kind.MassFailureOver, null, "an operator resumed; " + stop.silentNow() + " clusters are still silent"));
+        members.forEach((cluster, member) -> {
+            boolean mayBeLost = member.state == ClusterState.Suspected || member.state == ClusterState.Returning;
+            if (mayBeLost && nanos - member.heard >= times.lostAfter()) {
+                lose(cluster, member, nanos, changes);
+                deadlines.clear(cluster);
+            }
+        });
+        return changes;
+    }
+
+    /**
+     * Restarts all timeouts after this process was paused or lagged. Lost clusters stay Lost until their next
+     * heartbeat.
+     */
+    public void restart(long nanos) {
+        members.forEach((cluster, member) -> {
+            if (member.state != ClusterState.Lost) {
+                member.heard = Math.max(member.heard, nanos);
+                deadlines.set(cluster, deadline(member, nanos));
+            }
+        });
+    }
+
+    private void wakeSilent(long nanos) {
+        members.forEach((cluster, member) -> {
+            if (member.state == ClusterState.Suspected || member.state == ClusterState.Returning) {
+                deadlines.set(cluster, Math.max(nanos, deadline(member, nanos)));
+            }
+        });
+    }
+
+    private long deadline(ClusterLiveness member, long nanos) {
+        return switch (member.state) {
+            case Alive -> member.heard + times.suspectedAfter();
+            case Suspected -> member.heard + times.lostAfter();
+            case Returning -> {
+                // a cluster that is silent at the end of its hold time either sends another heartbeat before it
+                // settles, or becomes Lost
+                long settles = Math.max(nanos + 1, member.since + hold(member));
+                yield settles - member.heard < times.suspectedAfter() ? settles : member.heard + times.lostAfter();
+            }
+            case Lost -> Long.MAX_VALUE;
+        };
+    }
+
+    private long hold(ClusterLiveness member) {
+        return times.returningFor() << Math.min(MAX_DOUBLINGS, Math.max(0, member.losses - 1));
+    }
+
+    /** Returns the state of a cluster; Suspected if no heartbeat was ever received. */
+    public ClusterState state(String cluster) {
+        ClusterLiveness member = members.get(cluster);
+        return member == null ? ClusterState.Suspected : member.state;
+    }
+
+    /** Returns when the cluster entered its state; empty = unknown cluster. */
+    public OptionalLong since(String cluster) {
+        ClusterLiveness member = members.get(cluster);
+        return member == null ? OptionalLong.empty() : OptionalLong.of(member.since);
+    }
+
+    /**
+     * Returns what keeps the cluster from being alive although its agent sends heartbeats; null = nothing, or the agent
+     * is silent.
+     */
+    public @Nullable String lack(String cluster, long nanos) {
+        ClusterLiveness member = members.get(cluster);
+        return member == null ? null : member.lack(nanos, times.suspectedAfter());
+    }
+
+    /**
+     * Returns the mass-failure stop if it is in force: too many clusters became silent at once, and none is declared
+     * Lost.
+     */
+    public Optional<LivenessChange> massFailure() {
+        return stop.told();
+    }
+
+    /** Returns when {@link #advance} must be called at the latest. */
+    public OptionalLong next() {
+        return deadlines.next();
+    }
+
+    private ClusterLiveness member(String cluster) {
+        ClusterLiveness member = members.get(cluster);
+        if (member == null) {
+            throw new IllegalStateException("cluster " + cluster + " has a deadline and is not known");
+        }
+        return member;
+    }
+}

@@ -1,0 +1,24 @@
+package io.qonnect.planner.liveness;
+
+import java.time.Duration;
+
+/**
+ * Timeouts for the liveness of clusters, in nanoseconds.
+ *
+ * @param suspectedAfter silence until a cluster is Suspected
+ * @param lostAfter silence until a cluster is Lost; above suspectedAfter
+ * @param returningFor how long a cluster stays Returning after its first loss; doubles with each further loss
+ * @param massShare if more than this share of the live clusters is silent at once, none is declared Lost
+ */
+public record LivenessTimes(long suspectedAfter, long lostAfter, long returningFor, double massShare) {
+    public LivenessTimes {
+        if (suspectedAfter <= 0 || lostAfter <= suspectedAfter || returningFor < 0) {
+            throw new IllegalArgumentException("suspectedAfter=" + suspectedAfter + " lostAfter=" + lostAfter
+                    + " returningFor=" + returningFor + "; must be 0 < suspectedAfter < lostAfter, returningFor >= 0");
+        }
+    }
+
+    public static LivenessTimes of(Duration suspected, Duration lost, Duration returning, double massShare) {
+        return new LivenessTimes(suspected.toNanos(), lost.toNanos(), returning.toNanos(), massShare);
+    }
+}

@@ -1,0 +1,78 @@
+package io.qonnect.planner.liveness;
+
+import io.qonnect.planner.liveness.LivenessChange.Kind;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Stops the loss of clusters during an apparent mass failure. If more than a share of the clusters that are not Lost,
+ * and at least two, are silent together, the fault is probably on the leader's side. No cluster then becomes Lost until
+ * enough heartbeats arrive again or an operator resumes.
+ */
+final class MassFailureStop {
+    private final double share;
+    private final Collection<ClusterLiveness> members;
+    private boolean holds;
+
+    /**
+     * @param share maximum share of silent clusters, 0 to 1
+     * @param members live view of all clusters
+     */
+    MassFailureStop(double share, Collection<ClusterLiveness> members) {
+        this.share = share;
+        this.members = members;
+    }
+
+    boolean holds() {
+        return holds;
+    }
+
+    /** Whether no cluster may become Lost now. Starts the stop when necessary. */
+    boolean forbidsLoss(List<LivenessChange> changes) {
+        if (!holds && tooMany()) {
+            holds = true;
+            told().ifPresent(changes::add);
+        }
+        return holds;
+    }
+
+    /** Ends the stop if enough clusters send heartbeats again. Returns whether it ended. */
+    boolean endsByItself() {
+        return !tooMany() && ends();
+    }
+
+    /** Ends the stop. Returns whether it was in force. */
+    boolean ends() {
+        boolean held = holds;
+        holds = false;
+        return held;
+    }
+
+    /** Returns the event text while the stop is in force. */
+    Optional<LivenessChange> told() {
+        return holds
+                ? Optional.of(new LivenessChange(
+                        Kind.MassFailure,
+                        null,
+                        silentNow() + " of " + believed() + " clusters are silent at once, more than the share of "
+                                + share + "; none is declared Lost until they are heard again or an operator resumes"))
+                : Optional.empty();
+    }
+
+    private boolean tooMany() {
+        return silentNow() >= 2 && silentNow() > share * believed();
+    }
+
+    long silentNow() {
+        return members.stream()
+                .filter(m -> m.everHeard && m.state == ClusterState.Suspected)
+                .count();
+    }
+
+    private long believed() {
+        return members.stream()
+                .filter(m -> m.everHeard && m.state != ClusterState.Lost)
+                .count();
+    }
+}

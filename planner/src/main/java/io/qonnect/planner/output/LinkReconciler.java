@@ -1,0 +1,311 @@
+package io.qonnect.planner.output;
+
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.link.Links;
+import io.qonnect.kb.link.Peers;
+import io.qonnect.kb.link.ServiceEndpoints;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.report.Heartbeat;
+import io.qonnect.kb.report.LinkReport;
+import io.qonnect.kb.report.NetworkReport;
+import io.qonnect.kb.report.Report;
+import io.qonnect.planner.connectivity.Guest;
+import io.qonnect.planner.connectivity.PeerPlanner;
+import io.qonnect.planner.connectivity.driver.ClusterNetwork;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares the links and peers that each cluster needs with the newest records of its command topic, and determines
+ * what to send. Every replica feeds the reconciler; only the one that may send asks for records. No I/O; not thread
+ * safe.
+ *
+ * <p>Nothing is sent for an application until its wish and the reports of its clusters are read. A new lead would
+ * otherwise take endpoints away only because it does not know them yet.
+ */
+public final class LinkReconciler {
+    private final Map<AppKey, LinkedApplication> applications = new HashMap<>();
+    private final Map<String, ClusterNetwork> networks = new TreeMap<>();
+    private final Map<String, ServiceEndpoints> probes = new HashMap<>();
+
+    /** Clusters whose agents take links. */
+    private final Set<String> capable = new HashSet<>();
+
+    /** Clusters whose reports were read to their end in this term. */
+    private final Set<String> caughtUp = new HashSet<>();
+
+    /** Hash of the newest record that was read or sent, by key and cluster. A tombstone has no entry. */
+    private final Map<String, Map<String, String>> newest = new HashMap<>();
+
+    /** Hashes of records that were sent and not yet read back, oldest first, by cluster and key. */
+    private final Map<List<String>, Deque<String>> unread = new HashMap<>();
+
+    /** Applications whose decision was read before their wish. */
+    private final Set<AppKey> unreadWishes = new HashSet<>();
+    /** Applications with callers in others, whose links wait until those wishes are read. */
+    private final Set<AppKey> postponed = new HashSet<>();
+
+    private final GuestIndex guestIndex = new GuestIndex();
+    private final TreeSet<AppKey> dirty = new TreeSet<>();
+    private boolean peersDirty;
+
+    /** Handles a record of {@code applications}. */
+    public void wish(Wish wish) {
+        change(wish.application(), application -> application.wish(wish));
+    }
+
+    /** Handles an effective decision about an application. */
+    public void decision(Decision effective) {
+        AppKey key = effective.application();
+        if (key != null) {
+            change(key, application -> application.decision(effective));
+        }
+    }
+
+    /** Handles a record of {@code clusters}; null = the cluster was removed. */
+    public void registration(String cluster, @Nullable ClusterRegistration registration) {
+        ClusterNetwork before = network(cluster);
+        if (registration == null) {
+            networks.remove(cluster);
+        } else {
+            networks.put(cluster, ClusterNetwork.of(registration));
+        }
+        if (!before.equals(network(cluster))) {
+            touch(cluster);
+        }
+    }
+
+    /** Handles a record of {@code reports.<cluster>}. */
+    public void report(String cluster, Report report) {
+        Heartbeat heartbeat = report.heartbeat();
+        if (heartbeat != null && (heartbeat.takesLinks() ? capable.add(cluster) : capable.remove(cluster))) {
+            touch(cluster);
+        }
+        LinkReport links = report.links();
+        if (links != null) {
+            change(links.application(), application -> application.report(cluster, links));
+        }
+        NetworkReport network = report.network();
+        if (network != null) {
+            peersDirty |= !network.probe().equals(probes.put(cluster, network.probe()));
+        }
+    }
+
+    /** Handles that a cluster reports no links of an application any more. */
+    public void forgotten(String cluster, AppKey key) {
+        change(key, application -> application.report(cluster, null));
+    }
+
+    /** Handles that the reports of a cluster are read to their end. */
+    public void caughtUp(String cluster) {
+        caughtUp.add(cluster);
+        touch(cluster);
+    }
+
+    /** Handles the start of a term, in which all reports must be read to their end again. */
+    public void termStarts() {
+        caughtUp.clear();
+    }
+
+    /** Handles the newest record of a key of {@code commands.<cluster>}; a null value is a tombstone. */
+    public void tail(String cluster, String key, byte @Nullable [] value) {
+        List<String> place = List.of(cluster, key);
+        Deque<String> own = unread.get(place);
+        if (own != null && hash(value).equals(own.pollFirst())) {
+            if (own.isEmpty()) {
+                unread.remove(place);
+            }
+            return;
+        }
+        unread.remove(place);
+        remember(cluster, key, hash(value));
+        touchKey(key);
+    }
+
+    /** Handles a new command topic. It may replace an earlier one, so it is taken to be empty. */
+    public void commandTopic(String cluster) {
+        newest.values().forEach(byCluster -> byCluster.remove(cluster));
+        unread.keySet().removeIf(place -> place.get(0).equals(cluster));
+        touch(cluster);
+    }
+
+    /** Handles a record that was not sent, or whose outcome is unknown: its key is sent again. */
+    public void failed(LinkRecord record) {
+        forgetSent(List.of(record.cluster(), record.recordKey()));
+    }
+
+    /** Handles that this replica may no longer send: only records that were read back count as sent. */
+    public void reset() {
+        List.copyOf(unread.keySet()).forEach(this::forgetSent);
+    }
+
+    private void forgetSent(List<String> place) {
+        unread.remove(place);
+        remember(place.get(0), place.get(1), "unknown");
+        touchKey(place.get(1));
+    }
+
+    /** Whether {@link #next} has more to check. */
+    public boolean isUnfinished() {
+        return peersDirty || !dirty.isEmpty();
+    }
+
+    /** Returns the records to send now: about that many at most, as those of one application stay together. */
+    public List<LinkRecord> next(int max) {
+        List<LinkRecord> out = new ArrayList<>();
+        if (peersDirty) {
+            peersDirty = false;
+            List<ClusterNetwork> all =
+                    networks.keySet().stream().map(this::network).toList();
+            for (String cluster : clusters(Peers.KEY, networks.keySet())) {
+                if (caughtUp.contains(cluster)) {
+                    send(
+                            cluster,
+                            Peers.KEY,
+                            PeerPlanner.plan(
+                                    network(cluster), all, to -> probes.getOrDefault(to, ServiceEndpoints.NONE)),
+                            out);
+                }
+            }
+        }
+        while (out.size() < max && !dirty.isEmpty()) {
+            links(Objects.requireNonNull(dirty.pollFirst()), out);
+        }
+        return out;
+    }
+
+    private void links(AppKey key, List<LinkRecord> out) {
+        LinkedApplication application = applications.getOrDefault(key, new LinkedApplication());
+        List<Copy> copies = application.copies();
+        List<Guest> guests = new ArrayList<>();
+        boolean known = application.knowsItsWish() && copies.stream().allMatch(copy -> isKnown(application, copy));
+        if (application.isCalledByOthers() && !unreadWishes.isEmpty()) {
+            postponed.add(key); // one of those wishes may be the caller's
+            return;
+        }
+        for (AppKey caller : guestIndex.guestsOf(key)) {
+            LinkedApplication guest = applications.getOrDefault(caller, new LinkedApplication());
+            guests.addAll(guest.asGuest(caller, key));
+        }
+        List<String> needing = Stream.concat(
+                        copies.stream().map(Copy::cluster), guests.stream().map(Guest::cluster))
+                .toList();
+        for (String cluster : known ? clusters(Links.KEY + key, needing) : Set.<String>of()) {
+            if (!application.isOrphanedIn(cluster)) {
+                send(cluster, Links.KEY + key, application.links(cluster, this::network, guests), out);
+            }
+        }
+    }
+
+    /**
+     * Whether the endpoints of a copy are known, or do not matter. Those of a Stranded copy matter until a replacement
+     * serves, unless its cluster was removed.
+     */
+    private boolean isKnown(LinkedApplication application, Copy copy) {
+        if (caughtUp.contains(copy.cluster()) || copy.state() == CopyState.Retired) {
+            return true;
+        }
+        return copy.state() == CopyState.Stranded
+                && (!networks.containsKey(copy.cluster())
+                        || application.copies().stream()
+                                .anyMatch(other -> other.component().equals(copy.component())
+                                        && other.state() == CopyState.Serving));
+    }
+
+    /** Returns the clusters that may need a record of a key, and those that have one. */
+    private Set<String> clusters(String key, Collection<String> needing) {
+        Set<String> clusters = new TreeSet<>(needing);
+        clusters.addAll(newest.getOrDefault(key, Map.of()).keySet());
+        return clusters;
+    }
+
+    private void send(String cluster, String key, Optional<?> wanted, List<LinkRecord> out) {
+        byte[] value = wanted.map(Json::bytes).orElse(null);
+        String hash = hash(value);
+        if (!hash.equals(newest.getOrDefault(key, Map.of()).getOrDefault(cluster, ""))) {
+            remember(cluster, key, hash);
+            unread.computeIfAbsent(List.of(cluster, key), place -> new ArrayDeque<>())
+                    .add(hash);
+            out.add(new LinkRecord(cluster, key, value));
+        }
+    }
+
+    private void remember(String cluster, String key, String hash) {
+        Map<String, String> byCluster = newest.computeIfAbsent(key, none -> new HashMap<>());
+        byCluster.put(cluster, hash);
+        byCluster.remove(cluster, "");
+        if (byCluster.isEmpty()) {
+            newest.remove(key);
+        }
+    }
+
+    private static String hash(byte @Nullable [] value) {
+        return value == null ? "" : LatestRecord.hash(value);
+    }
+
+    /** Returns the network of a cluster. One whose agent takes no links counts as having no driver. */
+    private ClusterNetwork network(String cluster) {
+        ClusterNetwork declared = capable.contains(cluster) ? networks.get(cluster) : null;
+        return declared == null ? ClusterNetwork.unknown(cluster) : declared;
+    }
+
+    private void change(AppKey key, Consumer<LinkedApplication> change) {
+        LinkedApplication application = applications.computeIfAbsent(key, none -> new LinkedApplication());
+        change.accept(application);
+        if (application.runsUnreadWish()) {
+            unreadWishes.add(key);
+        } else if (unreadWishes.remove(key) && unreadWishes.isEmpty()) {
+            dirty.addAll(postponed);
+            postponed.clear();
+        }
+        Set<AppKey> hosts = application.isOver() ? Set.of() : application.hosts();
+        guestIndex
+                .put(key, hosts.stream().filter(host -> !host.equals(key)).collect(Collectors.toSet()))
+                .forEach(dirty::add);
+        if (application.isOver()) {
+            applications.remove(key);
+            dirty.remove(key);
+        }
+        if (!application.isOver() || newest.containsKey(Links.KEY + key)) {
+            dirty.add(key);
+        }
+    }
+
+    private void touch(String cluster) {
+        peersDirty = true;
+        applications.forEach((key, application) -> {
+            if (application.copies().stream().anyMatch(copy -> copy.cluster().equals(cluster))) {
+                dirty.add(key);
+                dirty.addAll(guestIndex.hostsOf(key));
+            }
+        });
+    }
+
+    private void touchKey(String key) {
+        if (key.equals(Peers.KEY)) {
+            peersDirty = true;
+        } else {
+            dirty.add(AppKey.parse(key.substring(Links.KEY.length())));
+        }
+    }
+}

@@ -1,0 +1,166 @@
+package io.qonnect.planner.output;
+
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ForeignService;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.link.Links;
+import io.qonnect.kb.link.Route;
+import io.qonnect.kb.link.ServiceEndpoints;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.report.LinkReport;
+import io.qonnect.planner.connectivity.CallGraph;
+import io.qonnect.planner.connectivity.Guest;
+import io.qonnect.planner.connectivity.LinkFacts;
+import io.qonnect.planner.connectivity.LinkPlanner;
+import io.qonnect.planner.connectivity.WayCheck;
+import io.qonnect.planner.connectivity.driver.ClusterNetwork;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The wishes, the newest decision and the reported endpoints of one application, as its links need them. */
+final class LinkedApplication {
+    /** Number of the newest wishes that are kept although no copy runs them: their decisions may be unread. */
+    private static final int NEWEST = 3;
+
+    private final TreeMap<Long, ApplicationSpec> wishes = new TreeMap<>();
+    private final Map<Long, CallGraph> graphs = new HashMap<>();
+    private final Map<String, LinkReport> reports = new HashMap<>();
+    private long newestWish = -1;
+    private boolean deleted;
+    private @Nullable Decision decision;
+
+    void wish(Wish wish) {
+        wish.wanted().ifPresent(spec -> wishes.put(wish.generation(), spec));
+        if (wish.generation() > newestWish) {
+            newestWish = wish.generation();
+            deleted = wish.deleted();
+        }
+        forgetUnusedWishes();
+    }
+
+    void decision(Decision effective) {
+        decision = effective.isLast() ? null : effective;
+        forgetUnusedWishes();
+    }
+
+    /** @param report null = the cluster has no links of the application any more */
+    void report(String cluster, @Nullable LinkReport report) {
+        if (report == null) {
+            reports.remove(cluster);
+        } else {
+            reports.put(cluster, report);
+        }
+    }
+
+    private void forgetUnusedWishes() {
+        Decision now = decision;
+        List<Long> unused = wishes.descendingKeySet().stream()
+                .skip(now != null && now.generation() == newestWish && !deleted ? 1 : NEWEST)
+                .filter(generation -> copies().stream().noneMatch(copy -> copy.generation() == generation))
+                .toList();
+        unused.forEach(wishes::remove);
+        unused.forEach(graphs::remove);
+    }
+
+    List<Copy> copies() {
+        return decision == null ? List.of() : decision.copies();
+    }
+
+    /** Whether nothing of the application has to be remembered. */
+    boolean isOver() {
+        return decision == null && reports.isEmpty() && (deleted || wishes.isEmpty());
+    }
+
+    /** Whether the wish that the newest decision cites has been read. */
+    boolean knowsItsWish() {
+        return decision == null || newestWish >= decision.generation();
+    }
+
+    /** Whether copies run by a wish that has not been read. */
+    boolean runsUnreadWish() {
+        return !knowsItsWish()
+                && copies().stream().anyMatch(copy -> copy.state().runs());
+    }
+
+    /** Whether a cluster reports a route for another application. */
+    boolean isCalledByOthers() {
+        return reports.values().stream()
+                .flatMap(report -> report.routes().stream())
+                .anyMatch(Route::foreign);
+    }
+
+    /** Whether the application is deleted in a way that leaves its objects in a cluster as they are. */
+    boolean isOrphanedIn(String cluster) {
+        return decision != null
+                && decision.objects().stream()
+                        .anyMatch(objects ->
+                                objects.orphaned() && objects.cluster().equals(cluster));
+    }
+
+    /** Returns the other applications whose Services a known wish names. */
+    Set<AppKey> hosts() {
+        return wishes.values().stream()
+                .flatMap(spec -> spec.components().stream())
+                .flatMap(component -> component.foreignServices().stream())
+                .map(ForeignService::application)
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the calls that the copies of this application, which has the key {@code own}, make to another one. */
+    List<Guest> asGuest(AppKey own, AppKey host) {
+        return (wishes.isEmpty() ? List.<Copy>of() : copies())
+                .stream()
+                        .flatMap(copy -> graph(copy.generation()).foreignServices(copy.component()).stream()
+                                .filter(service -> service.application().equals(host))
+                                .map(service -> new Guest(own, copy.cluster(), service.service())))
+                        .toList();
+    }
+
+    private CallGraph graph(long generation) {
+        // compaction may have removed the wish of an old copy; the next one is the closest to it
+        Map.Entry<Long, ApplicationSpec> next = wishes.ceilingEntry(generation);
+        Map.Entry<Long, ApplicationSpec> wish = next == null ? Objects.requireNonNull(wishes.lastEntry()) : next;
+        return graphs.computeIfAbsent(wish.getKey(), known -> new CallGraph(wish.getValue()));
+    }
+
+    /** Returns the links of a cluster; empty = it needs none. */
+    Optional<Links> links(String cluster, Function<String, ClusterNetwork> networks, List<Guest> guests) {
+        Decision now = decision;
+        boolean concerned = copies().stream().anyMatch(copy -> copy.cluster().equals(cluster))
+                || guests.stream().anyMatch(guest -> guest.cluster().equals(cluster));
+        if (now == null || wishes.isEmpty() || !concerned) {
+            return Optional.empty();
+        }
+        return LinkPlanner.plan(now, cluster, new LinkFacts() {
+            @Override
+            public CallGraph calls(long generation) {
+                return graph(generation);
+            }
+
+            @Override
+            public ClusterNetwork network(String name) {
+                return networks.apply(name);
+            }
+
+            @Override
+            public ServiceEndpoints endpoints(String name, String service) {
+                return new WayCheck(reports, networks).endpoints(name, service);
+            }
+
+            @Override
+            public List<Guest> guests() {
+                return guests;
+            }
+        });
+    }
+}

@@ -1,0 +1,62 @@
+package io.qonnect.planner.output;
+
+import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.name.Stamp;
+import org.jspecify.annotations.Nullable;
+
+/** A record to send: a command to a cluster, or a placement. */
+public final class OutgoingRecord implements OutputRecord {
+    private final @Nullable String cluster;
+    private final ComponentKey key;
+    private final Stamp stamp;
+    private final byte @Nullable [] value;
+    private final @Nullable String trace;
+
+    OutgoingRecord(
+            @Nullable String cluster, ComponentKey key, Stamp stamp, byte @Nullable [] value, @Nullable String trace) {
+        this.cluster = cluster;
+        this.key = key;
+        this.stamp = stamp;
+        this.value = value;
+        this.trace = trace;
+    }
+
+    @Override
+    public @Nullable String cluster() {
+        return cluster;
+    }
+
+    public ComponentKey key() {
+        return key;
+    }
+
+    /** Returns the stamp of the command or placement; for a tombstone, that of the decision that dropped the copy. */
+    public Stamp stamp() {
+        return stamp;
+    }
+
+    @Override
+    public String recordKey() {
+        return key.toString();
+    }
+
+    @Override
+    public String type() {
+        return cluster == null ? "io.qonnect.placement.v1" : "io.qonnect.command.v1";
+    }
+
+    @Override
+    public String id() {
+        return key + "/" + stamp.text();
+    }
+
+    @Override
+    public byte @Nullable [] value() {
+        return value;
+    }
+
+    @Override
+    public @Nullable String trace() {
+        return trace;
+    }
+}

@@ -1,0 +1,240 @@
+package io.qonnect.planner.render;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.ConfigReferences;
+import io.qonnect.kb.application.ExternalDns;
+import io.qonnect.kb.application.reading.Kind;
+import io.qonnect.kb.command.Command;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.record.JsonHash;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Renders the command of a copy. The result depends only on one decision and the generation that it names.
+ *
+ * <ul>
+ *   <li>Placeholders in the parsed manifests are replaced by the bound endpoints.
+ *   <li>A pod template that uses an endpoint, directly or through a ConfigMap or Secret of the same component, gets the
+ *       hash of its endpoints as annotation {@value #BINDINGS_HASH}, so that its pods are rolled when one changes.
+ *   <li>The hash of the ConfigMaps and Secrets that pods read as environment is added as {@value #CONFIG_HASH}.
+ *   <li>Deployments and StatefulSets get the replicas of the copy, unless each workload has its own number. A workload
+ *       that an autoscaler of the same component scales gets none, because the autoscaler owns that field.
+ *   <li>A Job is annotated with the wish that it belongs to, because its pods cannot be rolled.
+ *   <li>A CronJob is suspended while another copy has its schedule ({@link CronJobs}).
+ * </ul>
+ */
+public final class CommandRenderer {
+    public static final String BINDINGS_HASH = "qonnect.io/bindings-hash";
+    public static final String CONFIG_HASH = ConfigReferences.CONFIG_HASH;
+
+    private static final Set<String> SCALED = Kind.names(Kind::hasReplicas);
+    private static final Set<String> ROLLED = Kind.names(Kind::keepsPods);
+    private static final Set<String> AUTOSCALERS = Set.of("HorizontalPodAutoscaler", "ScaledObject");
+    private static final Set<String> TEMPLATED = Kind.names(Kind::isWorkload);
+
+    private CommandRenderer() {}
+
+    /** Returns the command that stops a Retired copy. */
+    public static Command stop(AppKey application, Copy copy) {
+        return new Command(
+                application.component(copy.component()),
+                copy.stamp(),
+                copy.generation(),
+                Command.Action.Stop,
+                0,
+                null,
+                List.of(),
+                copy.forGood());
+    }
+
+    /**
+     * Returns the command that runs a copy.
+     *
+     * @param component component as wished in the copy's generation
+     * @param exclusive whether the wish forbids a second running copy elsewhere
+     */
+    public static Command run(AppKey application, Copy copy, ComponentSpec component, boolean exclusive) {
+        BindingValues values = new BindingValues(copy.bindings());
+        List<JsonNode> objects = new ArrayList<>();
+        Map<String, Set<String>> reads = new TreeMap<>();
+        for (JsonNode manifest : component.manifests()) {
+            Set<String> read = new TreeSet<>();
+            objects.add(values.fill(manifest, read));
+            if (!read.isEmpty()) {
+                reads.put(name(manifest), read);
+            }
+        }
+        Set<String> autoscaled = autoscaled(component.manifests());
+        for (int i = 0; i < objects.size(); i++) {
+            if (objects.get(i) instanceof ObjectNode object) {
+                if (SCALED.contains(object.path("kind").asText())) {
+                    scale(object, component, copy, autoscaled);
+                }
+                workload(object, component.manifests().get(i), values, reads, autoscaled);
+                keepClaims(object, exclusive);
+                rollWithConfig(object, component.manifests());
+                nameItsPolicies(object);
+                CronJobs.mark(object, copy);
+                if (copy.unannounced()) {
+                    ExternalDns.hide(object);
+                }
+                if (exclusive && SCALED.contains(object.path("kind").asText())) {
+                    child(child(object, "metadata"), "labels").put(Command.EXCLUSIVE, "true");
+                }
+            }
+        }
+        return new Command(
+                application.component(copy.component()),
+                copy.stamp(),
+                copy.generation(),
+                Command.Action.Run,
+                copy.replicas(),
+                copy.heard(),
+                objects,
+                false,
+                component.adopt());
+    }
+
+    private static void scale(ObjectNode object, ComponentSpec component, Copy copy, Set<String> autoscaled) {
+        if (!(object.path("spec") instanceof ObjectNode spec)) {
+            return;
+        }
+        boolean own = component.hasOwnReplicas();
+        if (!autoscaled.contains(name(object))) {
+            spec.put("replicas", own ? spec.path("replicas").asInt() : copy.replicas());
+            return;
+        }
+        if (own) {
+            child(child(object, "metadata"), "annotations")
+                    .put(Command.REPLICAS, spec.path("replicas").asText());
+        }
+        spec.remove("replicas");
+    }
+
+    private static void workload(
+            ObjectNode object,
+            JsonNode manifest,
+            BindingValues values,
+            Map<String, Set<String>> reads,
+            Set<String> autoscaled) {
+        String kind = object.path("kind").asText();
+        if (isOfCamelK(object) && object.path("spec") instanceof ObjectNode spec) {
+            boolean keda = spec.at("/traits/keda/enabled").asBoolean();
+            if (keda || autoscaled.contains(name(object))) {
+                spec.remove("replicas");
+            }
+        }
+        if (kind.equals("Job")) {
+            child(child(object, "metadata"), "annotations").put(Command.WISHED, JsonHash.of(manifest));
+        }
+        ObjectNode template = template(object, kind);
+        JsonNode original = template(manifest, kind);
+        if (template == null || original == null) {
+            return;
+        }
+        Set<String> read = new TreeSet<>();
+        values.fill(original, read);
+        ConfigReferences.of(template).forEach(name -> read.addAll(reads.getOrDefault(name, Set.of())));
+        if (!read.isEmpty()) {
+            child(child(template, "metadata"), "annotations").put(BINDINGS_HASH, values.hash(read));
+        }
+    }
+
+    private static boolean isOfCamelK(JsonNode object) {
+        return object.path("apiVersion").asText().startsWith("camel.apache.org/");
+    }
+
+    /**
+     * Keeps the claims of a StatefulSet when it is deleted or scaled to zero. A StatefulSet is deleted when its
+     * component moves, and a watchdog scales it to zero; its claims belong to the component. Rationale:
+     * docs/decisions.md.
+     */
+    private static void keepClaims(ObjectNode object, boolean exclusive) {
+        if (object.path("kind").asText().equals("StatefulSet")
+                && object.path("spec").path("persistentVolumeClaimRetentionPolicy") instanceof ObjectNode policy) {
+            policy.put("whenDeleted", "Retain");
+            if (exclusive) {
+                policy.put("whenScaled", "Retain");
+            }
+        }
+    }
+
+    /**
+     * Sets the policy types of a network policy that does not name them, as an API server would. The server does so
+     * only once: egress rules added later would have no effect, and removed ones would leave all egress forbidden.
+     */
+    private static void nameItsPolicies(ObjectNode object) {
+        if (object.path("kind").asText().equals("NetworkPolicy")
+                && object.path("spec") instanceof ObjectNode spec
+                && spec.path("policyTypes").isEmpty()) {
+            ArrayNode types = spec.putArray("policyTypes").add("Ingress");
+            if (!spec.path("egress").isEmpty()) {
+                types.add("Egress");
+            }
+        }
+    }
+
+    /**
+     * Adds the hash of the configuration to the pod template. Pods read their environment only at their start, so
+     * without a roll-out a changed wish would be applied but not in effect. Pods also do not notice that an immutable
+     * ConfigMap or Secret was replaced, however they read it. The agent salts a hash that covers a Secret.
+     */
+    private static void rollWithConfig(ObjectNode object, List<JsonNode> manifests) {
+        ObjectNode template = ROLLED.contains(object.path("kind").asText()) ? template(object, "Deployment") : null;
+        if (template == null) {
+            return;
+        }
+
+        ArrayNode contents = JsonNodeFactory.instance.arrayNode();
+        for (JsonNode manifest : manifests) {
+            if (ConfigReferences.isHashed(manifest, template)) {
+                List.of("data", "stringData", "binaryData").forEach(part -> contents.add(manifest.path(part)));
+            }
+        }
+        if (!contents.isEmpty()) {
+            child(child(template, "metadata"), "annotations")
+                    .put(CONFIG_HASH, JsonHash.of(contents).substring(0, 16));
+        }
+    }
+
+    /** Returns the workloads that an autoscaler scales, as {@code kind/name}. KEDA's scalers may omit the kind. */
+    private static Set<String> autoscaled(List<JsonNode> manifests) {
+        Set<String> targets = new TreeSet<>();
+        for (JsonNode manifest : manifests) {
+            if (AUTOSCALERS.contains(manifest.path("kind").asText())) {
+                JsonNode target = manifest.path("spec").path("scaleTargetRef");
+                targets.add(target.path("kind").asText("Deployment") + "/"
+                        + target.path("name").asText());
+            }
+        }
+        return targets;
+    }
+
+    private static String name(JsonNode object) {
+        return object.path("kind").asText() + "/"
+                + object.path("metadata").path("name").asText();
+    }
+
+    private static @Nullable ObjectNode template(JsonNode object, String kind) {
+        JsonNode spec = object.path("spec");
+        JsonNode template = TEMPLATED.contains(kind)
+                ? spec.path("template")
+                : kind.equals("CronJob") ? spec.path("jobTemplate").path("spec").path("template") : spec.path("none");
+        return template instanceof ObjectNode node ? node : null;
+    }
+
+    private static ObjectNode child(ObjectNode parent, String name) {
+        return parent.path(name) instanceof ObjectNode existing ? existing : parent.putObject(name);
+    }
+}

@@ -1,0 +1,67 @@
+package io.qonnect.planner.render;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.command.Command;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.Schedules;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.record.Json;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** Writes into the CronJobs of a command whether they are suspended for a move, and where their schedule continues. */
+public final class CronJobs {
+    private CronJobs() {}
+
+    /** Marks an object if it is a CronJob, and removes the marks of an earlier command. */
+    static void mark(ObjectNode object, Copy copy) {
+        if (!isCronJob(object)) {
+            return;
+        }
+        if (object.at("/metadata/annotations") instanceof ObjectNode annotations) {
+            annotations.remove(Schedules.LAST_RUN);
+            if (annotations.remove(Schedules.HELD) != null) {
+                object.withObject("/spec").remove("suspend");
+            }
+        }
+        Schedules schedules = copy.schedules();
+        if (schedules == null || object.at("/spec/suspend").asBoolean()) {
+            return;
+        }
+        String name = object.at("/metadata/name").asText();
+        Instant lastRun = schedules.lastRuns().get(name);
+        if (schedules.suspended().contains(name)) {
+            object.withObject("/spec").put("suspend", true);
+            object.withObject("/metadata/annotations").put(Schedules.HELD, "true");
+        } else if (lastRun != null) {
+            object.withObject("/metadata/annotations").put(Schedules.LAST_RUN, lastRun.toString());
+        }
+    }
+
+    private static boolean isCronJob(JsonNode object) {
+        return object.path("kind").asText().equals("CronJob");
+    }
+
+    /** Whether a command may be needed for {@link #amend}. */
+    public static boolean areIn(Command command) {
+        return command.objects().stream().anyMatch(CronJobs::isCronJob);
+    }
+
+    /**
+     * Returns the command of a copy whose wish is no longer known, made from its last command. This is how the old copy
+     * of a move that a new wish caused is told to suspend its CronJobs.
+     *
+     * @return null = the copy has changed in more than its CronJobs since that command
+     */
+    public static @Nullable Command amend(Command last, Copy copy) {
+        Stamp amends = copy.schedules() == null ? null : copy.schedules().amends();
+        if (amends == null || last.stamp().isBelow(amends) || last.generation() != copy.generation()) {
+            return null;
+        }
+        ObjectNode command = Json.mapper().valueToTree(last);
+        command.set("stamp", Json.mapper().valueToTree(copy.stamp()));
+        command.path("objects").forEach(object -> mark((ObjectNode) object, copy));
+        return Json.mapper().convertValue(command, Command.class);
+    }
+}

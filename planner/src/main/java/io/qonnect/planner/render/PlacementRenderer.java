@@ -1,0 +1,40 @@
+package io.qonnect.planner.render;
+
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.placement.Placement;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Renders the placements of a decision, one component at a time, because a decision may have hundreds of components.
+ */
+public final class PlacementRenderer {
+    private PlacementRenderer() {}
+
+    /** Returns the placement of a component; null = the decision has no copy, cluster or pending reason for it. */
+    public static @Nullable Placement of(ComponentKey key, Decision decision) {
+        String component = key.component();
+        List<Copy> copies = decision.copiesOf(component);
+        Pending pending = decision.pending(component);
+        boolean wanted = pending != null || decision.choice(component) != null;
+        if (!wanted && copies.isEmpty()) {
+            return null;
+        }
+        return new Placement(
+                key,
+                decision.stamp(),
+                decision.generation(),
+                decision.deleted() || !wanted,
+                copies.stream().map(PlacementRenderer::placed).toList(),
+                pending == null ? null : pending.message(),
+                decision.at());
+    }
+
+    private static Placement.PlacedCopy placed(Copy copy) {
+        return new Placement.PlacedCopy(
+                copy.cluster(), copy.state(), copy.stamp(), copy.generation(), copy.replicas(), copy.reason());
+    }
+}

@@ -1,0 +1,27 @@
+package io.qonnect.planner.selection;
+
+import io.qonnect.planner.capacity.FreeCapacity;
+import io.qonnect.qos.filter.Codes;
+import org.jspecify.annotations.Nullable;
+
+/** The inputs of a choice besides the scores of the clusters. */
+public interface ClusterAvailability {
+    /** Returns why the cluster accepts no new copies, apart from capacity; null = it accepts them. */
+    @Nullable
+    Closed closed(String cluster);
+
+    /** Returns the capacity of the cluster for a component. */
+    FreeCapacity free(String cluster, String component);
+
+    /**
+     * The reason why a cluster accepts no new copies.
+     *
+     * @param code reason code, as in the rejections of a score sheet
+     * @param text one sentence
+     */
+    record Closed(String code, String text) {
+        public Closed(Codes code, String text) {
+            this(code.text(), text);
+        }
+    }
+}

@@ -1,0 +1,256 @@
+package io.qonnect.planner.selection;
+
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.kb.score.Rejection;
+import io.qonnect.planner.selection.Pick.Kind;
+import io.qonnect.qos.explain.Gain;
+import io.qonnect.qos.filter.Codes;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the cluster of one component: goes through the candidates of its sheet, best first, and skips clusters that
+ * are closed, full or failed. A placed component leaves its cluster only if the cluster became infeasible, if its new
+ * request does not fit, if it must leave (as in a drain), or if a better offer exceeds the threshold.
+ */
+public final class ClusterSelector {
+    private final ComponentSpec component;
+    private final ComponentScores scores;
+    private final RemainingCapacity room;
+    private final EarlierAttempts tried;
+    private final double minImprovementPercent;
+    private final Map<String, String> refused = new TreeMap<>();
+
+    /**
+     * @param component wished component
+     * @param scores scores for that wish
+     * @param room capacity left on the clusters
+     * @param tried results of earlier choices
+     * @param minImprovementPercent improvement that a better offer needs to move the component
+     */
+    public ClusterSelector(
+            ComponentSpec component,
+            ComponentScores scores,
+            RemainingCapacity room,
+            EarlierAttempts tried,
+            double minImprovementPercent) {
+        this.component = component;
+        this.scores = scores;
+        this.room = room;
+        this.tried = tried;
+        this.minImprovementPercent = minImprovementPercent;
+    }
+
+    /**
+     * Chooses a cluster for a component that has none.
+     *
+     * @param retryFailed whether to use a cluster on which the component failed if there is no other
+     */
+    public Pick place(boolean retryFailed) {
+        Candidate best = best(Map.of());
+        if (best == null && retryFailed) {
+            best = bestOf(Map.of());
+        }
+        return best == null
+                ? nowhere(Kind.Nowhere, null, "no cluster can take " + component.name() + " now")
+                : chosen(Kind.Place, best, best.cluster() + " is the best of those that can take it");
+    }
+
+    /** Decides whether a placed component stays on its cluster. */
+    public Pick keep(CurrentPlace present) {
+        String broken = broken(present);
+        if (broken != null) {
+            Candidate best = best(Map.of(present.cluster(), ""));
+            return best == null ? stuck(present, broken) : chosen(Kind.Leave, best, broken);
+        }
+        Pick offer = present.mayMove() ? offer(present) : null;
+        return offer != null
+                ? offer
+                : new Pick(
+                        Kind.Stay,
+                        present.cluster(),
+                        total(present.cluster()),
+                        "it stays in " + present.cluster(),
+                        Map.of(),
+                        Map.copyOf(refused),
+                        null);
+    }
+
+    /**
+     * Returns the first candidate that is sufficiently better than the present cluster, which need not be the one with
+     * the best score.
+     */
+    private @Nullable Pick offer(CurrentPlace present) {
+        Candidate now = candidate(present.cluster());
+        for (Candidate candidate : scores.candidates()) {
+            if (candidate.equals(now)) {
+                return null;
+            }
+            String better = isOpen(candidate, tried.failed()) ? better(candidate, now, present) : null;
+            if (better != null) {
+                return chosen(Kind.Offer, candidate, better);
+            }
+        }
+        return null;
+    }
+
+    /**
+     * Returns a result for a component without another cluster. It may stay once its own cluster has capacity for it to
+     * grow.
+     */
+    private Pick stuck(CurrentPlace present, String broken) {
+        ClusterAvailability.Closed full = room.refusesGrowth(present, component);
+        if (full != null) {
+            refused.put(present.cluster(), full.text());
+        }
+        return nowhere(Kind.Stuck, present.cluster(), broken + "; no other cluster can take it now");
+    }
+
+    /** Returns why the component must leave; null = it may stay. */
+    public @Nullable String broken(CurrentPlace present) {
+        if (present.leave() != null) {
+            return present.leave();
+        }
+        String excluded = excluded(scores, present.cluster());
+        if (excluded != null) {
+            return excluded;
+        }
+        ClusterAvailability.Closed full = room.refusesGrowth(present, component);
+        return full == null ? null : full.text();
+    }
+
+    /** Returns why the scores forbid even a running component on a cluster; null = they allow it. */
+    public static @Nullable String excluded(ComponentScores scores, String cluster) {
+        return scores.rejections().stream()
+                .filter(r -> r.cluster().equals(cluster) && !Codes.isOnlyForNew(r.code()))
+                .map(Rejection::text)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /**
+     * Returns the first candidate that can take the component, except the given clusters and those on which it failed.
+     */
+    private @Nullable Candidate best(Map<String, String> leave) {
+        Map<String, String> out = new TreeMap<>(tried.failed());
+        out.putAll(leave);
+        return bestOf(out);
+    }
+
+    private @Nullable Candidate bestOf(Map<String, String> leave) {
+        Candidate best = scores.candidates().stream()
+                .filter(candidate -> isOpen(candidate, leave))
+                .findFirst()
+                .orElse(null);
+        return best == null || room.takesNow(best.cluster(), component) ? best : withRoomNow(best, leave);
+    }
+
+    /** Returns the first candidate that is as good as the best one and needs no additional node, else the best one. */
+    private Candidate withRoomNow(Candidate best, Map<String, String> leave) {
+        Optional<Candidate> other = scores.candidates().stream()
+                .filter(c -> Candidate.RANK.compare(c, best) == 0 && c.total() == best.total())
+                .filter(c -> room.takesNow(c.cluster(), component) && isOpen(c, leave))
+                .findFirst();
+        other.ifPresent(o -> refused.put(
+                best.cluster(),
+                best.cluster() + " would have to add a node, and " + o.cluster() + " is as good and has room now"));
+        return other.orElse(best);
+    }
+
+    private boolean isOpen(Candidate candidate, Map<String, String> leave) {
+        if (leave.containsKey(candidate.cluster())) {
+            return false;
+        }
+        ClusterAvailability.Closed closed = room.refuses(candidate.cluster(), component);
+        if (closed != null) {
+            refused.put(candidate.cluster(), closed.text());
+        }
+        return closed == null;
+    }
+
+    /**
+     * Returns why an offer is better than the present cluster; null = it is not. A preferred tier, and a preferred
+     * limit that is met, outweigh any score.
+     */
+    private @Nullable String better(Candidate offer, @Nullable Candidate present, CurrentPlace place) {
+        if (present == null) {
+            return place.newWish() ? offer.cluster() + " is a candidate, and " + place.cluster() + " is not" : null;
+        }
+        if (offer.tierRank() != present.tierRank()) {
+            return offer.tierRank() < present.tierRank()
+                    ? "the tier of " + offer.cluster() + " is wished for before that of " + present.cluster()
+                    : null;
+        }
+        if (offer.broken() != present.broken()) {
+            return offer.broken() < present.broken()
+                    ? offer.cluster() + " breaks " + offer.broken() + " of the preferred limits, and "
+                            + present.cluster() + " " + present.broken()
+                    : null;
+        }
+        if (offer.total() <= present.total() || !gainsEnough(offer, present, place)) {
+            return null;
+        }
+        return String.format(
+                Locale.ROOT,
+                "%s scores %.3f against %.3f of %s%s",
+                offer.cluster(),
+                offer.total(),
+                present.total(),
+                present.cluster(),
+                present.terms().isEmpty() ? "" : ", for " + Gain.text(Gain.percent(offer, present)));
+    }
+
+    /**
+     * Whether an offer gains enough. Within a generation the measured values must improve, because scores hide how
+     * small a difference is. For a new wish, or without values, an improvement of the score is sufficient.
+     */
+    private boolean gainsEnough(Candidate offer, Candidate present, CurrentPlace place) {
+        boolean byScore = 100 * (offer.total() - present.total()) >= minImprovementPercent * present.total();
+        return Gain.percent(offer, present) >= minImprovementPercent
+                || (byScore
+                        && (place.newWish()
+                                || (offer.terms().isEmpty() && present.terms().isEmpty())));
+    }
+
+    private Pick chosen(Kind kind, Candidate candidate, String text) {
+        return new Pick(
+                kind,
+                candidate.cluster(),
+                candidate.total(),
+                text,
+                Map.of(),
+                Map.copyOf(refused),
+                null,
+                !room.takesNow(candidate.cluster(), component));
+    }
+
+    private Pick nowhere(Kind kind, @Nullable String cluster, String text) {
+        Refusals refusals = new Refusals(scores, tried, other -> room.refuses(other, component));
+        refused.putAll(refusals.texts());
+        return new Pick(
+                kind,
+                cluster,
+                cluster == null ? 0 : total(cluster),
+                text,
+                refusals.reasons(),
+                Map.copyOf(refused),
+                refusals.full());
+    }
+
+    private @Nullable Candidate candidate(String cluster) {
+        return scores.candidates().stream()
+                .filter(c -> c.cluster().equals(cluster))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private double total(String cluster) {
+        Candidate candidate = candidate(cluster);
+        return candidate == null ? 0 : candidate.total();
+    }
+}

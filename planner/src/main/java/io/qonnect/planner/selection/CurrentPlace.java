@@ -1,0 +1,44 @@
+package io.qonnect.planner.selection;
+
+import io.qonnect.kb.cluster.Resources;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The present cluster of a component.
+ *
+ * @param cluster name of the cluster
+ * @param request total request of the component there
+ * @param replicas number of replicas there
+ * @param mayMove whether a better offer may move it
+ * @param newWish whether the wish is newer than the placement. If the cluster is no longer a candidate, any candidate
+ *     is then better. Otherwise the component stays, because a cordoned or full cluster does not affect running copies
+ * @param leave why the component must leave regardless of scores; null = it may stay
+ */
+public record CurrentPlace(
+        String cluster,
+        Resources request,
+        int replicas,
+        boolean mayMove,
+        boolean newWish,
+        @Nullable String leave) {
+    /**
+     * Returns the request of one replica, including Jobs.
+     *
+     * @param once share of the request that belongs to Jobs, at most the whole; null = none
+     */
+    Resources ofOneReplica(@Nullable Resources once) {
+        int count = Math.max(1, replicas);
+        Resources replicated = once == null ? request : request.minus(once).most(Resources.ZERO);
+        return new Resources(
+                        replicated.cpuMillis() / count,
+                        replicated.memoryBytes() / count,
+                        replicated.storageBytes() / count,
+                        replicated.pods() / count)
+                .plus(request.minus(replicated));
+    }
+
+    /** Returns the same place without the obligation to leave. */
+    public CurrentPlace staying() {
+        return new CurrentPlace(cluster, request, replicas, mayMove, newWish, null);
+    }
+}

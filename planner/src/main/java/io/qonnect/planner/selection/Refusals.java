@@ -1,0 +1,81 @@
+package io.qonnect.planner.selection;
+
+import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.planner.selection.ClusterAvailability.Closed;
+import io.qonnect.qos.filter.Codes;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects why no cluster can take a component now, and which clusters its next sheet must omit. A sheet lists only the
+ * best clusters; if none of them fits, another one may.
+ */
+final class Refusals {
+    private static final String FAILED = "Failed";
+    private static final String PASSED_OVER = Codes.PASSED_OVER.text();
+
+    private final Map<String, Integer> reasons;
+    private final Map<String, String> texts = new TreeMap<>();
+    private final Set<String> cannot = new TreeSet<>();
+    private final boolean unlisted;
+    private boolean lasting;
+    private boolean openAgain;
+
+    /** Evaluates all listed candidates after none of them was chosen. */
+    Refusals(ComponentScores scores, EarlierAttempts tried, Function<String, @Nullable Closed> refuses) {
+        reasons = new TreeMap<>(scores.reasons());
+        unlisted = scores.feasible() > scores.candidates().size();
+        // only the leader that had clusters omitted knows which ones; a new leader has them listed again
+        openAgain = tried.full().isEmpty() && reasons.containsKey(PASSED_OVER);
+        for (Candidate candidate : scores.candidates()) {
+            listed(candidate.cluster(), refuses.apply(candidate.cluster()));
+        }
+        for (String earlier : tried.full()) {
+            if (!cannot.contains(earlier)) {
+                leftOut(earlier, refuses.apply(earlier), tried.failed().get(earlier));
+            }
+        }
+    }
+
+    private void listed(String cluster, @Nullable Closed closed) {
+        String code = closed == null ? FAILED : closed.code();
+        lasting |= !Codes.isPassing(code);
+        reasons.merge(code, 1, Integer::sum);
+        cannot.add(cluster);
+    }
+
+    /** Handles a cluster omitted from the sheet: the sheet knows only that, and the actual reason is known here. */
+    private void leftOut(String cluster, @Nullable Closed closed, @Nullable String failure) {
+        if (closed == null && failure == null) {
+            openAgain = true;
+            return;
+        }
+        cannot.add(cluster);
+        texts.put(cluster, closed == null ? String.valueOf(failure) : closed.text());
+        if (reasons.containsKey(PASSED_OVER)) {
+            reasons.computeIfPresent(PASSED_OVER, (code, count) -> count == 1 ? null : count - 1);
+            reasons.merge(closed == null ? FAILED : closed.code(), 1, Integer::sum);
+        }
+    }
+
+    /** Returns the number of clusters by reason code. */
+    Map<String, Integer> reasons() {
+        return reasons;
+    }
+
+    /** Returns why the omitted clusters cannot take the component, by cluster. */
+    Map<String, String> texts() {
+        return texts;
+    }
+
+    /** Returns all clusters that the next sheet must omit; null = no other cluster can be listed. */
+    @Nullable
+    Set<String> full() {
+        return openAgain || (lasting && unlisted) ? cannot : null;
+    }
+}

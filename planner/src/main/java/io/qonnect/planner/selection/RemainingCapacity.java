@@ -1,0 +1,101 @@
+package io.qonnect.planner.selection;
+
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.planner.capacity.FreeCapacity;
+import io.qonnect.qos.filter.Codes;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The capacity left on the clusters while the components of one application are placed one after the other. */
+public final class RemainingCapacity {
+    private final ClusterAvailability availability;
+    private final OldCopies oldCopies;
+    private final Map<String, Resources> taken = new TreeMap<>();
+    private Bar bar = (cluster, component) -> null;
+
+    /** A further reason against a cluster that is open and has room. */
+    public interface Bar {
+        /** Returns why the component cannot be placed on the cluster; null = it can. */
+        ClusterAvailability.@Nullable Closed against(String cluster, String component);
+    }
+
+    /** The copies that a component has beside the one in its chosen cluster. */
+    public interface OldCopies {
+        /** Returns what the running pods of such a copy request; null = the cluster has none. */
+        @Nullable
+        CurrentPlace in(String cluster, String component);
+    }
+
+    public RemainingCapacity(ClusterAvailability availability) {
+        this(availability, (cluster, component) -> null);
+    }
+
+    public RemainingCapacity(ClusterAvailability availability, OldCopies oldCopies) {
+        this.oldCopies = oldCopies;
+        this.availability = availability;
+    }
+
+    /** Returns why the component cannot be placed on the cluster; null = it can. */
+    public ClusterAvailability.@Nullable Closed refuses(String cluster, ComponentSpec component) {
+        ClusterAvailability.Closed closed = availability.closed(cluster);
+        if (closed != null) {
+            return closed;
+        }
+        CurrentPlace old = oldCopies.in(cluster, component.name());
+        boolean fits = old == null
+                ? free(cluster, component).takes(component.totalRequest(), component.onOneNode())
+                : refusesGrowth(old, component) == null;
+        return fits ? bar.against(cluster, component.name()) : full(cluster, component);
+    }
+
+    /** Refuses what the bar refuses, from now on. */
+    public void barWith(Bar next) {
+        bar = next;
+    }
+
+    /** Whether the component fits on existing nodes, without waiting for an additional one. */
+    public boolean takesNow(String cluster, ComponentSpec component) {
+        return free(cluster, component).takesNow(component.totalRequest(), component.onOneNode());
+    }
+
+    /** Returns why the component cannot grow to its new request on its cluster; null = it can. */
+    public ClusterAvailability.@Nullable Closed refusesGrowth(CurrentPlace present, ComponentSpec component) {
+        Resources more = component.totalRequest().minus(present.request()).most(Resources.ZERO);
+        // a replaced pod leaves its capacity to the next one; an additional pod needs a node for its full request
+        Resources left = component.replicas() > present.replicas()
+                ? Resources.ZERO
+                : present.ofOneReplica(component.hasOwnReplicas() ? null : component.requestOnce());
+        Resources onItsNode = component.onOneNode().minus(left).most(Resources.ZERO);
+        boolean fits = free(present.cluster(), component).takes(more, onItsNode, component.onOneNode());
+        return fits ? null : full(present.cluster(), component);
+    }
+
+    /** Subtracts the additional request of a component that grows on its cluster. */
+    public void grow(String cluster, Resources now, ComponentSpec component) {
+        take(cluster, component.totalRequest().minus(now).most(Resources.ZERO));
+    }
+
+    /** Subtracts a request from the capacity of a cluster. */
+    public void take(String cluster, Resources request) {
+        taken.merge(cluster, request, Resources::plus);
+    }
+
+    private FreeCapacity free(String cluster, ComponentSpec component) {
+        return availability.free(cluster, component.name()).minus(taken.getOrDefault(cluster, Resources.ZERO));
+    }
+
+    private static ClusterAvailability.Closed full(String cluster, ComponentSpec component) {
+        Resources once = component.requestOnce();
+        String what = component.hasOwnReplicas()
+                ? component.replicas() + " replicas of together " + amount(component.request())
+                : component.replicas() + " x " + amount(component.perReplica())
+                        + (once == null ? "" : " and Jobs of " + amount(once));
+        return new ClusterAvailability.Closed(Codes.INSUFFICIENT_CAPACITY, cluster + " cannot take " + what + " now");
+    }
+
+    private static String amount(Resources request) {
+        return request.cpuMillis() + "m CPU, " + (request.memoryBytes() >> 20) + " MiB";
+    }
+}

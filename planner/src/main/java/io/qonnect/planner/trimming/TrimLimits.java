@@ -1,0 +1,40 @@
+package io.qonnect.planner.trimming;
+
+/**
+ * Size limits above which {@code decisions} is trimmed. A small log keeps its history. Trimming a large log must be
+ * worth the refreshes that it needs, so a minimum is kept for each application with a decision.
+ *
+ * @param records number of records; at least 1
+ * @param bytes uncompressed size of the decisions in bytes; at least 1. Every starting replica, and every command that
+ *     shows history, reads and decodes all of them
+ * @param perApplication number of records, and multiple of the newest record's size, for each application with a
+ *     decision; at least 4
+ */
+public record TrimLimits(long records, long bytes, int perApplication) {
+    private static final long BYTES = 64L << 20;
+
+    /** Default limits. */
+    public static final TrimLimits DEFAULT = new TrimLimits(100_000, BYTES, 20);
+
+    public TrimLimits {
+        if (records < 1 || bytes < 1 || perApplication < 4) {
+            throw new IllegalArgumentException("records=" + records + " bytes=" + bytes + " perApplication="
+                    + perApplication + "; must be at least 1, 1 and 4");
+        }
+    }
+
+    /** Creates limits with the default number of bytes. */
+    public TrimLimits(long records, int perApplication) {
+        this(records, BYTES, perApplication);
+    }
+
+    /** Returns the maximum number of records for that many applications. */
+    long most(int applications) {
+        return Math.max(records, (long) perApplication * applications);
+    }
+
+    /** Returns the maximum size of the log. */
+    long mostBytes(long newest) {
+        return Math.max(bytes, perApplication * newest);
+    }
+}

@@ -1,0 +1,5 @@
+/** Trimming of the decision log. */
+@NullMarked
+package io.qonnect.planner.trimming;
+
+import org.jspecify.annotations.NullMarked;

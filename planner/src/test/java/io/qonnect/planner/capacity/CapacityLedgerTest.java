@@ -1,0 +1,393 @@
+package io.qonnect.planner.capacity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.NodeLimits;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.report.NodeReport;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class CapacityLedgerTest {
+    private static final ComponentKey FRONT = ComponentKey.parse("shop/shop/front");
+
+    /** A component without a reservation. */
+    private static final ComponentKey OTHER = ComponentKey.parse("shop/shop/other");
+
+    private static final Stamp STAMP = new Stamp(5, 3);
+
+    private final CapacityLedger ledger = new CapacityLedger();
+
+    private boolean node(String name, long sequence, long allocatable, long requested) {
+        return ledger.node("a", "i", sequence, node(name, true, true, allocatable, requested));
+    }
+
+    private static NodeReport node(String name, boolean present, boolean ready, long allocatable, long requested) {
+        return new NodeReport(name, present, ready, true, cpu(allocatable), cpu(requested), Map.of(), Map.of());
+    }
+
+    private static NodeReport node(String name, Resources free) {
+        return new NodeReport(name, true, true, true, free, Resources.ZERO, Map.of(), Map.of());
+    }
+
+    private static Resources cpu(long millis) {
+        return new Resources(millis, 0, 0, 0);
+    }
+
+    private void shown(long sequence, Stamp stamp, boolean scheduled) {
+        ledger.component(
+                "a",
+                "i",
+                sequence,
+                new ComponentReport(FRONT, stamp, 1, CopyCondition.Progressing, scheduled, 0, 1, null, null));
+    }
+
+    private long free() {
+        return ledger.freeFor("a", OTHER).sum().cpuMillis();
+    }
+
+    @Test
+    void computesFreeCapacityOfReadyNodes() {
+        node("n1", 1, 1_000, 200);
+        node("n2", 2, 2_000, 500);
+        ledger.node("a", "i", 3, node("n3", true, false, 9_000, 0));
+        assertThat(ledger.freeFor("a", OTHER)).isEqualTo(new FreeCapacity(cpu(2_300), cpu(1_500), 2));
+        ledger.node("a", "i", 4, node("n2", false, false, 0, 0));
+        assertThat(ledger.freeFor("a", OTHER)).isEqualTo(new FreeCapacity(cpu(800), cpu(800), 1));
+    }
+
+    @Test
+    void reservesExpectedCapacityForItsComponent() {
+        node("n1", 1, 1_000, 0);
+        ledger.expect("a", FRONT, cpu(300));
+        assertThat(free()).isEqualTo(700);
+        assertThat(ledger.freeFor("a", FRONT)).isEqualTo(new FreeCapacity(cpu(1_000), cpu(1_000), 1));
+        assertThat(ledger.expectNoMore("a", FRONT)).isTrue();
+        assertThat(ledger.expectNoMore("a", FRONT)).isFalse();
+        assertThat(free()).isEqualTo(1_000);
+    }
+
+    @Test
+    void ignoresResourcesThatAreNotRequested() {
+        ledger.node("a", "i", 1, node("n1", new Resources(1_000, 0, 0, 10)));
+        ledger.reserve("a", FRONT, STAMP, cpu(1_500));
+        Resources pod = new Resources(0, 0, 0, 1);
+        Resources busy = pod.plus(cpu(1));
+        assertThat(ledger.freeFor("a", OTHER).takes(pod, pod)).isTrue();
+        assertThat(ledger.freeFor("a", OTHER).takes(busy, busy)).isFalse();
+    }
+
+    @Test
+    void endsReservationWithNodeReportAfterCopyReport() {
+        node("n1", 1, 1_000, 0);
+        ledger.reserve("a", FRONT, STAMP, cpu(300));
+        assertThat(free()).isEqualTo(700);
+        node("n1", 2, 1_000, 0);
+        assertThat(free()).isEqualTo(700);
+        shown(3, STAMP, true);
+        assertThat(free()).isEqualTo(700);
+        node("n1", 4, 1_000, 300);
+        assertThat(free()).isEqualTo(700);
+        ledger.release("a", FRONT);
+        assertThat(free()).isEqualTo(700);
+    }
+
+    @Test
+    void keepsReservationUntilPodsAreScheduled() {
+        node("n1", 1, 1_000, 0);
+        ledger.reserve("a", FRONT, STAMP, cpu(300));
+        shown(2, new Stamp(5, 2), true);
+        node("n1", 3, 1_000, 0);
+        shown(4, STAMP, false);
+        node("n1", 5, 1_000, 0);
+        assertThat(free()).isEqualTo(700);
+    }
+
+    @Test
+    void opensNoReservationForCountedCopy() {
+        shown(1, STAMP, true);
+        node("n1", 2, 1_000, 300);
+        ledger.reserve("a", FRONT, STAMP, cpu(300));
+        assertThat(free()).isEqualTo(700);
+    }
+
+    @Test
+    void reservesGrowthInAnyReadOrder() {
+        Stamp grown = new Stamp(5, 7);
+        Runnable decisions = () -> {
+            ledger.reserve("a", FRONT, STAMP, cpu(300));
+            ledger.reserveMore("a", FRONT, grown, cpu(100));
+        };
+        Runnable reports = () -> {
+            shown(1, STAMP, true);
+            node("n1", 2, 1_000, 300);
+            shown(3, grown, false);
+        };
+        decisions.run();
+        reports.run();
+        assertThat(free()).isEqualTo(600);
+        ledger.release("a", FRONT);
+        decisions.run();
+        assertThat(free()).isEqualTo(600);
+    }
+
+    @Test
+    void chargesLargestNodeOnlyWithItsShare() {
+        for (int i = 0; i < 4; i++) {
+            node("n" + i, i + 1, 1_000, 0);
+        }
+        ledger.reserve("a", FRONT, STAMP, cpu(2_000));
+        assertThat(ledger.freeFor("a", OTHER)).isEqualTo(new FreeCapacity(cpu(2_000), cpu(500), 4));
+    }
+
+    @Test
+    void findsNodeWithFreePodsAmongFullOnes() {
+        ledger.node("a", "i", 1, node("n1", new Resources(6_000, 0, 0, 0)));
+        ledger.node("a", "i", 2, node("n2", new Resources(3_000, 0, 0, 80)));
+        Resources pod = new Resources(1_000, 0, 0, 1);
+        assertThat(ledger.freeFor("a", OTHER).takes(pod.times(2), pod)).isTrue();
+        assertThat(ledger.freeFor("a", OTHER).largestNode()).isEqualTo(new Resources(6_000, 0, 0, 80));
+    }
+
+    @Test
+    void spreadsPodsOfReplicaOverNodes() {
+        for (int i = 0; i < 5; i++) {
+            node("n" + i, i + 1, 4_000, 0);
+        }
+        assertThat(ledger.freeFor("a", OTHER).takes(cpu(10_000), cpu(1_000))).isTrue();
+        assertThat(ledger.freeFor("a", OTHER).takes(cpu(10_000), cpu(5_000))).isFalse();
+    }
+
+    @Test
+    void limitsLargestNodeByResourceMissingEverywhere() {
+        ledger.node("a", "i", 1, node("n1", new Resources(-300, 0, 0, 1)));
+        ledger.node("a", "i", 2, node("n2", new Resources(-200, 0, 0, 1)));
+        assertThat(ledger.freeFor("a", OTHER).largestNode()).isEqualTo(new Resources(-200, 0, 0, 1));
+    }
+
+    @Test
+    void reportsIncreasedCapacity() {
+        assertThat(node("n1", 1, 1_000, 500)).isTrue();
+        assertThat(node("n1", 2, 1_000, 600)).isFalse();
+        assertThat(node("n1", 3, 1_000, 600)).isFalse();
+        assertThat(node("n1", 4, 1_000, 100)).isTrue();
+    }
+
+    @Test
+    void removesNodesThatLeftBetweenAgents() {
+        node("n1", 1, 1_000, 0);
+        node("n2", 2, 1_000, 0);
+        ledger.heartbeat("a", "i");
+        ledger.node("a", "next", 1, node("n2", true, true, 1_000, 0));
+        assertThat(free()).isEqualTo(2_000);
+        ledger.heartbeat("a", "next");
+        assertThat(free()).isEqualTo(1_000);
+    }
+
+    @Test
+    void ignoresLateReportsOfReplacedAgent() {
+        node("n1", 1, 1_000, 0);
+        node("n2", 2, 1_000, 0);
+        ledger.heartbeat("a", "i");
+        ledger.node("a", "next", 1, node("n1", true, true, 1_000, 0));
+        ledger.node("a", "next", 2, node("n2", true, true, 1_000, 0));
+        ledger.heartbeat("a", "next");
+        node("n1", 3, 1_000, 0);
+        ledger.heartbeat("a", "i");
+        ledger.heartbeat("a", "next");
+        assertThat(free()).isEqualTo(2_000);
+    }
+
+    @Test
+    void keepsNodesWhenAgentReportedNone() {
+        node("n1", 1, 1_000, 0);
+        ledger.heartbeat("a", "next");
+        assertThat(free()).isEqualTo(1_000);
+    }
+
+    @Test
+    void hasNoCapacityWithoutNodeReports() {
+        assertThat(ledger.freeFor("x", OTHER).takes(cpu(1), cpu(1))).isFalse();
+        assertThat(ledger.freeFor("x", OTHER).takes(Resources.ZERO, Resources.ZERO))
+                .isTrue();
+    }
+
+    @Test
+    void reportsReleasedReservation() {
+        ledger.reserve("a", FRONT, STAMP, cpu(300));
+        assertThat(ledger.release("a", FRONT)).isTrue();
+        assertThat(ledger.release("a", FRONT)).isFalse();
+    }
+
+    @Test
+    void endsReservationOfLongRunningCopy() {
+        node("n1", 1, 1_000, 300);
+        shown(2, STAMP, true);
+        ledger.reserve("a", FRONT, STAMP, cpu(300));
+        assertThat(free()).isEqualTo(400);
+
+        ledger.counted("a", FRONT);
+
+        assertThat(free()).isEqualTo(700);
+    }
+
+    /**
+     * A compacted topic keeps only the newest report of each key, so the node reports may precede the report of the
+     * copy that they include.
+     */
+    @Test
+    void endsReservationAfterSomeHeartbeats() {
+        node("n1", 1, 1_000, 300);
+        ledger.reserve("a", FRONT, STAMP, cpu(300));
+        shown(2, STAMP, true);
+        assertThat(ledger.heartbeat("a", "i")).isFalse();
+        assertThat(ledger.heartbeat("a", "i")).isFalse();
+        assertThat(free()).isEqualTo(400);
+
+        assertThat(ledger.heartbeat("a", "i")).isTrue();
+
+        assertThat(free()).isEqualTo(700);
+        assertThat(ledger.heartbeat("a", "i")).isFalse();
+    }
+
+    @Test
+    void keepsReservationOfUnscheduledCopy() {
+        node("n1", 1, 1_000, 0);
+        ledger.reserve("a", FRONT, STAMP, cpu(300));
+        shown(2, STAMP, false);
+        for (int i = 0; i < 10; i++) {
+            assertThat(ledger.heartbeat("a", "i")).isFalse();
+        }
+        assertThat(free()).isEqualTo(700);
+    }
+
+    /**
+     * A watchdog stopped the copy while its cluster was silent. The copy starts there again, and its capacity must
+     * still be available.
+     */
+    @Test
+    void keepsCapacityOfCopyThatLostItsNodes() {
+        ledger.request("a", FRONT, cpu(300));
+        shown(1, STAMP, true);
+        node("n1", 2, 1_000, 300);
+        assertThat(free()).isEqualTo(700);
+
+        shown(3, STAMP, false);
+        node("n1", 4, 1_000, 0);
+        assertThat(free()).isEqualTo(700);
+
+        Stamp again = new Stamp(5, 4);
+        shown(5, again, false);
+        node("n1", 6, 1_000, 0);
+        assertThat(free()).isEqualTo(700);
+        shown(7, again, true);
+        assertThat(node("n1", 8, 1_000, 300)).isFalse();
+        assertThat(free()).isEqualTo(700);
+    }
+
+    @Test
+    void reservesCopyThatLostItsNodesOnce() {
+        node("n1", 1, 1_000, 0);
+        ledger.reserve("a", FRONT, STAMP, cpu(300));
+        ledger.request("a", FRONT, cpu(300));
+        shown(2, STAMP, true);
+        shown(3, STAMP, false);
+        node("n1", 4, 1_000, 0);
+        assertThat(free()).isEqualTo(700);
+
+        assertThat(ledger.release("a", FRONT)).isTrue();
+        assertThat(free()).isEqualTo(1_000);
+    }
+
+    /** The older pods keep their nodes until the newer ones are scheduled. */
+    @Test
+    void reservesOnlyGrowthDuringRollOut() {
+        ledger.request("a", FRONT, cpu(300));
+        shown(1, STAMP, true);
+        node("n1", 2, 1_000, 300);
+        Stamp next = new Stamp(5, 4);
+        ledger.reserveMore("a", FRONT, next, cpu(100));
+        ledger.request("a", FRONT, cpu(400));
+        shown(3, next, false);
+        node("n1", 4, 1_000, 300);
+        assertThat(free()).isEqualTo(600);
+    }
+
+    @Test
+    void isDownWhenNoNodeIsReady() {
+        assertThat(ledger.isDown("a")).isFalse();
+        ledger.node("a", "i", 1, node("n1", true, false, 1_000, 0));
+        assertThat(ledger.isDown("a")).isTrue();
+        ledger.node("a", "i", 2, node("n2", true, true, 1_000, 0));
+        assertThat(ledger.isDown("a")).isFalse();
+        ledger.node("a", "i", 3, node("n1", false, false, 0, 0));
+        ledger.node("a", "i", 4, node("n2", false, false, 0, 0));
+        assertThat(ledger.isDown("a")).isFalse();
+    }
+
+    private static ClusterRegistration elastic(String cpu, String nodeCpu) {
+        return ClusterRegistration.open("a", Tier.cloud, null, null, Map.of(), Map.of())
+                .with(new NodeLimits(cpu, "64Gi", nodeCpu, null));
+    }
+
+    private boolean takes(int pods, long cpuMillis) {
+        return ledger.freeFor("a", OTHER).takes(cpu(pods * cpuMillis), cpu(cpuMillis));
+    }
+
+    /** Each new copy makes the autoscaler add nodes, until the maximum is reached. */
+    @Test
+    void limitsElasticClusterToItsMaximumSize() {
+        assertThat(takes(1, 1_000)).isFalse();
+        assertThat(ledger.declared("a", elastic("8", "4"))).isTrue();
+        assertThat(takes(2, 4_000)).isTrue();
+        assertThat(takes(1, 5_000)).as("larger than its largest node").isFalse();
+        assertThat(ledger.freeFor("a", OTHER).takesNow(cpu(1), cpu(1))).isFalse();
+
+        ledger.reserve("a", FRONT, STAMP, cpu(5_000));
+        assertThat(takes(3, 1_000)).isTrue();
+        assertThat(takes(4, 1_000)).isFalse();
+        assertThat(ledger.release("a", FRONT)).isTrue();
+        assertThat(takes(2, 4_000)).isTrue();
+    }
+
+    /** The added node exists, but its report includes the new pods only a little later. */
+    @Test
+    void keepsElasticCapacityWhenNodeIsAdded() {
+        ledger.declared("a", elastic("8", "4"));
+        ledger.reserve("a", FRONT, STAMP, cpu(3_000));
+        assertThat(takes(5, 1_000)).isTrue();
+        node("n1", 1, 4_000, 0);
+        assertThat(takes(5, 1_000)).isTrue();
+        assertThat(takes(6, 1_000)).isFalse();
+        shown(2, STAMP, true);
+        node("n1", 3, 4_000, 3_000);
+        assertThat(takes(5, 1_000)).isTrue();
+        assertThat(takes(6, 1_000)).isFalse();
+        assertThat(ledger.freeFor("a", OTHER).takesNow(cpu(1_000), cpu(1_000))).isTrue();
+
+        assertThat(ledger.declared("a", elastic("4", "4"))).isFalse();
+        assertThat(takes(1, 1_000)).isTrue();
+        assertThat(takes(2, 1_000)).isFalse();
+    }
+
+    /** A node is not ready when it joins, nor when it is removed. */
+    @Test
+    void isDownInElasticClusterOnlyWithScheduledPods() {
+        ledger.declared("a", elastic("8", "4"));
+        ledger.node("a", "i", 1, node("n1", true, false, 1_000, 0));
+        shown(2, STAMP, false);
+        assertThat(ledger.isDown("a")).isFalse();
+        ledger.node("a", "i", 3, node("n1", true, true, 1_000, 0));
+        shown(4, STAMP, true);
+        ledger.node("a", "i", 5, node("n1", true, false, 1_000, 0));
+        assertThat(ledger.isDown("a")).isTrue();
+        ledger.component("a", "i", 6, new ComponentReport(FRONT, STAMP, 1, CopyCondition.Gone, true, 0, 0, null, null));
+        assertThat(ledger.isDown("a")).isFalse();
+    }
+}

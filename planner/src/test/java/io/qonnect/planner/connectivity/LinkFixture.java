@@ -1,0 +1,144 @@
+package io.qonnect.planner.connectivity;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.fixture.Bookinfo;
+import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.link.Connectivity;
+import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.Endpoint;
+import io.qonnect.kb.link.Exposure;
+import io.qonnect.kb.link.Links;
+import io.qonnect.kb.link.ServiceEndpoints;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.record.Json;
+import io.qonnect.planner.connectivity.driver.ClusterNetwork;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Clusters, a wish and reported endpoints, from which a test has links planned. */
+public final class LinkFixture implements LinkFacts {
+    private final Map<String, ClusterNetwork> networks = new TreeMap<>();
+    private final Map<String, ServiceEndpoints> endpoints = new TreeMap<>();
+    final List<Guest> guests = new ArrayList<>();
+    /** The wish of generation 0, which a copy runs if its state is followed by {@code /old}. */
+    private @Nullable CallGraph old;
+
+    private CallGraph calls =
+            new CallGraph(new SpecBuilder().components(Bookinfo.unconnected()).build());
+
+    /** Returns a decision with copies such as {@code reviews@b:Serving}. The last copy of a component is its chosen one. */
+    public static Decision decision(String... copies) {
+        ObjectNode decision = Json.mapper().valueToTree(Bookinfo.decision());
+        Map<String, String> chosen = new TreeMap<>();
+        for (String copy : copies) {
+            String[] parts = copy.replace("/old", "").split("[@:]", -1);
+            chosen.put(parts[0], parts[1]);
+            ObjectNode written = decision.withArray("copies").addObject();
+            written.put("component", parts[0]).put("cluster", parts[1]).put("state", parts[2]);
+            written.put("generation", copy.endsWith("/old") ? 0 : 1)
+                    .put("reason", "")
+                    .put("claims", parts.length > 3)
+                    .set("stamp", Json.mapper().valueToTree(new Stamp(5, 1)));
+        }
+        chosen.forEach((component, cluster) -> decision.withArray("choices")
+                .addObject()
+                .put("component", component)
+                .put("cluster", cluster)
+                .putArray("why"));
+        return Json.tryRead(Json.bytes(decision), Decision.class).orElseThrow();
+    }
+
+    /** Returns the endpoints of one pod with the port 9080, on a node with the node port 30080. */
+    public static ServiceEndpoints pod(String address, String node) {
+        return new ServiceEndpoints(
+                List.of(new Endpoint(address, Map.of("http", 9080), "reviews-0", "bookinfo-reviews")),
+                List.of(new Endpoint(node, Map.of("http", 30080))));
+    }
+
+    void cluster(
+            String name, Driver driver, @Nullable String network, @Nullable Exposure expose, @Nullable String gateway) {
+        networks.put(name, new ClusterNetwork(name, gateway, new Connectivity(driver, network, expose, Map.of())));
+    }
+
+    /** Puts the clusters a, b and c into one network. */
+    void flat(Driver driver) {
+        List.of("a", "b", "c").forEach(name -> cluster(name, driver, "flat", null, null));
+    }
+
+    void wish(ComponentSpec... components) {
+        calls = new CallGraph(new SpecBuilder().components(List.of(components)).build());
+    }
+
+    /** Replaces the wish, and keeps the present one for old copies. */
+    void nextWish(ComponentSpec... components) {
+        old = calls;
+        wish(components);
+    }
+
+    void reports(String cluster, String service, ServiceEndpoints reported) {
+        endpoints.put(cluster + "/" + service, reported);
+    }
+
+    Links links(String cluster, String... copies) {
+        return LinkPlanner.plan(decision(copies), cluster, this).orElse(Links.none(Bookinfo.KEY));
+    }
+
+    /** Returns the objects for the Service reviews as {@code kind/name}, in order. */
+    static List<String> names(Links links) {
+        return ofReviews(links)
+                .map(object -> object.path("kind").asText() + "/"
+                        + object.at("/metadata/name").asText())
+                .toList();
+    }
+
+    /** Returns the first object of a kind for the Service reviews. */
+    static JsonNode object(Links links, String kind) {
+        return ofReviews(links)
+                .filter(object -> object.path("kind").asText().equals(kind))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Returns the addresses and ports that the slices of reviews lead to. */
+    static List<String> addresses(Links links) {
+        List<String> addresses = new ArrayList<>();
+        ofReviews(links)
+                .forEach(slice -> slice.path("endpoints")
+                        .forEach(endpoint ->
+                                addresses.add(endpoint.at("/addresses/0").asText() + ":" + slice.at("/ports/0/port"))));
+        return addresses;
+    }
+
+    private static Stream<JsonNode> ofReviews(Links links) {
+        return links.objects().stream()
+                .filter(object ->
+                        object.at("/metadata/labels").path(Links.LINK).asText().equals("reviews"));
+    }
+
+    @Override
+    public CallGraph calls(long generation) {
+        return generation == 0 && old != null ? old : calls;
+    }
+
+    @Override
+    public ClusterNetwork network(String cluster) {
+        return networks.getOrDefault(cluster, ClusterNetwork.unknown(cluster));
+    }
+
+    @Override
+    public ServiceEndpoints endpoints(String cluster, String service) {
+        return endpoints.getOrDefault(cluster + "/" + service, ServiceEndpoints.NONE);
+    }
+
+    @Override
+    public List<Guest> guests() {
+        return guests;
+    }
+}

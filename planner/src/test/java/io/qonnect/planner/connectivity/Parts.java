@@ -1,0 +1,50 @@
+package io.qonnect.planner.connectivity;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ClusterAffinity;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Edge;
+import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.fixture.Bookinfo;
+import io.qonnect.kb.fixture.SpecBuilder;
+import java.util.List;
+
+/** The objects of Bookinfo's components, from which tests put other components together. */
+final class Parts {
+    private Parts() {}
+
+    static ObjectNode service(String name) {
+        return (ObjectNode) Bookinfo.component(name, Tier.fog).manifests().get(1);
+    }
+
+    /** Returns a Deployment whose pods the Service of that name selects. */
+    static ObjectNode pods(String service, String deployment) {
+        ObjectNode pods =
+                (ObjectNode) Bookinfo.component(service, Tier.fog).manifests().get(2);
+        pods.withObject("/metadata").put("name", deployment);
+        return pods;
+    }
+
+    /** Returns a Deployment whose container is started with an argument. */
+    static ObjectNode caller(String argument) {
+        ObjectNode pods = pods("productpage", "productpage");
+        ((ObjectNode) pods.at("/spec/template/spec/containers/0"))
+                .putArray("args")
+                .add(argument);
+        return pods;
+    }
+
+    static ComponentSpec component(String name, JsonNode... manifests) {
+        return component(name, List.of(), manifests);
+    }
+
+    static ComponentSpec component(String name, List<Edge> edges, JsonNode... manifests) {
+        return new ComponentSpec(name, List.of(), 1, Bookinfo.REQUEST, ClusterAffinity.ANY, edges, List.of(manifests));
+    }
+
+    static ApplicationSpec spec(ComponentSpec... components) {
+        return new SpecBuilder().components(List.of(components)).build();
+    }
+}

@@ -1,0 +1,126 @@
+package io.qonnect.planner.dryrun;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.application.WishHash;
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.decision.Choice;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.fixture.Bookinfo;
+import io.qonnect.kb.fixture.PaperTestbed;
+import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.report.Heartbeat;
+import io.qonnect.kb.report.NodeReport;
+import io.qonnect.kb.report.Report;
+import io.qonnect.qos.sheet.ScoreRequest;
+import io.qonnect.qos.sheet.Scorer;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+class DryRunLeadTest {
+    private final List<Decision> log = new ArrayList<>();
+    private final List<ClusterProfile> profiles = new ArrayList<>(PaperTestbed.profiles());
+
+    @Test
+    void showsPlacementOfNewWish() {
+        assertThat(places(ask(Bookinfo.spec().only(Objective.energy), 1)))
+                .containsExactlyInAnyOrder(
+                        "productpage cloud-energy", "details fog-energy", "reviews fog-energy", "ratings edge-energy");
+    }
+
+    @Test
+    void showsMovesOfChangedWish() {
+        Decision first = ask(Bookinfo.spec().only(Objective.energy), 1);
+        log.add(Decision.barrier(new Stamp(first.epoch(), 0), first.term(), "qonnect", Instant.EPOCH, "lead"));
+        log.add(first);
+
+        Decision next = ask(Bookinfo.spec().only(Objective.cost), 2);
+        assertThat(places(next))
+                .containsExactlyInAnyOrder(
+                        "productpage cloud-cost", "details fog-cost", "reviews fog-cost", "ratings edge-cost");
+        assertThat(next.choices()).extracting(Choice::previous).contains("cloud-energy", "edge-energy");
+    }
+
+    @Test
+    void ignoresSilentAndClosedClusters() {
+        profiles.replaceAll(p -> p.cluster().equals("fog-energy") ? silent(p) : p);
+        assertThat(places(ask(Bookinfo.spec().only(Objective.energy), 1)))
+                .contains("details fog-cost", "reviews fog-cost");
+    }
+
+    @Test
+    void showsComponentsThatFitNowhere() {
+        profiles.removeIf(p -> p.tier().name().equals("edge"));
+        assertThat(ask(Bookinfo.spec().only(Objective.energy), 1).pending())
+                .extracting(Pending::component)
+                .containsExactly("ratings");
+    }
+
+    private Decision ask(SpecBuilder spec, long generation) {
+        DryRunLead rehearsal = new DryRunLead("qonnect", Instant.EPOCH);
+        for (int i = 0; i < log.size(); i++) {
+            rehearsal.decision(i, log.get(i));
+        }
+        Set<String> known = new TreeSet<>();
+        for (ClusterProfile profile : profiles) {
+            known.add(profile.cluster());
+            rehearsal.profile(profile);
+            node(profile).forEach(report -> rehearsal.report(profile.cluster(), report));
+        }
+        for (ClusterRegistration registration : PaperTestbed.registrations()) {
+            if (known.contains(registration.name())) {
+                rehearsal.registration(registration);
+            }
+        }
+        var wanted = spec.build();
+        Map<String, Set<String>> present = new HashMap<>();
+        return rehearsal
+                .decide(
+                        new Wish(Bookinfo.KEY, generation, WishHash.of(wanted), false, wanted),
+                        full -> Scorer.score(
+                                new ScoreRequest(Bookinfo.KEY, generation, wanted, profiles, 0, present, Map.of())))
+                .orElseThrow();
+    }
+
+    private static List<Report> node(ClusterProfile profile) {
+        Resources node = profile.capacity().allocatable();
+        return List.of(
+                Report.of("a", 1, new NodeReport("n", true, true, true, node, Resources.ZERO, Map.of(), Map.of())),
+                Report.of("a", 2, new Heartbeat(250, true, false, null)));
+    }
+
+    private static ClusterProfile silent(ClusterProfile p) {
+        return new ClusterProfile(
+                p.cluster(),
+                true,
+                p.tier(),
+                p.region(),
+                null,
+                p.labels(),
+                false,
+                false,
+                "silent for 60 s",
+                p.facts(),
+                p.capacity(),
+                p.incarnation(),
+                p.sequence());
+    }
+
+    private static List<String> places(Decision decision) {
+        return decision.choices().stream()
+                .map(c -> c.component() + " " + c.cluster())
+                .toList();
+    }
+}

@@ -1,0 +1,138 @@
+package io.qonnect.planner.lead;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.kb.application.Algorithm;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.fixture.Bookinfo;
+import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.kb.score.ScoreSheet;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** More wishes at once than the log accepts. */
+class BurstTest {
+    private static final int APPLICATIONS = 600;
+    private static final int AT_ONCE = 256;
+
+    private final LeadFixture stage = new LeadFixture();
+
+    @Test
+    void decidesAllWishesAtSpeedOfLog() {
+        stage.cluster("a");
+        for (int i = 0; i < APPLICATIONS; i++) {
+            AppKey key = AppKey.parse("shop-" + i);
+            stage.give(new Input.WishRead(0, ShopWishes.one().wish(key, 1)));
+            stage.give(new Input.SheetRead(sheet(key, "a")));
+        }
+        List<Decision> appended = new ArrayList<>(drain());
+        assertThat(appended).hasSize(AT_ONCE);
+        assertThat(drain()).isEmpty();
+
+        for (int i = 0; i < appended.size(); i++) {
+            stage.core.handle(now(), new Input.AppendAcked(appended.get(i).stamp(), i + 1L));
+            List<Decision> next = drain();
+            assertThat(next).hasSizeLessThanOrEqualTo(1);
+            appended.addAll(next);
+        }
+        assertThat(appended)
+                .extracting(Decision::application)
+                .doesNotHaveDuplicates()
+                .hasSize(APPLICATIONS);
+    }
+
+    /** All applications wait to leave a cluster when the only other one becomes too full for them. */
+    @Test
+    void plansAllWaitingMovesDespiteSlowLog() {
+        stage.cluster("a", new Resources(100_000, 1L << 40, 0, 1_000));
+        Resources small = new Resources(500, 1L << 40, 0, 1_000);
+        stage.cluster("b", small);
+        stage.wish(SpecBuilder.deleted(LeadFixture.APP, 1));
+        for (int i = 0; i < APPLICATIONS; i++) {
+            AppKey key = AppKey.parse("shop-" + i);
+            stage.give(new Input.WishRead(0, ShopWishes.one().wish(key, 1)));
+            stage.give(new Input.SheetRead(sheet(key, "a", "b")));
+        }
+        stage.drain();
+        newest().forEach(this::available);
+        stage.declare("a", ClusterRegistration::asDraining);
+        List<Decision> moving =
+                newest().stream().filter(d -> d.copies().size() == 2).toList();
+        assertThat(moving).hasSize(5);
+        moving.forEach(this::available);
+        stage.node("b", small, Bookinfo.REQUEST.times(moving.size()));
+        stage.pass(stage.steadyFor());
+        stage.pass(stage.drainGrace().minusMillis(200));
+
+        Arrival later = new Arrival(stage.nanos() + 200_000_000L, Instant.EPOCH);
+        List<Decision> appended = new ArrayList<>(drain(later));
+        assertThat(appended).hasSize(AT_ONCE);
+
+        for (int i = 0; i < appended.size(); i++) {
+            stage.core.handle(later, new Input.AppendAcked(appended.get(i).stamp(), i));
+            appended.addAll(drain(later));
+        }
+        assertThat(appended.stream().filter(d -> !d.pending().isEmpty()))
+                .extracting(Decision::application)
+                .doesNotHaveDuplicates()
+                .hasSize(APPLICATIONS - moving.size());
+    }
+
+    /** Returns the newest decision of every application. */
+    private Collection<Decision> newest() {
+        Map<AppKey, Decision> newest = new LinkedHashMap<>();
+        for (Decision decision : stage.log) {
+            AppKey key = decision.application();
+            if (key != null) {
+                newest.put(key, decision);
+            }
+        }
+        return newest.values();
+    }
+
+    private void available(Decision decision) {
+        AppKey key = decision.application();
+        if (key != null) {
+            decision.copies().stream()
+                    .filter(c -> c.state() == CopyState.Preparing)
+                    .forEach(
+                            c -> stage.saysAt(key.component("front"), c.cluster(), c.stamp(), CopyCondition.Available));
+        }
+    }
+
+    private static ScoreSheet sheet(AppKey key, String... clusters) {
+        List<Candidate> candidates = Arrays.stream(clusters)
+                .map(cluster -> new Candidate(cluster, 0.9, 0, List.of()))
+                .toList();
+        ComponentScores scores = new ComponentScores("front", candidates, candidates.size(), Map.of(), List.of());
+        return new ScoreSheet(key, 1, 1, Algorithm.Borda, false, List.of(scores));
+    }
+
+    private List<Decision> drain() {
+        return drain(now());
+    }
+
+    private List<Decision> drain(Arrival arrival) {
+        return stage.core.handle(arrival, new Input.Drained()).stream()
+                .filter(Effect.Append.class::isInstance)
+                .map(effect -> ((Effect.Append) effect).decision())
+                .toList();
+    }
+
+    private static Arrival now() {
+        return new Arrival(1_100_000_000L, Instant.EPOCH);
+    }
+}

@@ -1,0 +1,70 @@
+package io.qonnect.planner.lead;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.report.Heartbeat;
+import io.qonnect.kb.report.Report;
+import io.qonnect.planner.liveness.Liveness;
+import io.qonnect.planner.liveness.LivenessTimes;
+import org.junit.jupiter.api.Test;
+
+class ClusterStoreTest {
+    private static final ComponentKey WEB = ComponentKey.parse("shop/shop/web");
+
+    private final ClusterStore book =
+            new ClusterStore(new Liveness(new LivenessTimes(1, 2, 3, 0.5)), new MoveLimiter(5));
+
+    @Test
+    void dropsOnlyReportsOfGoneCopies() {
+        says(1, CopyCondition.Available);
+        book.forget("fog-1", WEB);
+        assertThat(book.reported("fog-1", WEB)).isNotNull();
+
+        says(2, CopyCondition.Gone);
+        book.forget("fog-1", WEB);
+        assertThat(book.reported("fog-1", WEB)).isNull();
+        assertThat(book.observed("fog-1", WEB)).isNull();
+    }
+
+    /**
+     * Another leader declared the cluster Lost. This replica learns that before it has read all earlier reports of the
+     * cluster.
+     */
+    @Test
+    void ignoresHeartbeatsFromBeforeLoss() {
+        says(1, CopyCondition.Available);
+        book.at(10);
+        book.lostElsewhere("fog-1");
+        beats(2, 4);
+        assertThat(isPresent()).isFalse();
+
+        book.readTo("fog-1", 9);
+        beats(5, 7);
+        assertThat(isPresent()).isFalse();
+
+        book.readTo("fog-1", 10);
+        beats(8, 10);
+        assertThat(isPresent()).isTrue();
+    }
+
+    private boolean isPresent() {
+        return requireNonNull(book.observed("fog-1", WEB)).present();
+    }
+
+    private void beats(long first, long last) {
+        for (long sequence = first; sequence <= last; sequence++) {
+            Heartbeat heartbeat = new Heartbeat(1_000, true, false);
+            book.report(new Input.ReportRead("fog-1", Report.of("inc", sequence, heartbeat)));
+        }
+    }
+
+    private void says(long sequence, CopyCondition condition) {
+        ComponentReport report = new ComponentReport(WEB, new Stamp(1, sequence), 1, condition, true, 1, 1, null, null);
+        book.report(new Input.ReportRead("fog-1", Report.of("inc", sequence, report)));
+    }
+}

@@ -1,0 +1,54 @@
+package io.qonnect.planner.lead;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.kb.event.Event;
+import io.qonnect.kb.report.CopyCondition;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class CopyEventsTest {
+    private final LeadFixture stage = new LeadFixture();
+
+    @BeforeEach
+    void startsOnA() {
+        stage.cluster("a");
+        stage.wish(ShopWishes.wish(ShopWishes.one(), 1));
+        stage.sheet("front a=0.9");
+    }
+
+    private void crashes(int seconds) {
+        stage.says(
+                "front",
+                "a",
+                CopyCondition.Progressing,
+                "CrashLoopBackOff",
+                "container main ended with exit code 3 after " + seconds + " s");
+    }
+
+    private List<String> troubles() {
+        return stage.events.stream()
+                .filter(e -> e.reason().equals("CopyTrouble"))
+                .map(Event::message)
+                .toList();
+    }
+
+    @Test
+    void reportsProblemImmediately() {
+        crashes(2);
+        assertThat(troubles()).containsExactly("front in a: container main ended with exit code 3 after 2 s");
+    }
+
+    @Test
+    void reportsSameProblemOnce() {
+        crashes(2);
+        stage.says("front", "a", CopyCondition.Progressing);
+        crashes(4);
+        assertThat(troubles()).hasSize(1);
+
+        stage.says("front", "a", CopyCondition.Available);
+        crashes(2);
+        assertThat(troubles()).hasSize(2);
+    }
+}

@@ -1,0 +1,407 @@
+package io.qonnect.planner.lead;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.command.Command;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Schedules;
+import io.qonnect.kb.fixture.Bookinfo;
+import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.report.Work;
+import io.qonnect.planner.output.OutgoingRecord;
+import io.qonnect.planner.output.OutputReconciler;
+import io.qonnect.planner.render.CommandRenderer;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A component with a CronJob moves from a to b. */
+class CronJobMoveTest {
+    private static final Instant CREATED = Instant.parse("2026-01-01T10:00:30Z");
+    private static final Instant LAST_RUN = Instant.parse("2026-01-01T10:05:00Z");
+    private static final Work.Run RUN = new Work.Run("bill-29454365", "bill", null, false);
+
+    private LeadFixture stage = new LeadFixture();
+
+    private void begin(String policy) {
+        stage.cluster("a");
+        stage.cluster("b");
+        stage.wish(JobWishes.wish(1, JobWishes.cronJob("bill", policy)));
+        stage.sheet("front a=0.9 b=0.5");
+        assertThat(active()).containsExactly("a");
+        reports("a", LAST_RUN);
+        stage.wish(JobWishes.wish(2, JobWishes.cronJob("bill", policy)));
+        stage.sheet("front b=0.9 a=0.1");
+    }
+
+    /** Reports a copy whose CronJob is as its command says. */
+    private void reports(String cluster, @Nullable Instant lastRun, Work.Run... runs) {
+        Copy copy = stage.the("front", cluster);
+        boolean suspended = copy.suspended().contains("bill") || !copy.state().runs();
+        JobWishes.reports(
+                stage,
+                cluster,
+                new Work(List.of(new Work.Schedule("bill", suspended, lastRun, CREATED)), List.of(runs)));
+    }
+
+    private void passGrace() {
+        stage.pass(stage.drainGrace().plus(stage.steadyFor()).plusMillis(300));
+    }
+
+    private void suspendInA(String policy) {
+        begin(policy);
+        reports("b", null);
+        passGrace();
+        assertThat(stage.states()).containsExactly("front@a:Draining", "front@b:Serving");
+        assertThat(active()).isEmpty();
+    }
+
+    private List<String> active() {
+        return stage.decision().copies().stream()
+                .filter(c -> c.state().runs() && c.suspended().isEmpty())
+                .map(Copy::cluster)
+                .toList();
+    }
+
+    private Map<String, Instant> lastRuns(String cluster) {
+        return Objects.requireNonNull(stage.the("front", cluster).schedules()).lastRuns();
+    }
+
+    @Test
+    void continuesAfterTheLastRunOfTheOldCopy() {
+        suspendInA("Allow");
+
+        reports("a", LAST_RUN);
+        assertThat(active()).containsExactly("b");
+        assertThat(lastRuns("b")).containsExactly(Map.entry("bill", LAST_RUN));
+
+        reports("b", LAST_RUN);
+        passGrace();
+        assertThat(stage.states()).containsExactly("front@a:Retired", "front@b:Serving");
+        assertThat(stage.log)
+                .allMatch(d ->
+                        d.copies().stream().filter(c -> c.suspended().isEmpty()).count() <= 1);
+    }
+
+    @Test
+    void continuesFromTheCreationOfACronJobThatNeverRan() {
+        suspendInA("Allow");
+        reports("a", null);
+        assertThat(lastRuns("b")).containsExactly(Map.entry("bill", CREATED));
+    }
+
+    @Test
+    void startsNoRunInACopyThatNeverBecomesAvailable() {
+        begin("Allow");
+        stage.says("front", "b", CopyCondition.Progressing);
+        assertThat(active()).containsExactly("a");
+
+        stage.says("front", "b", CopyCondition.Failed);
+        assertThat(stage.state("front", "b")).isEqualTo(CopyState.Retired);
+        assertThat(stage.log)
+                .noneMatch(d -> d.copiesOf("front").stream()
+                        .anyMatch(c -> c.cluster().equals("a") && !c.suspended().isEmpty()));
+    }
+
+    @Test
+    void waitsUntilTheSuspensionIsCertain() {
+        suspendInA("Allow");
+        JobWishes.reports(
+                stage, "a", new Work(List.of(new Work.Schedule("bill", false, LAST_RUN, CREATED)), List.of()));
+        passGrace();
+        assertThat(active()).isEmpty();
+        assertThat(stage.state("front", "a")).isEqualTo(CopyState.Draining);
+    }
+
+    @Test
+    void letsARunEndWhileTheNextOnesStartInTheNewCopy() {
+        suspendInA("Allow");
+        reports("a", LAST_RUN, RUN);
+        assertThat(active()).containsExactly("b");
+        reports("b", LAST_RUN.plusSeconds(60));
+        stage.pass(stage.startDeadline().multipliedBy(2));
+        assertThat(stage.state("front", "a")).isEqualTo(CopyState.Draining);
+
+        reports("a", LAST_RUN);
+        assertThat(stage.state("front", "a")).isEqualTo(CopyState.Retired);
+    }
+
+    @Test
+    void forbidsARunBesideOneInTheOldCopy() {
+        suspendInA("Forbid");
+        reports("a", LAST_RUN, RUN);
+        passGrace();
+        assertThat(active()).isEmpty();
+
+        reports("a", LAST_RUN);
+        assertThat(active()).containsExactly("b");
+    }
+
+    @Test
+    void replacesARunByTheNextOneInTheNewCopy() {
+        suspendInA("Replace");
+        reports("a", LAST_RUN, RUN);
+        reports("b", LAST_RUN);
+        passGrace();
+        assertThat(stage.state("front", "a")).isEqualTo(CopyState.Draining);
+
+        reports("b", LAST_RUN.plusSeconds(60));
+        assertThat(stage.state("front", "a")).isEqualTo(CopyState.Retired);
+    }
+
+    @Test
+    void passesEachCronJobOnByItself() {
+        stage.cluster("a");
+        stage.cluster("b");
+        stage.wish(JobWishes.wish(1, JobWishes.cronJob("bill", "Forbid"), JobWishes.cronJob("poll", "Forbid")));
+        stage.sheet("front a=0.9 b=0.5");
+        reports("a", LAST_RUN, RUN);
+        stage.declare("a", ClusterRegistration::asDraining);
+        reports("b", null);
+        passGrace();
+
+        JobWishes.reports(
+                stage,
+                "a",
+                new Work(
+                        List.of(
+                                new Work.Schedule("bill", true, LAST_RUN, CREATED),
+                                new Work.Schedule("poll", true, LAST_RUN, CREATED)),
+                        List.of(RUN)));
+
+        assertThat(stage.the("front", "b").suspended()).containsExactly("bill");
+    }
+
+    @Test
+    void waitsForARunThatCannotStartOnlyUntilTheStartDeadline() {
+        suspendInA("Forbid");
+        reports("a", LAST_RUN, new Work.Run(RUN.name(), "bill", null, true));
+        assertThat(active()).isEmpty();
+
+        stage.pass(stage.startDeadline());
+        assertThat(active()).containsExactly("b");
+    }
+
+    @Test
+    void endsARunWhenTheDrainIsForced() {
+        suspendInA("Forbid");
+        reports("a", LAST_RUN, RUN);
+        stage.declare("a", ClusterRegistration::asForced);
+        assertThat(active()).containsExactly("b");
+
+        reports("b", LAST_RUN);
+        passGrace();
+        assertThat(stage.state("front", "a")).isEqualTo(CopyState.Retired);
+    }
+
+    @Test
+    void returnsToTheOldCopyWithTheLastRunOfTheNewOne() {
+        suspendInA("Allow");
+        reports("a", LAST_RUN, RUN);
+        reports("b", LAST_RUN.plusSeconds(60));
+
+        stage.says("front", "b", CopyCondition.Failed);
+        assertThat(stage.states()).containsExactly("front@a:Serving", "front@b:Retired");
+        assertThat(active()).isEmpty();
+
+        reports("b", LAST_RUN.plusSeconds(120));
+        assertThat(active()).containsExactly("a");
+        assertThat(lastRuns("a")).containsExactly(Map.entry("bill", LAST_RUN.plusSeconds(120)));
+    }
+
+    @Test
+    void isFinishedByAnotherLead() {
+        suspendInA("Forbid");
+        reports("a", LAST_RUN, RUN);
+
+        stage = new LeadFixture(stage);
+        passGrace();
+        assertThat(active()).isEmpty();
+        reports("a", LAST_RUN);
+        assertThat(active()).containsExactly("b");
+        assertThat(lastRuns("b")).containsExactly(Map.entry("bill", LAST_RUN));
+    }
+
+    @Test
+    void trustsAnOlderAgentThatHasAppliedTheSuspension() {
+        suspendInA("Forbid");
+        stage.says("front", "a", CopyCondition.Available);
+        assertThat(active()).containsExactly("b");
+        assertThat(lastRuns("b")).isEmpty();
+    }
+
+    @Test
+    void doesNotWaitForAClusterThatIsLostInMidMove() {
+        suspendInA("Forbid");
+        stage.silence("a");
+        stage.pass(stage.lostAfter());
+        assertThat(stage.the("front", "b").suspended()).isEmpty();
+    }
+
+    @Test
+    void failsOverWithoutWaiting() {
+        stage.cluster("a");
+        stage.cluster("b");
+        stage.wish(JobWishes.wish(1, JobWishes.cronJob("bill", "Forbid")));
+        stage.sheet("front a=0.9 b=0.5");
+        reports("a", LAST_RUN, RUN);
+
+        stage.silence("a");
+        stage.pass(stage.lostAfter());
+
+        assertThat(stage.states()).containsExactly("front@a:Stranded", "front@b:Preparing");
+        assertThat(stage.the("front", "b").schedules()).isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void passesToAnotherComponentInAnotherCluster(boolean frontStays) {
+        stage.cluster("a");
+        stage.cluster("b");
+        JsonNode bill = JobWishes.cronJob("bill", "Forbid");
+        stage.wish(JobWishes.wish(1, bill));
+        stage.sheet("front a=0.9 b=0.5");
+        reports("a", LAST_RUN, RUN);
+        SpecBuilder split = new SpecBuilder()
+                .component(Bookinfo.component("back", Tier.edge).withManifests(List.of(bill)));
+        stage.wish(ShopWishes.wish(
+                (frontStays ? split.component(Bookinfo.component("front", Tier.edge)) : split).only(Objective.energy),
+                2));
+        stage.sheet("back b=0.9 a=NotInAffinity", "front a=0.9");
+        assertThat(active()).isEmpty();
+        assertThat(stage.the("front", "a").generation()).isEqualTo(1);
+
+        reports("a", LAST_RUN, RUN);
+        reports("a", LAST_RUN, RUN);
+        JobWishes.reports(
+                stage, "back", "b", new Work(List.of(new Work.Schedule("bill", true, null, CREATED)), List.of()));
+        passGrace();
+        assertThat(active()).isEmpty();
+        assertThat(stage.the("front", "a").generation()).isEqualTo(frontStays ? 2 : 1);
+        assertThat(stage.state("front", "a")).isEqualTo(CopyState.Serving);
+        assertThat(stage.decision().objectsOf("front", "a").all()).contains("CronJob/bill");
+
+        reports("a", LAST_RUN);
+        assertThat(active()).containsExactly("b");
+        assertThat(Objects.requireNonNull(stage.the("back", "b").schedules()).lastRuns())
+                .containsExactly(Map.entry("bill", LAST_RUN));
+    }
+
+    /** The report of a copy names the last run only for as long as the copy has the CronJob. */
+    @Test
+    void staysWithItsFormerComponentUntilItContinuesInTheNewOne() {
+        stage.cluster("a");
+        stage.cluster("b");
+        JsonNode bill = JobWishes.cronJob("bill", "Allow");
+        stage.wish(JobWishes.wish(1, bill));
+        stage.sheet("front a=0.9 b=0.5");
+        reports("a", LAST_RUN);
+        stage.wish(ShopWishes.wish(
+                ShopWishes.one().component(Bookinfo.component("back", Tier.edge).withManifests(List.of(bill))), 2));
+        stage.sheet("back b=0.9 a=NotInAffinity", "front a=0.9");
+        reports("a", LAST_RUN);
+        JobWishes.reports(
+                stage, "back", "b", new Work(List.of(new Work.Schedule("bill", true, null, CREATED)), List.of()));
+        passGrace();
+
+        assertThat(stage.the("back", "b").suspended()).containsExactly("bill");
+        assertThat(stage.decision().objectsOf("front", "a").all()).contains("CronJob/bill");
+    }
+
+    @Test
+    void doesNotWaitForACopyThatHasHandedAllItsObjectsOver() {
+        stage.cluster("a");
+        stage.cluster("b");
+        ComponentSpec front = Bookinfo.component("front", Tier.edge);
+        stage.wish(ShopWishes.wish(ShopWishes.one(), 1));
+        stage.sheet("front a=0.9 b=0.5");
+        stage.says("front", "a", CopyCondition.Available);
+        stage.wish(ShopWishes.wish(
+                new SpecBuilder()
+                        .component(front.withManifests(List.of(JobWishes.cronJob("bill", "Allow"))))
+                        .component(Bookinfo.component("back", Tier.edge).withManifests(front.manifests()))
+                        .only(Objective.energy),
+                2));
+        stage.sheet("back a=0.9", "front b=0.9 a=NotInAffinity");
+        stage.says("back", "a", CopyCondition.Available);
+        stage.says("front", "b", CopyCondition.Progressing);
+
+        assertThat(stage.decision().objectsOf("front", "a").all()).isEmpty();
+        assertThat(stage.the("front", "b").suspended()).isEmpty();
+    }
+
+    @Test
+    void doesNotWaitForACopyThatNeverHadTheCronJob() {
+        stage.cluster("a");
+        stage.cluster("b");
+        stage.wish(ShopWishes.wish(ShopWishes.one(), 1));
+        stage.sheet("front a=0.9 b=0.5");
+        stage.says("front", "a", CopyCondition.Available);
+
+        stage.wish(JobWishes.wish(2, JobWishes.cronJob("bill", "Forbid")));
+        stage.sheet("front b=0.9 a=0.1");
+
+        assertThat(stage.states()).containsExactly("front@a:Serving", "front@b:Preparing");
+        assertThat(stage.decision().copies()).allMatch(copy -> copy.schedules() == null);
+    }
+
+    /** The wish of the old copy is superseded, and a new lead never reads it. */
+    @Test
+    void suspendsTheLastCommandOfASupersededWish() throws UnreadableRecord {
+        suspendInA("Allow");
+        ComponentKey front = LeadFixture.APP.component("front");
+        Copy first = Objects.requireNonNull(stage.log.get(1).copy("front", "a"));
+        ComponentSpec old = JobWishes.wish(1, JobWishes.cronJob("bill", "Replace"))
+                .wanted()
+                .orElseThrow()
+                .components()
+                .get(0);
+        OutputReconciler output = new OutputReconciler();
+        output.commandTail("a", front, Json.bytes(CommandRenderer.run(LeadFixture.APP, first, old, false)));
+        output.wish(JobWishes.wish(2, JobWishes.cronJob("bill", "Allow")));
+        output.decision(stage.decision(), null);
+
+        OutgoingRecord sent = output.next(10).stream()
+                .filter(record -> "a".equals(record.cluster()))
+                .findFirst()
+                .orElseThrow();
+
+        Command command = Json.read(Objects.requireNonNull(sent.value()), Command.class);
+        assertThat(command.stamp()).isEqualTo(stage.the("front", "a").stamp());
+        assertThat(command.generation()).isEqualTo(1);
+        assertThat(command.objects().get(0).at("/spec/suspend").asBoolean()).isTrue();
+        assertThat(command.objects().get(0).at("/spec/concurrencyPolicy").asText())
+                .isEqualTo("Replace");
+    }
+
+    @Test
+    void leavesACronJobThatItsUserSuspended() {
+        ObjectNode paused = JobWishes.cronJob("bill", "Allow").deepCopy();
+        paused.withObject("/spec").put("suspend", true);
+        ComponentSpec front =
+                JobWishes.wish(1, paused).wanted().orElseThrow().components().get(0);
+        Copy resumed = Copy.builder("front", "b", CopyState.Serving, new Stamp(5, 9))
+                .schedules(new Schedules(List.of(), Map.of("bill", LAST_RUN), null))
+                .build();
+
+        assertThat(CommandRenderer.run(LeadFixture.APP, resumed, front, false).objects())
+                .containsExactly(paused);
+    }
+}

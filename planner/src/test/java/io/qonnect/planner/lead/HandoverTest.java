@@ -1,0 +1,219 @@
+package io.qonnect.planner.lead;
+
+import static io.qonnect.kb.fixture.ShopObjects.claim;
+import static io.qonnect.kb.fixture.ShopObjects.component;
+import static io.qonnect.kb.fixture.ShopObjects.deployment;
+import static io.qonnect.kb.fixture.ShopObjects.service;
+import static io.qonnect.kb.fixture.ShopObjects.spec;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.kb.application.ClusterAffinity;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.application.WishHash;
+import io.qonnect.kb.command.Command;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Kept;
+import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.planner.render.CopyCommands;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A new version lists objects under other components. The lead keeps them running where they are. */
+class HandoverTest {
+    private final LeadFixture lead = new LeadFixture();
+    private long generation;
+
+    @BeforeEach
+    void joinClusters() {
+        lead.cluster("a");
+        lead.cluster("b");
+    }
+
+    @Test
+    void startsARenamedComponentWhereItsObjectsAre() {
+        serve(spec(component("old", service("web"), deployment("web"))), "old a=0.9 b=0.5");
+
+        publish(spec(component("web", service("web"), deployment("web"))), "web a=0.9 b=0.5");
+        assertThat(lead.states()).containsExactly("old@a:Serving", "web@a:Serving");
+
+        lead.says("web", "a", CopyCondition.Available);
+        assertThat(lead.states()).containsExactly("old@a:Retired", "web@a:Serving");
+    }
+
+    @Test
+    void keepsARenamedComponentWithItsData() {
+        serve(spec(component("old", claim("data"), deployment("db"))), "old a=0.9 b=0.5");
+
+        serve(spec(component("db", claim("data"), deployment("db"))), "db b=0.9 a=TierMismatch");
+
+        assertThat(lead.states()).containsExactly("db@a:Serving");
+        assertThat(lead.decision().homes()).isEqualTo(Map.of("db", "a"));
+    }
+
+    @Test
+    void holdsAnObjectUntilItsNewComponentServesElsewhere() {
+        serve(spec(component("shop", deployment("db"), deployment("web"))), "shop a=0.9 b=0.5");
+
+        publish(
+                spec(component("shop", deployment("db")), component("web", deployment("web"))),
+                "shop a=0.9 b=0.5",
+                "web b=0.9 a=TierMismatch");
+        lead.says("shop", "a", CopyCondition.Available);
+        lead.says("web", "b", CopyCondition.Available);
+        Stamp holding = lead.the("shop", "a").stamp();
+        assertThat(lead.decision().objectsOf("shop", "a").held()).containsExactly("Deployment/web");
+
+        lead.pass(lead.steadyFor().plus(lead.drainGrace()));
+        assertThat(lead.decision().objectsOf("shop", "a").held()).isEmpty();
+        assertThat(lead.the("shop", "a").stamp().isAbove(holding)).isTrue();
+    }
+
+    @Test
+    void keepsAFailedCopyThatHasTheOnlyInstanceOfWhatItTookOver() {
+        serve(
+                spec(component("shop", deployment("db")), component("old", deployment("web"))),
+                "shop a=0.9",
+                "old b=0.9");
+        publish(spec(component("shop", deployment("db"), deployment("web"))), "shop b=0.9 a=TierMismatch");
+        lead.says("shop", "b", CopyCondition.Available);
+        lead.says("old", "b", CopyCondition.Gone);
+
+        lead.says("shop", "b", CopyCondition.Failed);
+
+        assertThat(lead.state("shop", "b").runs()).isTrue();
+    }
+
+    @Test
+    void strandsAStartingCopyThatTookObjectsOverWhenItsClusterIsLost() {
+        serve(
+                spec(component("shop", deployment("db")), component("old", deployment("web"))),
+                "shop a=0.9",
+                "old b=0.9");
+        publish(spec(component("shop", deployment("db"), deployment("web"))), "shop b=0.9 a=TierMismatch");
+        lead.says("shop", "b", CopyCondition.Available);
+        lead.says("old", "b", CopyCondition.Gone);
+
+        lead.hush("b");
+        lead.pass(lead.lostAfter().multipliedBy(3));
+
+        assertThat(lead.states()).containsExactly("shop@a:Serving", "shop@b:Stranded");
+    }
+
+    @Test
+    void keepsALostCopyThatHasMoreThanTheOlderOneThatServes() {
+        serve(spec(component("shop", deployment("db"))), "shop a=0.9 b=0.5");
+        publish(spec(component("shop", deployment("db"), deployment("web"))), "shop b=0.9 a=TierMismatch");
+        lead.lasts("shop", "b");
+
+        lead.hush("b");
+        lead.pass(lead.lostAfter().multipliedBy(3));
+
+        assertThat(lead.states()).containsExactly("shop@a:Serving", "shop@b:Stranded");
+    }
+
+    @Test
+    void changesNothingWhenAComponentWouldHaveDataInTwoClusters() {
+        serve(spec(component("one", claim("x")), component("two", claim("y"))), "one a=0.9", "two b=0.9");
+
+        serve(spec(component("both", claim("x"), claim("y"))), "both a=0.9 b=0.5");
+
+        assertThat(lead.states()).containsExactly("one@a:Serving", "two@b:Serving");
+        assertThat(lead.decision().pending())
+                .singleElement()
+                .satisfies(pending ->
+                        assertThat(pending.message()).startsWith("the claims of both have their data in a and in b"));
+    }
+
+    @Test
+    void leavesDataBehindWhenItsNewComponentExcludesTheCluster() {
+        serve(spec(component("old", claim("data"))), "old a=0.9 b=0.5");
+        ClusterAffinity notA = new ClusterAffinity(List.of(), Map.of(), List.of("a"));
+
+        publish(spec(component("db", notA, List.of(claim("data")))), "db b=0.9 a=NotInAffinity");
+        lead.lasts("db", "b");
+        lead.pass(lead.drainGrace());
+        assertThat(lead.state("old", "a")).isEqualTo(CopyState.Retired);
+        assertThat(lead.the("old", "a").forGood()).isFalse();
+
+        lead.leaves("old", "a", "data");
+        assertThat(lead.states()).containsExactly("db@b:Serving");
+        assertThat(lead.decision().kept()).containsExactly(new Kept("old", "a", "data"));
+    }
+
+    @Test
+    void waitsForTheLostClusterOfHandedData() {
+        serve(spec(component("old", claim("data"))), "old a=0.9 b=0.5");
+        lead.silence("a");
+        lead.pass(lead.lostAfter());
+
+        publish(spec(component("db", claim("data"))), "db b=0.9 a=NotReady");
+        assertThat(lead.states()).containsExactly("old@a:Stranded");
+
+        lead.heal("a");
+        lead.sheet("db b=0.9 a=0.5");
+        lead.settle();
+        assertThat(lead.states()).containsExactly("db@a:Serving");
+    }
+
+    @Test
+    void remembersDataThatIsHandedBackWhileItsClusterIsLost() {
+        serve(spec(component("old", claim("data"))), "old a=0.9 b=0.5");
+        lead.silence("a");
+        lead.pass(lead.lostAfter());
+
+        publish(spec(component("db", claim("data"))), "db b=0.9 a=NotReady");
+        publish(spec(component("old", claim("data"))), "old b=0.9 a=NotReady");
+
+        assertThat(lead.states()).containsExactly("old@a:Stranded");
+    }
+
+    @Test
+    void stopsAnExclusiveWorkloadBeforeItsNewComponentStartsItElsewhere() {
+        lead.watch(8_000, "a", "b");
+        serve(spec(component("old", deployment("db"))).exclusive(), "old a=0.9 b=0.5");
+
+        publish(spec(component("db", deployment("db"))).exclusive(), "db b=0.9 a=TierMismatch");
+        assertThat(lead.states()).containsExactly("old@a:Retired");
+
+        lead.says("old", "a", CopyCondition.Gone);
+        assertThat(lead.states()).containsExactly("db@b:Preparing");
+    }
+
+    @Test
+    void keepsTheDonorWhileAnOlderAgentTakesNothingOver() {
+        serve(spec(component("old", claim("data"))), "old a=0.9 b=0.5");
+
+        publish(spec(component("db", claim("data"))), "db a=0.9 b=0.5");
+        lead.says("db", "a", CopyCondition.Progressing, "AlreadyExists", "the claim is of old");
+
+        assertThat(lead.state("old", "a")).isEqualTo(CopyState.Serving);
+    }
+
+    @Test
+    void releasesTheCopiesOfAnOrphanedApplication() {
+        serve(spec(component("db", claim("data"))), "db a=0.9 b=0.5");
+
+        lead.wish(new Wish(LeadFixture.APP, ++generation, WishHash.DELETED, true, null, true));
+        lead.drain();
+
+        Command command = CopyCommands.retire(
+                LeadFixture.APP, lead.the("db", "a"), lead.decision().objectsOf("db", "a"));
+        assertThat(command.action()).isEqualTo(Command.Action.Release);
+        lead.says("db", "a", CopyCondition.Gone);
+        assertThat(lead.decision().isLast()).isTrue();
+    }
+
+    private void serve(SpecBuilder spec, String... sheet) {
+        publish(spec, sheet);
+        lead.settle();
+    }
+
+    private void publish(SpecBuilder spec, String... sheet) {
+        lead.wish(ShopWishes.wish(spec, ++generation));
+        lead.sheet(sheet);
+    }
+}

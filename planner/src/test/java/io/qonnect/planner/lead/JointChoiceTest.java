@@ -1,0 +1,491 @@
+package io.qonnect.planner.lead;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.qonnect.kb.application.Algorithm;
+import io.qonnect.kb.application.ClusterAffinity;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Edge;
+import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.application.WhenUnknown;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.decision.Choice;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.fixture.Bookinfo;
+import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.link.Connectivity;
+import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.Exposure;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.kb.score.Rescore;
+import io.qonnect.kb.score.ScoreSheet;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Applications whose components are placed in one choice, by the distances between them. */
+class JointChoiceTest {
+    private static final Edge.Limit REQUIRED = new Edge.Limit(20, "20 ms", false);
+    private static final Edge.Limit PREFERRED = new Edge.Limit(20, "20 ms", true);
+
+    /** Each is best in another cluster, and both are nearly as good in c. */
+    private static final String[] APART = {"front a=1 c=0.9 b=0.1", "back b=1 c=0.9 a=0.1"};
+
+    private static final String[] ONLY_APART = {"front a=1", "back b=1"};
+
+    private LeadFixture stage = new LeadFixture();
+
+    @BeforeEach
+    void clusters() {
+        List.of("a", "b", "c", "d").forEach(stage::cluster);
+    }
+
+    @Test
+    void placesTogetherWhereNeitherIsBestAndSaysWhy() {
+        declare("a", Map.of("b", "50 ms", "c", "30 ms"));
+        start(limited(REQUIRED), APART);
+
+        assertThat(places()).containsExactly("back@c", "front@c");
+        assertThat(stage.decision().choices().get(1).why())
+                .startsWith(
+                        "front -> c: placed together with back, in one choice for the whole application.",
+                        "front calls back within c, which keeps maxLatency 20 ms (Required).",
+                        "Not a, which is better for front alone: front in a calls back in c over 30.00 ms, which"
+                                + " breaks maxLatency 20 ms (Required).");
+    }
+
+    @Test
+    void avoidsClusterThatCallersCannotReach() {
+        expose("a", Exposure.NODES);
+        expose("b", null);
+        expose("c", Exposure.NODES);
+        start(limited(null), "front a=1", "back b=1 c=0.5");
+
+        assertThat(places()).containsExactly("back@c", "front@a");
+        assertThat(stage.decision().choices().get(0).why())
+                .contains(
+                        "Not b, which is better for back alone: front in a has no way to back in b: the two are not in"
+                                + " one network, and b declares no expose.");
+    }
+
+    @Test
+    void placesCallerInClusterThatNobodyReaches() {
+        expose("a", null);
+        expose("b", Exposure.NODES);
+        start(limited(null), APART);
+        assertThat(places()).containsExactly("back@b", "front@a");
+    }
+
+    @Test
+    void leavesTheWayToClustersWithoutDriverToTheirOperator() {
+        expose("a", Exposure.NODES);
+        start(limited(null), APART);
+        assertThat(places()).containsExactly("back@b", "front@a");
+    }
+
+    @Test
+    void waitsForAWay() {
+        expose("a", null);
+        expose("b", null);
+        start(limited(null), ONLY_APART);
+        assertThat(stage.decision().pending()).singleElement().satisfies(pending -> {
+            assertThat(pending.reasons()).containsKey(Pending.NO_WAY).doesNotContainKey(Pending.TOO_FAR);
+            assertThat(pending.message()).contains("front in a has no way to back in b");
+        });
+
+        expose("b", Exposure.NODES);
+        assertThat(places()).containsExactly("back@b", "front@a");
+        assertThat(stage.decision().pending()).isEmpty();
+    }
+
+    @Test
+    void movesProviderWhoseClusterIsNoLongerReached() {
+        List.of("a", "b", "c").forEach(cluster -> expose(cluster, Exposure.NODES));
+        start(limited(null), "front a=1", "back b=1 c=0.5");
+
+        expose("b", null);
+        assertThat(places()).containsExactly("back@c", "front@a");
+    }
+
+    @Test
+    void leavesApartWhatIsCloseEnough() {
+        declare("b", Map.of("a", "20 ms"));
+        start(limited(REQUIRED), APART);
+        assertThat(places()).containsExactly("back@b", "front@a");
+    }
+
+    @Test
+    void weightOfLatencyChangesNothingWithoutDistances() {
+        start(weighed().whenUnknown(WhenUnknown.Exclude), APART);
+        assertThat(places()).containsExactly("back@b", "front@a");
+        assertThat(stage.decision().choices()).noneMatch(Choice::byDistance);
+    }
+
+    @Test
+    void distancesChangeNothingWithoutWeightOrLimit() {
+        declare("a", Map.of("b", "500 ms"));
+        start(limited(null), APART);
+        assertThat(places()).containsExactly("back@b", "front@a");
+    }
+
+    @Test
+    void unknownDistanceNeverBeatsAKnownOne() {
+        declare("a", Map.of("c", "50 ms"));
+        start(weighed().whenUnknown(WhenUnknown.Ignore), "front a=1", "back b=1 c=1");
+        assertThat(places()).containsExactly("back@c", "front@a");
+    }
+
+    @Test
+    void excludeForbidsUnknownDistances() {
+        declare("a", Map.of("c", "50 ms"));
+        start(weighed().whenUnknown(WhenUnknown.Exclude), "front a=1", "back b=1 c=0");
+        assertThat(places()).containsExactly("back@c", "front@a");
+    }
+
+    @Test
+    void sharesNoRoomThatIsNotThere() {
+        stage.node("c", new Resources(1_500, 8L << 30, 0, 110), Resources.ZERO);
+        declare("c", Map.of("b", "5 ms"));
+        stage.wish(ShopWishes.wish(limited(REQUIRED), 1));
+        stage.sheet("front c=1", "back c=1 a=0.9 b=0.1");
+        assertThat(places()).containsExactly("back@b", "front@c");
+    }
+
+    @Test
+    void leavesRoomToTheComponentThatHasNoOtherCluster() {
+        stage.node("c", new Resources(1_500, 8L << 30, 0, 110), Resources.ZERO);
+        stage.wish(ShopWishes.wish(limited(PREFERRED), 1));
+        stage.sheet("front c=1 a=0.1", "back c=1");
+        assertThat(places()).containsExactly("back@c", "front@a");
+    }
+
+    @Test
+    void waitsForADistanceThatKeepsTheLimit() {
+        declare("a", Map.of("b", "50 ms"));
+        start(limited(REQUIRED), ONLY_APART);
+        assertThat(stage.decision().pending()).singleElement().satisfies(pending -> {
+            assertThat(pending.reasons()).containsEntry(Pending.TOO_FAR, 1);
+            assertThat(pending.message()).contains("front in a calls back in b over 50.00 ms, which breaks maxLatency");
+        });
+
+        declare("a", Map.of("b", "15 ms"));
+        assertThat(places()).containsExactly("back@b", "front@a");
+        assertThat(stage.decision().pending()).isEmpty();
+    }
+
+    @Test
+    void asksForFurtherClustersAndAgainForOneThatCameClose() {
+        declare("a", Map.of("b", "50 ms", "c", "50 ms"));
+        stage.wish(ShopWishes.wish(limited(REQUIRED), 1));
+        page(1, "b", 2);
+        assertThat(stage.rescores).last().extracting(Rescore::full).isEqualTo(Map.of("back", List.of("b")));
+        page(2, "c", 1);
+        assertThat(stage.rescores).hasSize(1);
+
+        declare("a", Map.of("b", "5 ms", "c", "50 ms"));
+        assertThat(stage.rescores).last().extracting(Rescore::full).isEqualTo(Map.of("back", List.of("c")));
+    }
+
+    /** Delivers a sheet that lists one of the feasible clusters of back. */
+    private void page(long offset, String listed, int feasible) {
+        List<ComponentScores> scores = List.of(
+                new ComponentScores("front", List.of(new Candidate("a", 1, 0, List.of())), 1, Map.of(), List.of()),
+                new ComponentScores(
+                        "back", List.of(new Candidate(listed, 0.5, 0, List.of())), feasible, Map.of(), List.of()));
+        stage.give(new Input.SheetRead(new ScoreSheet(LeadFixture.APP, 1, offset, Algorithm.Borda, false, scores)));
+        stage.drain();
+    }
+
+    @Test
+    void breaksPreferredLimitOnlyIfNoPlaceKeepsIt() {
+        start(limited(PREFERRED), ONLY_APART);
+        assertThat(places()).containsExactly("back@b", "front@a");
+        assertThat(stage.decision().pending()).isEmpty();
+
+        stage.sheet("front a=1", "back b=1 a=0");
+        assertThat(places()).containsExactly("back@a", "front@a");
+    }
+
+    @Test
+    void movesAtOnceWhenARequiredLimitBreaks() {
+        measure(10.0);
+        start(limited(REQUIRED).cooldownSeconds(3600), "front a=1 b=0.1", "back b=1 a=0.5");
+
+        measure(30.0);
+        assertThat(places()).containsExactly("back@a", "front@a");
+        assertThat(stage.decision().trigger()).asString().contains("ConstraintBroken", "over 30.00 ms");
+    }
+
+    @Test
+    void servesOnAndSaysSoWhenNothingMendsALimit() {
+        measure(10.0);
+        start(limited(REQUIRED), ONLY_APART);
+
+        measure(30.0);
+        assertThat(stage.states()).containsExactly("back@b:Serving", "front@a:Serving");
+        assertThat(stage.decision().pending())
+                .extracting(Pending::message)
+                .containsExactly("front in a calls back in b over 30.00 ms, which breaks maxLatency 20 ms (Required);"
+                        + " no other cluster can take it now");
+
+        measure(10.0);
+        assertThat(stage.decision().pending()).isEmpty();
+    }
+
+    @Test
+    void distanceThatSwingsAroundTheLimitMovesOnce() {
+        measure(18.5);
+        start(limited(REQUIRED), "front a=1", "back b=1 a=0.5");
+        measure(22.0);
+        stage.settle();
+        int decisions = stage.log.size();
+
+        for (double millis : new double[] {18.5, 22, 19, 23, 18.5}) {
+            measure(millis);
+        }
+        assertThat(stage.log).hasSize(decisions);
+
+        measure(12.0);
+        assertThat(places()).containsExactly("back@b", "front@a");
+    }
+
+    @Test
+    void failoverChoosesNextToWhatStays() {
+        declare("a", Map.of("b", "10 ms", "c", "50 ms", "d", "10 ms"));
+        start(limited(REQUIRED), "front a=1 c=0.99", "back b=1 c=0.9 d=0.2");
+
+        stage.silence("b");
+        assertThat(places()).containsExactly("back@d", "front@a");
+    }
+
+    @Test
+    void failoverTakesThePartnerAlongIfNothingIsCloseToIt() {
+        declare("a", Map.of("b", "10 ms"));
+        start(limited(REQUIRED), "front a=1 c=0.1", "back b=1 c=0.1");
+
+        stage.silence("b");
+        assertThat(places()).containsExactly("back@c", "front@c");
+        stage.settle();
+        assertThat(stage.decision().pending()).isEmpty();
+    }
+
+    @Test
+    void drainMovesBoth() {
+        start(limited(REQUIRED), "front d=1 a=0.9 c=0.8", "back d=1 b=0.9 c=0.8");
+
+        stage.declare("d", ClusterRegistration::asDraining);
+        stage.settle();
+        assertThat(stage.states()).containsExactly("back@c:Serving", "front@c:Serving");
+    }
+
+    @Test
+    void componentWithDataStaysAndTheOtherComes() {
+        JsonNode claim = JsonNodeFactory.instance.objectNode().put("kind", "PersistentVolumeClaim");
+        measure(10.0);
+        start(
+                new SpecBuilder().component(front(REQUIRED)).component(component("back", List.of(), claim)),
+                "front a=1 b=0.1",
+                "back b=1 a=0.99");
+
+        measure(30.0);
+        assertThat(places()).containsExactly("back@b", "front@b");
+    }
+
+    @Test
+    void exclusiveComponentsArriveTogether() {
+        stage.watch(8_000, "a", "b", "c", "d");
+        start(limited(REQUIRED).exclusive(), "front d=1 a=0.9 c=0.8", "back d=1 b=0.9 c=0.8");
+
+        stage.declare("d", ClusterRegistration::asDraining);
+        stage.says("front", "d", CopyCondition.Gone);
+        assertThat(stage.states()).containsExactly("back@d:Retired", "front@c:Preparing");
+        stage.settle();
+        assertThat(stage.states()).containsExactly("back@c:Serving", "front@c:Serving");
+    }
+
+    @Test
+    void avoidsTheClusterWhereOneFailed() {
+        stage.wish(ShopWishes.wish(limited(REQUIRED), 1));
+        stage.sheet("front c=1 a=0.9 d=0.5", "back c=1 b=0.9 d=0.5");
+
+        stage.says("back", "c", CopyCondition.Failed);
+        assertThat(places()).containsExactly("back@d", "front@d");
+    }
+
+    @Test
+    void changedWishBringsThemTogether() {
+        start(limited(null), APART);
+
+        stage.wish(ShopWishes.wish(limited(REQUIRED), 2));
+        stage.sheet(APART);
+        assertThat(places()).containsExactly("back@c", "front@c");
+    }
+
+    @Test
+    void offerMustGainEnoughForTheWholeAndWaitsForTheCooldown() {
+        measure(50.0);
+        start(weighed().cooldownSeconds(20), "front a=0.5", "back a=0.5");
+
+        stage.sheet("front b=0.9 a=0.5", "back a=0.5 b=0.1");
+        stage.pass(Duration.ofSeconds(21));
+        stage.sheet("front b=0.54 a=0.5", "back b=0.54 a=0.5");
+        assertThat(places()).containsExactly("back@a", "front@a");
+
+        stage.sheet("front b=0.9 a=0.5", "back a=0.5 b=0.4");
+        assertThat(places()).containsExactly("back@b", "front@b");
+        assertThat(stage.decision().trigger()).asString().contains("BetterOffer", "for a gain of 30.0 %");
+
+        stage.settle();
+        stage.sheet("front a=0.9 b=0.5", "back a=0.9 b=0.5");
+        assertThat(places()).containsExactly("back@b", "front@b");
+        stage.pass(Duration.ofSeconds(20));
+        assertThat(places()).containsExactly("back@a", "front@a");
+    }
+
+    @Test
+    void staysTogetherWhenTheDistanceIsForgottenAndUnderANewLead() {
+        measure(50.0);
+        start(weighed(), APART);
+        assertThat(places()).containsExactly("back@c", "front@c");
+
+        stage = new LeadFixture(stage);
+        stage.measures("a", DistancesTest.towards("b", 50.0, 299_000));
+        stage.pass(Duration.ofSeconds(3));
+        stage.settle();
+        stage.sheet(APART);
+        assertThat(stage.states()).containsExactly("back@c:Serving", "front@c:Serving");
+    }
+
+    @Test
+    void oldDistanceBreaksARequiredLimit() {
+        measure(10.0);
+        start(limited(REQUIRED), "front a=1", "back b=1 a=0.5");
+
+        stage.measures("a", DistancesTest.towards("b", 10.0, 299_000));
+        assertThat(places()).containsExactly("back@b", "front@a");
+        stage.pass(Duration.ofSeconds(2));
+        assertThat(places()).containsExactly("back@a", "front@a");
+    }
+
+    /** Whatever happens, the lead comes to rest, and a limit that is broken then is reported. */
+    @Test
+    void restsAfterAnyHistory() {
+        for (int seed = 0; seed < 25; seed++) {
+            stage = new LeadFixture();
+            clusters();
+            stage.watch(1_000, "a", "b", "c", "d");
+            Random random = new Random(seed * 0x9E3779B97F4A7C15L);
+            SpecBuilder spec = limited(REQUIRED).weight(Objective.latency, 1);
+            declare("a", Map.of("b", "10 ms"));
+            declare("c", Map.of("d", "10 ms", "a", "50 ms"));
+            start(seed % 3 == 0 ? spec.exclusive() : spec, anySheet(random));
+            for (int step = 0; step < 10; step++) {
+                anyEvent(random, spec);
+            }
+            stage.settle();
+
+            String history = "seed " + seed + ": " + stage.states();
+            assertThat(stage.eventCodes()).as(history).doesNotContain("DecisionsDoNotRest");
+            if (stage.decision().pending().isEmpty()) {
+                assertThat(String.join(" ", places())).as(history).matches("back@[ab] front@[ab]|back@[cd] front@[cd]");
+            }
+        }
+    }
+
+    private void anyEvent(Random random, SpecBuilder spec) {
+        String cluster = String.valueOf("abcd".charAt(random.nextInt(4)));
+        List<Copy> copies = stage.decision().copies();
+        Copy copy = copies.isEmpty() ? null : copies.get(random.nextInt(copies.size()));
+        switch (random.nextInt(7)) {
+            case 0 -> stage.sheet(anySheet(random));
+            case 1 -> stage.silence(cluster);
+            case 2 -> stage.heal(cluster);
+            case 3 -> stage.declare(cluster, ClusterRegistration::asDraining);
+            case 4 -> {
+                stage.wish(ShopWishes.wish(spec, stage.generation() + 1));
+                stage.sheet(anySheet(random));
+            }
+            case 5 -> {
+                if (copy != null && copy.state().runs()) {
+                    stage.says(copy.component(), copy.cluster(), CopyCondition.Failed);
+                }
+            }
+            default -> stage.settle();
+        }
+    }
+
+    private static String[] anySheet(Random random) {
+        String[] lines = {"front", "back"};
+        for (int i = 0; i < lines.length; i++) {
+            List<String> clusters = new ArrayList<>(List.of("a", "b", "c", "d"));
+            Collections.shuffle(clusters, random);
+            for (int rank = 0; rank < clusters.size(); rank++) {
+                lines[i] += " " + clusters.get(rank) + "=" + (random.nextInt(5) == 0 ? "TierMismatch" : 1 - rank / 4.0);
+            }
+        }
+        return lines;
+    }
+
+    private void start(SpecBuilder spec, String... sheet) {
+        stage.wish(ShopWishes.wish(spec, 1));
+        stage.sheet(sheet);
+        stage.settle();
+    }
+
+    private void declare(String cluster, Map<String, String> distances) {
+        stage.declare(cluster, open -> open.withConnectivity(new Connectivity(null, null, null, distances)));
+    }
+
+    /** Gives a cluster the driver {@code service}; null = no other cluster reaches it. */
+    private void expose(String cluster, @Nullable Exposure exposure) {
+        stage.declare(
+                cluster, open -> open.withConnectivity(new Connectivity(Driver.SERVICE, null, exposure, Map.of())));
+    }
+
+    /** Reports the distance from a to b. */
+    private void measure(double millis) {
+        stage.measures("a", DistancesTest.towards("b", millis, 0));
+    }
+
+    private List<String> places() {
+        return stage.decision().choices().stream()
+                .map(c -> c.component() + "@" + c.cluster())
+                .toList();
+    }
+
+    private static SpecBuilder weighed() {
+        return limited(null).weight(Objective.latency, 1);
+    }
+
+    private static SpecBuilder limited(Edge.@Nullable Limit limit) {
+        return new SpecBuilder()
+                .component(front(limit))
+                .component(component("back", List.of()))
+                .only(Objective.energy);
+    }
+
+    private static ComponentSpec front(Edge.@Nullable Limit limit) {
+        return component("front", List.of(new Edge("back", "back", 9080, limit)));
+    }
+
+    private static ComponentSpec component(String name, List<Edge> edges, JsonNode... more) {
+        List<JsonNode> manifests =
+                new ArrayList<>(Bookinfo.component(name, Tier.edge).manifests());
+        manifests.addAll(List.of(more));
+        return new ComponentSpec(
+                name, List.of(Tier.edge), 1, new Resources(1_000, 0, 0, 1), ClusterAffinity.ANY, edges, manifests);
+    }
+}

@@ -1,0 +1,118 @@
+package io.qonnect.planner.lead;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.kb.application.Algorithm;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.kb.score.ScoreSheet;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A watchdog stopped an exclusive component while its cluster was silent. The node reports no longer include it, but it
+ * will start there again. Another application waits for capacity.
+ */
+class KeptCapacityTest {
+    private static final AppKey SECOND = AppKey.parse("second");
+
+    private final LeadFixture stage = new LeadFixture();
+
+    private Stamp runs(long cpuMillis) {
+        Resources node = node(cpuMillis);
+        stage.cluster("a", node);
+        stage.watch(4_000, "a");
+        stage.wish(ShopWishes.wish(ShopWishes.one(cpuMillis).exclusive(), 1));
+        stage.sheet("front a=0.9");
+        stage.settle();
+        stage.node("a", node, new Resources(cpuMillis, 0, 0, 1));
+        return stage.the("front", "a").stamp();
+    }
+
+    private static Resources node(long cpuMillis) {
+        return new Resources(cpuMillis + 50, 1L << 30, 0, 10);
+    }
+
+    private void anotherWaits() {
+        stage.give(new Input.WishRead(0, ShopWishes.one(100).wish(SECOND, 1)));
+        ComponentScores scores =
+                new ComponentScores("front", List.of(new Candidate("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
+        stage.give(new Input.SheetRead(new ScoreSheet(SECOND, 1, 1, Algorithm.Borda, false, List.of(scores))));
+        stage.drain();
+        assertThat(copies(SECOND)).isEmpty();
+    }
+
+    private void returnsWithout(Stamp stopped, long cpuMillis) {
+        stage.silence("a");
+        stage.pass(Duration.ofSeconds(20));
+        stage.heal("a");
+        stage.saysAt("front", "a", stopped, CopyCondition.Fenced);
+        stage.node("a", node(cpuMillis), Resources.ZERO);
+        stage.pass(Duration.ofSeconds(10));
+    }
+
+    private List<Copy> copies(AppKey key) {
+        return stage.log.stream()
+                .filter(d -> key.equals(d.application()))
+                .reduce((a, b) -> b)
+                .orElseThrow()
+                .copies();
+    }
+
+    @Test
+    void isNotGivenToWaitingApplication() {
+        Stamp stopped = runs(100);
+        anotherWaits();
+
+        returnsWithout(stopped, 100);
+
+        assertThat(copies(SECOND)).isEmpty();
+        assertThat(copies(LeadFixture.APP))
+                .singleElement()
+                .satisfies(c -> assertThat(c.stamp()).isGreaterThan(stopped));
+    }
+
+    /**
+     * Until the cluster has applied the smaller request, a newer wish may claim the earlier capacity again without a
+     * check.
+     */
+    @Test
+    void keepsOldRequestUntilClusterAppliesSmallerOne() {
+        Stamp stopped = runs(300);
+        stage.wish(ShopWishes.wish(ShopWishes.one(100).exclusive(), 2));
+        stage.sheet("front a=0.9");
+        assertThat(stage.the("front", "a").request().cpuMillis()).isEqualTo(100);
+        anotherWaits();
+
+        returnsWithout(stopped, 300);
+
+        assertThat(copies(SECOND)).isEmpty();
+    }
+
+    /** A lead may read a decision before the newest wish or after it. */
+    @Test
+    void isReservedForTheNewestWishOfAComponentThatStopsElsewhereFirst() {
+        runs(100);
+        stage.cluster("b", node(300));
+        stage.watch(4_000, "b");
+        stage.wish(ShopWishes.wish(ShopWishes.one(100).exclusive(), 2));
+        stage.sheet("front b=0.9 a=0.1");
+        assertThat(stage.states()).containsExactly("front@a:Retired");
+
+        stage.wish(ShopWishes.wish(ShopWishes.one(300).exclusive(), 3));
+        stage.give(new Input.WishRead(0, ShopWishes.one(100).wish(SECOND, 1)));
+        ComponentScores scores =
+                new ComponentScores("front", List.of(new Candidate("b", 0.9, 0, List.of())), 1, Map.of(), List.of());
+        stage.give(new Input.SheetRead(new ScoreSheet(SECOND, 1, 1, Algorithm.Borda, false, List.of(scores))));
+        stage.drain();
+
+        assertThat(copies(SECOND)).isEmpty();
+    }
+}

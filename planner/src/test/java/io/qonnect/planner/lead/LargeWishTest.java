@@ -1,0 +1,72 @@
+package io.qonnect.planner.lead;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.kb.application.ClusterAffinity;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Edge;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.record.Json;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Size limits of decisions. */
+class LargeWishTest {
+    private final LeadFixture stage = new LeadFixture();
+
+    @Test
+    void skipsTooLargeDecisionWithoutEndingTerm() {
+        String cluster = "a".repeat(63);
+        stage.cluster(cluster);
+        int components = 220;
+        SpecBuilder spec = new SpecBuilder();
+        IntStream.range(0, components).forEach(i -> spec.component(consumesAll(i, components)));
+        stage.wish(ShopWishes.wish(spec, 1));
+        String[] scores = IntStream.range(0, components)
+                .mapToObj(i -> "c" + i + " " + cluster + "=0.9")
+                .toArray(String[]::new);
+        stage.sheet(scores);
+        stage.sheet(scores);
+        assertThat(stage.decided()).isFalse();
+        assertThat(stage.ends).isEmpty();
+        assertThat(stage.eventCodes()).containsOnlyOnce("DecisionTooLarge");
+
+        stage.wish(ShopWishes.wish(ShopWishes.one(), 2));
+        stage.sheet("front " + cluster + "=0.9");
+        assertThat(stage.states()).containsExactly("front@" + cluster + ":Preparing");
+    }
+
+    private static ComponentSpec consumesAll(int i, int components) {
+        List<Edge> edges = IntStream.range(0, components)
+                .filter(other -> other != i)
+                .mapToObj(other -> new Edge("c" + other, "c" + other, 80))
+                .toList();
+        return new ComponentSpec("c" + i, List.of(Tier.edge), 1, Resources.ZERO, ClusterAffinity.ANY, edges, List.of());
+    }
+
+    @Test
+    void limitsDecisionTo4KiBPerComponent() {
+        String name = "a-cluster-with-a-name-as-long-as-names-may-be-in-all-the-world-";
+        StringBuilder line = new StringBuilder("front");
+        List<String> closed = new ArrayList<>();
+        for (int i = 10; i < 41; i++) {
+            closed.add(name.substring(0, 61) + i);
+        }
+        for (String cluster : closed) {
+            stage.cluster(cluster);
+            stage.register(cluster, null, true);
+            line.append(' ').append(cluster).append("=0.9");
+        }
+        stage.cluster("last");
+        stage.wish(ShopWishes.wish(ShopWishes.one(), 1));
+        stage.sheet(line + " last=0.1");
+        assertThat(stage.states()).containsExactly("front@last:Preparing");
+        assertThat(stage.decision().choices().get(0).why())
+                .contains("Passed over: " + closed.get(0) + " is cordoned", "Passed over: 27 more");
+        assertThat(Json.bytes(stage.decision())).hasSizeLessThan(4 * 1024);
+    }
+}

@@ -1,0 +1,637 @@
+package io.qonnect.planner.lead;
+
+import io.qonnect.kb.application.Algorithm;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.event.Event;
+import io.qonnect.kb.link.Route;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.report.Heartbeat;
+import io.qonnect.kb.report.LinkReport;
+import io.qonnect.kb.report.NetworkReport;
+import io.qonnect.kb.report.NodeReport;
+import io.qonnect.kb.report.Report;
+import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.kb.score.Rejection;
+import io.qonnect.kb.score.Rescore;
+import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.qos.sheet.ScoreRequest;
+import io.qonnect.qos.sheet.Scorer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A leader with its log and simulated clusters that report what a test tells them to. Appended decisions are read back
+ * immediately.
+ */
+public final class LeadFixture {
+    public static final AppKey APP = AppKey.parse("shop");
+    static final Resources NODE = new Resources(4_000, 8L << 30, 0, 110);
+
+    final LeadCore core;
+    final Settings settings;
+    public final List<Decision> log = new ArrayList<>();
+    public final List<Event> events = new ArrayList<>();
+    final List<Effect.EndTerm> ends = new ArrayList<>();
+    final List<Rescore> rescores = new ArrayList<>();
+
+    /** Trims requested by the leader; a test answers them. */
+    final List<Long> trims = new ArrayList<>();
+
+    /** Clusters with a watchdog, with the milliseconds after the last heartbeat at which it stops exclusive copies. */
+    private final Map<String, Long> watchdogs = new TreeMap<>();
+
+    /** Missing kinds reported by clusters. */
+    private final Map<String, List<String>> missingKinds = new TreeMap<>();
+
+    /** Records on the topics that every leader reads from their start. */
+    private final List<Input> records = new ArrayList<>();
+
+    private final Map<String, Long> beats = new TreeMap<>();
+
+    private final List<Input> questions = new ArrayList<>();
+    private boolean answersQuestions = true;
+
+    private final Map<String, Long> sequences = new TreeMap<>();
+    private final Map<String, Integer> agents = new TreeMap<>();
+    final TreeSet<String> beating = new TreeSet<>();
+    private final TreeSet<String> unanswered = new TreeSet<>();
+    private boolean appends = true;
+    private long now = 1_000_000_000L;
+    private long profileOffset;
+    private @Nullable Wish wish;
+
+    public LeadFixture() {
+        this(Settings.fast("qonnect", "lead-1").withStartDeadline(Duration.ofSeconds(15)));
+    }
+
+    public LeadFixture(Settings settings) {
+        this.settings = settings;
+        core = new LeadCore(settings);
+        lead(5, "term-a");
+    }
+
+    /** Creates another process that becomes the leader after this one died. It starts without any state. */
+    LeadFixture(LeadFixture dead) {
+        this(dead, record -> true);
+    }
+
+    /**
+     * Creates the same, but reads only the records that match {@code first} before the decisions, and the others after
+     * them.
+     */
+    LeadFixture(LeadFixture dead, Predicate<Input> first) {
+        settings = dead.settings;
+        core = new LeadCore(settings);
+        now = dead.now;
+        log.addAll(dead.log);
+        sequences.putAll(dead.sequences);
+        agents.putAll(dead.agents);
+        beating.addAll(dead.beating);
+        watchdogs.putAll(dead.watchdogs);
+        missingKinds.putAll(dead.missingKinds);
+        beats.putAll(dead.beats);
+        wish = dead.wish;
+        profileOffset = dead.profileOffset;
+        dead.records.stream().filter(first).forEach(this::giveOld);
+        for (int i = 0; i < log.size(); i++) {
+            give(new Input.DecisionRead(i, log.get(i)));
+        }
+        drain();
+        dead.records.stream().filter(first.negate()).forEach(this::giveOld);
+        lead(log.get(log.size() - 1).epoch() + 1, "term-of-another");
+        drain();
+    }
+
+    private void giveOld(Input record) {
+        give(
+                record instanceof Input.ReportRead read
+                        ? new Input.ReportRead(read.cluster(), read.report(), true)
+                        : record);
+    }
+
+    /** Starts a term and completes reading all inputs. */
+    void lead(long epoch, String term) {
+        give(new Input.TermGranted(epoch, term));
+        give(new Input.LeaseRenewed(Long.MAX_VALUE));
+        give(new Input.SharedCaughtUp());
+        give(new Input.PartitionCaughtUp(0));
+        beating.forEach(c -> give(new Input.ReportsCaughtUp(c)));
+    }
+
+    void endTerm() {
+        give(new Input.LeaseLost("a test took it"));
+    }
+
+    /** From now on, appends are neither acknowledged nor read back. */
+    void loseAppends() {
+        appends = false;
+    }
+
+    void keepAppends() {
+        appends = true;
+    }
+
+    /** Handles an input and everything that is read back immediately. */
+    public void give(Input input) {
+        if (input instanceof Input.WishRead
+                || input instanceof Input.SheetRead
+                || input instanceof Input.RegistrationRead
+                || input instanceof Input.ReportRead) {
+            records.add(input);
+        }
+        for (Effect effect : core.handle(new Arrival(now, Instant.EPOCH.plusNanos(now)), input)) {
+            if (effect instanceof Effect.Append append && appends) {
+                log.add(append.decision());
+                give(new Input.AppendAcked(append.decision().stamp(), log.size() - 1));
+                give(new Input.DecisionRead(log.size() - 1, append.decision()));
+            } else if (effect instanceof Effect.Emit emit) {
+                events.add(emit.event());
+            } else if (effect instanceof Effect.EndTerm end) {
+                ends.add(end);
+            } else if (effect instanceof Effect.Trim trim) {
+                trims.add(trim.before());
+            } else if (effect instanceof Effect.ReadReports read) {
+                questions.add(new Input.ReportsReadTo(read.cluster(), read.askedNanos()));
+            } else if (effect instanceof Effect.Ask ask) {
+                rescores.add(ask.rescore());
+            }
+        }
+    }
+
+    public void cluster(String name) {
+        cluster(name, NODE);
+    }
+
+    void cluster(String name, Resources node) {
+        register(name, null, false);
+        give(new Input.ReportsCaughtUp(name));
+        beating.add(name);
+        beat(name);
+        node(name, node, Resources.ZERO);
+    }
+
+    void register(String name, @Nullable String gateway, boolean cordoned) {
+        give(new Input.RegistrationRead(
+                name,
+                new ClusterRegistration(
+                        name, Tier.edge, null, gateway, Map.of(), Map.of(), cordoned, false, false, Map.of())));
+    }
+
+    /** Changes the registration of a cluster. */
+    void declare(String name, UnaryOperator<ClusterRegistration> change) {
+        ClusterRegistration open = ClusterRegistration.open(name, Tier.edge, null, null, Map.of(), Map.of());
+        give(new Input.RegistrationRead(name, change.apply(open)));
+        drain();
+    }
+
+    /** Removes the registration of a cluster. */
+    void remove(String name) {
+        give(new Input.RegistrationRead(name, null));
+        drain();
+    }
+
+    void node(String cluster, Resources allocatable, Resources requested) {
+        node(cluster, new NodeReport("node-1", true, true, true, allocatable, requested, Map.of(), Map.of()));
+    }
+
+    /** Reports what the agent of a cluster measured towards others. */
+    void measures(String cluster, NetworkReport network) {
+        report(cluster, Report.of(incarnation(cluster), next(cluster), network));
+        drain();
+    }
+
+    /** Marks the only node of a cluster as not ready. */
+    void failNode(String cluster) {
+        node(cluster, new NodeReport("node-1", true, false, true, NODE, Resources.ZERO, Map.of(), Map.of()));
+    }
+
+    /** Removes the only node of a cluster. */
+    void removeNode(String cluster) {
+        node(
+                cluster,
+                new NodeReport("node-1", false, false, false, Resources.ZERO, Resources.ZERO, Map.of(), Map.of()));
+    }
+
+    private void node(String cluster, NodeReport node) {
+        report(cluster, Report.of(incarnation(cluster), next(cluster), node));
+    }
+
+    /** Time at which each cluster sent its last heartbeat. */
+    long lastBeat(String cluster) {
+        return beats.getOrDefault(cluster, 0L);
+    }
+
+    long nanos() {
+        return now;
+    }
+
+    private void beat(String cluster) {
+        beats.put(cluster, now);
+        report(
+                cluster,
+                Report.of(
+                        incarnation(cluster),
+                        next(cluster),
+                        new Heartbeat(
+                                250,
+                                !unanswered.contains(cluster),
+                                false,
+                                watchdogs.get(cluster),
+                                missingKinds.get(cluster),
+                                true,
+                                null)));
+    }
+
+    /** Reports that a cluster sends the calls for a component to another one. */
+    void routes(String cluster, String component, String to) {
+        LinkReport body =
+                new LinkReport(APP, List.of(new Route(component, component, to, "pod addresses")), Map.of(), null);
+        report(cluster, Report.of(incarnation(cluster), next(cluster), body));
+        drain();
+    }
+
+    void report(String cluster, Report report) {
+        give(new Input.ReportRead(cluster, report));
+    }
+
+    String incarnation(String cluster) {
+        return "inc-" + cluster + agents.getOrDefault(cluster, 0);
+    }
+
+    /** From now on, another agent process reports for the cluster. */
+    void newAgent(String cluster) {
+        agents.merge(cluster, 1, Integer::sum);
+    }
+
+    long next(String cluster) {
+        return sequences.merge(cluster, 1L, Long::sum);
+    }
+
+    public void wish(Wish next) {
+        wish = next;
+        give(new Input.WishRead(0, next));
+    }
+
+    /** Delivers a sheet of the newest wish: by component {@code "cluster=total"}, best first. */
+    public void sheet(String... lines) {
+        List<ComponentScores> components = new ArrayList<>();
+        for (String line : lines) {
+            String[] parts = line.split(" ", -1);
+            List<Candidate> candidates = new ArrayList<>();
+            List<Rejection> rejections = new ArrayList<>();
+            Map<String, Integer> reasons = new TreeMap<>();
+            for (int i = 1; i < parts.length; i++) {
+                String[] pair = parts[i].split("=", 2);
+                if (Character.isUpperCase(pair[1].charAt(0))) {
+                    rejections.add(new Rejection(pair[0], pair[1], pair[0] + " is out: " + pair[1]));
+                    reasons.merge(pair[1], 1, Integer::sum);
+                } else {
+                    candidates.add(new Candidate(pair[0], Double.parseDouble(pair[1]), 0, List.of()));
+                }
+            }
+            components.add(new ComponentScores(parts[0], candidates, candidates.size(), reasons, rejections));
+        }
+        give(new Input.SheetRead(
+                new ScoreSheet(APP, generation(), ++profileOffset, Algorithm.Borda, false, components)));
+        drain();
+    }
+
+    /** Delivers the sheet that Score computes for the newest wish from these profiles. */
+    void score(ClusterProfile... profiles) {
+        ApplicationSpec spec = wish == null ? null : wish.spec();
+        if (spec == null) {
+            throw new IllegalStateException("no wish was given");
+        }
+        give(new Input.SheetRead(Scorer.score(
+                new ScoreRequest(APP, generation(), spec, List.of(profiles), ++profileOffset, Map.of(), Map.of()))));
+        drain();
+    }
+
+    long generation() {
+        if (wish == null) {
+            throw new IllegalStateException("no wish was given");
+        }
+        return wish.generation();
+    }
+
+    public void drain() {
+        give(new Input.Drained());
+        if (answersQuestions && !questions.isEmpty()) {
+            List<Input> open = List.copyOf(questions);
+            questions.clear();
+            open.forEach(this::give);
+            drain();
+        }
+    }
+
+    /** From now on, reports cannot be read to their end, so silence is not confirmed. */
+    void answerNoQuestions() {
+        answersQuestions = false;
+    }
+
+    /** Drops all open requests to read reports. */
+    void dropQuestions() {
+        questions.clear();
+    }
+
+    void answerQuestions() {
+        answersQuestions = true;
+        drain();
+    }
+
+    /** From now on, the clusters have a watchdog. */
+    void watch(long fenceMillis, String... clusters) {
+        for (String cluster : clusters) {
+            watchdogs.put(cluster, fenceMillis);
+            beat(cluster);
+        }
+    }
+
+    /** Sets the missing kinds in the heartbeats of a cluster. */
+    void lacks(String cluster, String... kinds) {
+        missingKinds.put(cluster, List.of(kinds));
+    }
+
+    void unwatch(String cluster) {
+        watchdogs.remove(cluster);
+        beat(cluster);
+    }
+
+    /** Lets time pass, with heartbeats of every cluster that is not silent. */
+    public void pass(Duration time) {
+        long end = now + time.toNanos();
+        while (now < end) {
+            now = Math.min(end, now + 100_000_000L);
+            beating.forEach(this::beat);
+            give(new Input.LogEnd(log.size(), log.size()));
+            drain();
+        }
+    }
+
+    /** Lets time jump, as for a process that was paused. */
+    void jump(Duration time) {
+        now += time.toNanos();
+    }
+
+    void silence(String... clusters) {
+        beating.removeAll(List.of(clusters));
+        pass(Duration.ofSeconds(1));
+    }
+
+    /** Shuts the agent down cleanly, which its last heartbeat announces. */
+    void stopAgent(String cluster) {
+        beating.remove(cluster);
+        report(cluster, Report.of(incarnation(cluster), next(cluster), new Heartbeat(250, true, true)));
+    }
+
+    /** Keeps the agent running while its API server does not answer. */
+    void failApiServer(String cluster) {
+        unanswered.add(cluster);
+    }
+
+    void healApiServer(String cluster) {
+        unanswered.remove(cluster);
+    }
+
+    /** Stops the heartbeats of a cluster without letting time pass. */
+    void hush(String cluster) {
+        beating.remove(cluster);
+    }
+
+    void unhush(String cluster) {
+        beating.add(cluster);
+    }
+
+    boolean decided() {
+        return log.stream().anyMatch(d -> d.application() != null);
+    }
+
+    void heal(String cluster) {
+        beating.add(cluster);
+        pass(Duration.ofMillis(300));
+    }
+
+    /** Reports the copy at its stamp in the newest decision. */
+    public void says(String component, String cluster, CopyCondition condition) {
+        Copy copy = copy(component, cluster);
+        if (copy == null) {
+            throw new IllegalStateException("no copy of " + component + " in " + cluster);
+        }
+        saysAt(component, cluster, copy.stamp(), condition);
+    }
+
+    /** Reports the copy as Available until it is steady enough to replace a working one. */
+    void lasts(String component, String cluster) {
+        says(component, cluster, CopyCondition.Available);
+        pass(steadyFor());
+    }
+
+    /** Reports the copy at its present stamp, with a reason code and a message. */
+    void says(String component, String cluster, CopyCondition condition, String reason, String message) {
+        report(cluster, body(component, cluster, condition, 0, reason, message));
+    }
+
+    /** Reports the copy as starting, with a paused start deadline. */
+    void pauses(String component, String cluster, String reason) {
+        ComponentReport body = body(component, cluster, CopyCondition.Progressing, 0, reason, reason + " goes on");
+        report(cluster, body.withDeadlinePaused());
+    }
+
+    /** Reports the copy with only some ready pods. */
+    void hasReady(String component, String cluster, int ready) {
+        report(cluster, body(component, cluster, CopyCondition.Progressing, ready, null, null));
+    }
+
+    /** Reports that the cluster rejected the copy's manifests, without any pods. */
+    void refuses(String component, String cluster, String message) {
+        Stamp stamp = the(component, cluster).stamp();
+        report(
+                cluster,
+                new ComponentReport(
+                        APP.component(component),
+                        stamp,
+                        generation(),
+                        CopyCondition.Failed,
+                        false,
+                        0,
+                        0,
+                        "Refused",
+                        message));
+    }
+
+    private ComponentReport body(
+            String component,
+            String cluster,
+            CopyCondition condition,
+            int ready,
+            @Nullable String reason,
+            @Nullable String message) {
+        Stamp stamp = the(component, cluster).stamp();
+        return new ComponentReport(
+                APP.component(component), stamp, generation(), condition, true, ready, 2, reason, message);
+    }
+
+    public void report(String cluster, ComponentReport body) {
+        report(cluster, Report.of(incarnation(cluster), next(cluster), body));
+        drain();
+    }
+
+    /** Reports the copy at the given stamp. */
+    void saysAt(String component, String cluster, Stamp stamp, CopyCondition condition) {
+        saysAt(APP.component(component), cluster, stamp, condition);
+    }
+
+    /** Reports a copy of any application at the given stamp. */
+    void saysAt(ComponentKey component, String cluster, Stamp stamp, CopyCondition condition) {
+        ComponentReport body = new ComponentReport(
+                component,
+                stamp,
+                generation(),
+                condition,
+                condition == CopyCondition.Available,
+                condition == CopyCondition.Available ? 1 : 0,
+                1,
+                null,
+                condition == CopyCondition.Failed ? "the roll-out failed" : null);
+        report(cluster, Report.of(incarnation(cluster), next(cluster), body));
+        drain();
+    }
+
+    /** Reports the copy as completed. */
+    void completes(String component, String cluster) {
+        completes(APP.component(component), cluster, the(component, cluster).stamp());
+    }
+
+    /** Reports a copy of any application as completed. */
+    void completes(ComponentKey component, String cluster, Stamp stamp) {
+        ComponentReport body =
+                new ComponentReport(component, stamp, generation(), CopyCondition.Available, true, 0, 0, null, null);
+        report(cluster, Report.of(incarnation(cluster), next(cluster), body.complete()));
+        drain();
+    }
+
+    /** Reports the copy as gone, except for claims with these names. */
+    void leaves(String component, String cluster, String claims) {
+        Stamp stamp = the(component, cluster).stamp();
+        ComponentReport body = new ComponentReport(
+                APP.component(component), stamp, generation(), CopyCondition.Gone, false, 0, 0, null, null);
+        report(cluster, Report.of(incarnation(cluster), next(cluster), body.keeping(claims)));
+        drain();
+    }
+
+    /** Reports that many copies of other applications. */
+    void saysOfOthers(String cluster, int copies, CopyCondition condition) {
+        for (int i = 0; i < copies; i++) {
+            ComponentReport body = new ComponentReport(
+                    AppKey.parse("other-" + i).component("c"), new Stamp(1, i), 1, condition, true, 0, 1, null, null);
+            report(cluster, Report.of(incarnation(cluster), next(cluster), body));
+        }
+        drain();
+    }
+
+    /**
+     * Lets every cluster that sends heartbeats carry out its commands: copies become Available, or stop and are gone.
+     */
+    public void settle() {
+        for (int round = 0; round < 20; round++) {
+            int before = log.size();
+            for (Copy copy : decision().copies()) {
+                if (beating.contains(copy.cluster()) && copy(copy.component(), copy.cluster()) != null) {
+                    Copy now1 = copy(copy.component(), copy.cluster());
+                    boolean runs = now1 != null && now1.state().runs();
+                    says(copy.component(), copy.cluster(), runs ? CopyCondition.Available : CopyCondition.Gone);
+                }
+            }
+            pass(drainGrace().multipliedBy(2));
+            if (log.size() == before) {
+                return;
+            }
+        }
+        throw new IllegalStateException("does not settle: " + states());
+    }
+
+    public Decision decision() {
+        for (int i = log.size() - 1; i >= 0; i--) {
+            if (log.get(i).application() != null) {
+                return log.get(i);
+            }
+        }
+        throw new IllegalStateException("nothing was decided");
+    }
+
+    @Nullable
+    Copy copy(String component, String cluster) {
+        return decision().copies().stream()
+                .filter(c -> c.component().equals(component) && c.cluster().equals(cluster))
+                .findFirst()
+                .orElse(null);
+    }
+
+    Copy the(String component, String cluster) {
+        Copy copy = copy(component, cluster);
+        if (copy == null) {
+            throw new AssertionError("no copy of " + component + " in " + cluster + ": " + states());
+        }
+        return copy;
+    }
+
+    /** Returns all copies as {@code component@cluster:State}, sorted. */
+    public List<String> states() {
+        return decision().copies().stream()
+                .map(c -> c.component() + "@" + c.cluster() + ":" + c.state())
+                .toList();
+    }
+
+    CopyState state(String component, String cluster) {
+        return the(component, cluster).state();
+    }
+
+    List<String> eventCodes() {
+        return events.stream().map(Event::reason).toList();
+    }
+
+    Duration startDeadline() {
+        return Duration.ofNanos(settings.copies().startDeadline());
+    }
+
+    Duration progressDeadline() {
+        return Duration.ofNanos(settings.copies().progressDeadline());
+    }
+
+    Duration steadyFor() {
+        return Duration.ofNanos(settings.copies().steadyFor());
+    }
+
+    Duration drainGrace() {
+        return Duration.ofNanos(settings.copies().drainGrace());
+    }
+
+    Duration lostAfter() {
+        return Duration.ofNanos(settings.liveness().lostAfter());
+    }
+
+    Duration suspectedAfter() {
+        return Duration.ofNanos(settings.liveness().suspectedAfter());
+    }
+}

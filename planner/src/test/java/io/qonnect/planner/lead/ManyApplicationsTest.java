@@ -1,0 +1,361 @@
+package io.qonnect.planner.lead;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.kb.application.Algorithm;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.kb.score.Rejection;
+import io.qonnect.kb.score.ScoreSheet;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Several applications of one component each, and how they affect each other. */
+class ManyApplicationsTest {
+    private static final int APPLICATIONS = 12;
+    private static final int AT_ONCE = 5;
+
+    private final LeadFixture stage = new LeadFixture();
+    private final List<AppKey> keys = new ArrayList<>();
+    private final Map<AppKey, Long> generations = new HashMap<>();
+    private long profile;
+
+    @BeforeEach
+    void twoClusters() {
+        stage.cluster("a");
+        stage.cluster("b");
+        stage.wish(SpecBuilder.deleted(LeadFixture.APP, 1));
+    }
+
+    private void placedOnA() {
+        for (int i = 0; i < APPLICATIONS; i++) {
+            AppKey key = AppKey.parse("shop-" + (char) ('a' + i));
+            keys.add(key);
+            wish(key, 1);
+            sheet(key, "a", "b");
+        }
+        stage.drain();
+        settle();
+    }
+
+    private void wish(AppKey key, long generation) {
+        wish(key, generation, ShopWishes.one());
+    }
+
+    private void wish(AppKey key, long generation, SpecBuilder spec) {
+        generations.put(key, generation);
+        stage.give(new Input.WishRead(0, spec.wish(key, generation)));
+    }
+
+    private void sheet(AppKey key, String best, String second) {
+        sheet(key, scores("front", best, second));
+    }
+
+    private void sheet(AppKey key, ComponentScores... components) {
+        long generation = generations.getOrDefault(key, 1L);
+        stage.give(new Input.SheetRead(
+                new ScoreSheet(key, generation, ++profile, Algorithm.Borda, false, List.of(components))));
+    }
+
+    private static ComponentScores scores(String component, String best, String second) {
+        List<Candidate> candidates =
+                List.of(new Candidate(best, 0.9, 0, List.of()), new Candidate(second, 0.5, 0, List.of()));
+        return new ComponentScores(component, candidates, 2, Map.of(), List.of());
+    }
+
+    /** The wish no longer allows any cluster. */
+    private static ComponentScores rejected(String component) {
+        List<Rejection> everywhere = Stream.of("a", "b")
+                .map(cluster -> new Rejection(cluster, "ConstraintViolated", cluster + " is out"))
+                .toList();
+        return new ComponentScores(component, List.of(), 0, Map.of("ConstraintViolated", 2), everywhere);
+    }
+
+    private List<Copy> copies(AppKey key) {
+        for (int i = stage.log.size() - 1; i >= 0; i--) {
+            Decision decision = stage.log.get(i);
+            if (key.equals(decision.application())) {
+                return decision.copies();
+            }
+        }
+        return List.of();
+    }
+
+    /** Every copy follows its command, and a grace period passes. */
+    private void settle() {
+        report(keys, CopyCondition.Available);
+        stage.pass(stage.drainGrace().plusMillis(100));
+    }
+
+    private void report(List<AppKey> applications, CopyCondition ofThoseThatRun) {
+        for (AppKey key : applications) {
+            for (Copy copy : copies(key)) {
+                stage.saysAt(
+                        key.component(copy.component()),
+                        copy.cluster(),
+                        copy.stamp(),
+                        copy.state().runs() ? ofThoseThatRun : CopyCondition.Gone);
+            }
+        }
+    }
+
+    private long in(String cluster, CopyState state) {
+        return keys.stream()
+                .flatMap(key -> copies(key).stream())
+                .filter(c -> c.cluster().equals(cluster) && c.state() == state)
+                .count();
+    }
+
+    /** A price changed, which makes b better for all applications. */
+    private void betterOffers() {
+        keys.forEach(key -> sheet(key, "b", "a"));
+        stage.drain();
+    }
+
+    @Test
+    void movesFewAtATimeForBetterOffer() {
+        placedOnA();
+        assertThat(in("a", CopyState.Serving)).isEqualTo(APPLICATIONS);
+
+        betterOffers();
+        assertThat(in("b", CopyState.Preparing)).isEqualTo(AT_ONCE);
+
+        int rounds = 0;
+        while (in("b", CopyState.Serving) < APPLICATIONS && rounds++ < APPLICATIONS) {
+            settle();
+            assertThat(in("b", CopyState.Preparing)).isLessThanOrEqualTo(AT_ONCE);
+        }
+        settle();
+        assertThat(in("b", CopyState.Serving)).isEqualTo(APPLICATIONS);
+        assertThat(in("a", CopyState.Serving)).isZero();
+    }
+
+    @Test
+    void movesForNewWishDespiteOtherMoves() {
+        placedOnA();
+        betterOffers();
+        AppKey last = keys.get(APPLICATIONS - 1);
+        assertThat(copies(last)).extracting(Copy::cluster).containsExactly("a");
+
+        wish(last, 2);
+        sheet(last, "b", "a");
+        stage.drain();
+
+        assertThat(copies(last)).extracting(Copy::cluster).containsExactly("a", "b");
+    }
+
+    /** The choice of a completed component outlives its copy, and must not look like an unfinished move. */
+    @Test
+    void finishesDrainWithCompletedComponents() {
+        placedOnA();
+        int finished = AT_ONCE + 1;
+        List<AppKey> jobs = keys.subList(0, finished);
+        for (AppKey key : jobs) {
+            wish(key, 2);
+            sheet(key, "a", "b");
+        }
+        stage.drain();
+        jobs.forEach(key ->
+                stage.completes(key.component("front"), "a", copies(key).get(0).stamp()));
+
+        stage.declare("a", ClusterRegistration::asDraining);
+        for (int round = 0; round < APPLICATIONS; round++) {
+            settle();
+        }
+
+        assertThat(keys.stream().flatMap(key -> copies(key).stream()))
+                .extracting(Copy::cluster)
+                .containsOnly("b")
+                .hasSize(APPLICATIONS - finished);
+    }
+
+    @Test
+    void continuesOffersWhileExclusiveCopiesFail() {
+        stage.watch(4_000, "a", "b");
+        placedOnA();
+        List<AppKey> failing = keys.subList(0, AT_ONCE);
+        for (AppKey key : failing) {
+            wish(key, 2, ShopWishes.one().exclusive());
+            sheet(key, "b", "a");
+        }
+        stage.drain();
+        for (int round = 0; round < 4; round++) {
+            report(failing, CopyCondition.Failed);
+        }
+        assertThat(failing)
+                .allSatisfy(
+                        key -> assertThat(copies(key)).extracting(Copy::state).containsExactly(CopyState.Preparing));
+
+        List<AppKey> others = keys.subList(AT_ONCE, APPLICATIONS);
+        others.forEach(key -> sheet(key, "b", "a"));
+        stage.drain();
+
+        assertThat(copies(others.get(0))).extracting(Copy::cluster).containsExactly("a", "b");
+    }
+
+    /** Their providers stay on the old cluster until the components can run their newest wish, which may be never. */
+    @Test
+    void continuesMovesDespitePinnedProviders() {
+        placedOnA();
+        List<AppKey> stuck = keys.subList(0, AT_ONCE);
+        for (AppKey key : stuck) {
+            wish(key, 2, ShopWishes.two());
+            sheet(key, scores("front", "a", "b"), scores("back", "a", "b"));
+        }
+        stage.drain();
+        settle();
+        for (AppKey key : stuck) {
+            wish(key, 3, ShopWishes.two());
+            sheet(key, rejected("front"), scores("back", "b", "a"));
+        }
+        stage.drain();
+        settle();
+        assertThat(stuck)
+                .allSatisfy(key -> assertThat(copies(key))
+                        .extracting(c -> c.component() + "@" + c.cluster() + ":" + c.state())
+                        .containsExactly("back@a:Serving", "back@b:Serving", "front@a:Serving"));
+
+        AppKey offered = keys.get(AT_ONCE);
+        sheet(offered, "b", "a");
+        stage.drain();
+        assertThat(copies(offered)).extracting(Copy::cluster).containsExactly("a", "b");
+
+        stage.declare("a", ClusterRegistration::asDraining);
+        assertThat(copies(keys.get(AT_ONCE + 1))).extracting(Copy::cluster).containsExactly("a", "b");
+    }
+
+    @Test
+    void limitsMovesDespitePendingConsumers() {
+        placedOnA();
+        for (AppKey key : keys) {
+            wish(key, 2, ShopWishes.two());
+            sheet(key, scores("front", "a", "b"), scores("back", "a", "b"));
+        }
+        stage.drain();
+        settle();
+        for (AppKey key : keys) {
+            wish(key, 3, ShopWishes.two());
+            sheet(key, rejected("front"), scores("back", "a", "b"));
+        }
+        stage.drain();
+        settle();
+
+        stage.declare("a", ClusterRegistration::asDraining);
+        assertThat(keys.stream()
+                        .filter(key ->
+                                copies(key).stream().anyMatch(c -> c.cluster().equals("b"))))
+                .hasSize(AT_ONCE);
+    }
+
+    /** The copy has not started yet, so only the reservation accounts for it. */
+    @Test
+    void keepsReservationWhenGrowingBeforeStart() {
+        LeadFixture small = new LeadFixture();
+        small.cluster("a", new Resources(500, 1L << 30, 0, 10));
+        small.wish(ShopWishes.wish(ShopWishes.one(400), 1));
+        small.sheet("front a=0.9");
+        small.wish(ShopWishes.wish(ShopWishes.one(410), 2));
+        small.sheet("front a=0.9");
+        assertThat(small.the("front", "a").generation()).isEqualTo(2);
+
+        AppKey second = AppKey.parse("second");
+        small.give(new Input.WishRead(0, ShopWishes.one(100).wish(second, 1)));
+        ComponentScores scores =
+                new ComponentScores("front", List.of(new Candidate("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
+        small.give(new Input.SheetRead(new ScoreSheet(second, 1, 1, Algorithm.Borda, false, List.of(scores))));
+        small.drain();
+
+        assertThat(small.decision().application()).isEqualTo(second);
+        assertThat(small.states()).isEmpty();
+    }
+
+    /** The reservation of the first application is in no node report, because its pods never found a node. */
+    @Test
+    void givesReleasedCapacityToWaitingApplication() {
+        LeadFixture small = new LeadFixture();
+        small.cluster("a", new Resources(150, 1L << 30, 0, 10));
+        AppKey first = AppKey.parse("first");
+        small.give(new Input.WishRead(0, ShopWishes.one().wish(first, 1)));
+        ComponentScores scores =
+                new ComponentScores("front", List.of(new Candidate("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
+        small.give(new Input.SheetRead(new ScoreSheet(first, 1, 1, Algorithm.Borda, false, List.of(scores))));
+        small.drain();
+        small.wish(ShopWishes.wish(ShopWishes.one(), 1));
+        small.sheet("front a=0.9");
+        assertThat(small.states()).isEmpty();
+
+        small.give(new Input.WishRead(0, SpecBuilder.deleted(first, 2)));
+        small.drain();
+        small.pass(Duration.ofMillis(100));
+
+        assertThat(small.states()).containsExactly("front@a:Preparing");
+    }
+
+    /**
+     * The node report includes the pods. The topic kept only the last report of the copy, which follows the node
+     * report.
+     */
+    @Test
+    void countsLongRunningCopyOnceAfterStart() {
+        Resources node = new Resources(250, 1L << 30, 0, 10);
+        LeadFixture old = new LeadFixture();
+        old.cluster("a", node);
+        old.wish(ShopWishes.wish(ShopWishes.one(), 1));
+        old.sheet("front a=0.9");
+        old.node("a", node, new Resources(100, 0, 0, 1));
+        old.says("front", "a", CopyCondition.Available);
+
+        LeadFixture next = new LeadFixture(old);
+        next.pass(Duration.ofMillis(100));
+        AppKey second = AppKey.parse("second");
+        next.give(new Input.WishRead(0, ShopWishes.one().wish(second, 1)));
+        ComponentScores scores =
+                new ComponentScores("front", List.of(new Candidate("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
+        next.give(new Input.SheetRead(new ScoreSheet(second, 1, 1, Algorithm.Borda, false, List.of(scores))));
+        next.drain();
+
+        assertThat(next.decision().application()).isEqualTo(second);
+        assertThat(next.states()).containsExactly("front@a:Preparing");
+    }
+
+    /**
+     * The cluster was disconnected while the copy started. The topic kept only the last report of the copy, which
+     * follows the node report.
+     */
+    @Test
+    void givesDoublyCountedCapacityToWaitingOne() {
+        Resources node = new Resources(250, 1L << 30, 0, 10);
+        LeadFixture small = new LeadFixture();
+        small.cluster("a", node);
+        AppKey first = AppKey.parse("first");
+        small.give(new Input.WishRead(0, ShopWishes.one().wish(first, 1)));
+        ComponentScores scores =
+                new ComponentScores("front", List.of(new Candidate("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
+        small.give(new Input.SheetRead(new ScoreSheet(first, 1, 1, Algorithm.Borda, false, List.of(scores))));
+        small.drain();
+        Copy copy = small.the("front", "a");
+        small.wish(ShopWishes.wish(ShopWishes.one(), 1));
+        small.node("a", node, new Resources(100, 0, 0, 1));
+        small.saysAt(first.component("front"), "a", copy.stamp(), CopyCondition.Available);
+        small.sheet("front a=0.9");
+        assertThat(small.states()).isEmpty();
+
+        small.pass(Duration.ofSeconds(1));
+
+        assertThat(small.states()).containsExactly("front@a:Preparing");
+    }
+}

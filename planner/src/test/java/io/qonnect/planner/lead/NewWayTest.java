@@ -1,0 +1,325 @@
+package io.qonnect.planner.lead;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.ForeignService;
+import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.fixture.Bookinfo;
+import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.link.Connectivity;
+import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.Endpoint;
+import io.qonnect.kb.link.Exposure;
+import io.qonnect.kb.link.Route;
+import io.qonnect.kb.link.ServiceEndpoints;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.report.LinkReport;
+import io.qonnect.kb.report.Report;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Moves that wait until the new way carries calls. Front runs in a and calls back in b, through a load balancer. */
+class NewWayTest {
+    private static final AppKey OTHER = AppKey.parse("other");
+    private static final Endpoint POD = new Endpoint("10.0.0.5", Map.of("http", 9080));
+    private static final ServiceEndpoints PENDING = new ServiceEndpoints(List.of(POD), List.of());
+    private static final ServiceEndpoints BALANCED =
+            new ServiceEndpoints(List.of(POD), List.of(new Endpoint("192.0.2.7", Map.of("http", 20001))));
+
+    private final LeadFixture stage = new LeadFixture();
+    private ComponentSpec front = Bookinfo.component("front", Tier.edge);
+    private ComponentSpec back = Bookinfo.component("back", Tier.edge);
+    private long generation;
+
+    @BeforeEach
+    void frontCallsBack() {
+        for (String cluster : List.of("a", "b", "c")) {
+            stage.cluster(cluster);
+            declare(cluster, Driver.SERVICE, Exposure.LOAD_BALANCER);
+        }
+        place("front a=0.9", "back b=0.9");
+        stage.settle();
+        links("b", BALANCED);
+        links("a", null, route("b", false));
+    }
+
+    private void declare(String cluster, Driver driver, @Nullable Exposure expose) {
+        stage.declare(cluster, open -> open.withConnectivity(new Connectivity(driver, null, expose, Map.of())));
+    }
+
+    private void place(String... sheet) {
+        stage.wish(ShopWishes.wish(
+                new SpecBuilder().component(front).component(back).only(Objective.energy), ++generation));
+        stage.sheet(sheet);
+    }
+
+    /** Chooses other clusters, and lets every copy be Available for long enough to take over. */
+    private void move(String... sheet) {
+        place(sheet);
+        stage.decision()
+                .copies()
+                .forEach(copy -> stage.says(copy.component(), copy.cluster(), CopyCondition.Available));
+        stage.pass(stage.steadyFor().multipliedBy(2));
+    }
+
+    private void moveBack() {
+        move("front a=0.9", "back c=0.9 b=0.5");
+    }
+
+    private void moveFront() {
+        move("front c=0.9 a=0.5", "back b=0.9");
+    }
+
+    private static Route route(String to, boolean empty) {
+        return new Route("back", "back", to, "load balancer", empty, false);
+    }
+
+    private void links(String cluster, @Nullable ServiceEndpoints seen, Route... routes) {
+        report(
+                cluster,
+                new LinkReport(LeadFixture.APP, List.of(routes), seen == null ? Map.of() : Map.of("back", seen), null));
+    }
+
+    private void report(String cluster, LinkReport links) {
+        stage.report(cluster, Report.of(stage.incarnation(cluster), stage.next(cluster), links));
+        stage.drain();
+    }
+
+    private void entry(String cluster, String... addresses) {
+        ObjectNode report = Json.mapper()
+                .valueToTree(new ComponentReport(
+                        LeadFixture.APP.component("front"),
+                        stage.the("front", cluster).stamp(),
+                        generation,
+                        CopyCondition.Available,
+                        true,
+                        1,
+                        1,
+                        null,
+                        null));
+        report.putObject("entries").putPOJO("Service/front", List.of(addresses));
+        stage.report(
+                cluster, Json.tryRead(Json.bytes(report), ComponentReport.class).orElseThrow());
+    }
+
+    private void moveFrontWithEntry(String... oldAddresses) {
+        links("c", null, route("b", false));
+        place("front c=0.9 a=0.5", "back b=0.9");
+        entry("a", oldAddresses);
+        entry("c");
+        stage.pass(stage.steadyFor().multipliedBy(2));
+    }
+
+    @Test
+    void providerWaitsForAddressOfItsLoadBalancer() {
+        moveBack();
+        links("c", PENDING);
+        assertThat(stage.states()).contains("back@b:Serving", "back@c:Preparing");
+        assertThat(stage.the("back", "c").reason()).contains("calls from a to back would fail", "in c has no address");
+
+        links("c", BALANCED);
+        assertThat(stage.states()).contains("back@b:Serving", "back@c:Serving");
+
+        links("a", null, route("c", false));
+        assertThat(stage.states()).contains("back@b:Draining", "back@c:Serving");
+    }
+
+    @Test
+    void givesMoveUpAtStartDeadlineWithReason() {
+        links("c", PENDING);
+        moveBack();
+        stage.pass(stage.startDeadline());
+
+        assertThat(stage.states()).contains("back@b:Serving", "back@c:Retired");
+        assertThat(stage.the("back", "c").reason()).contains("given up", "in c has no address");
+    }
+
+    @Test
+    void oldProviderServesUntilLoadBalancerAcceptsCaller() {
+        links("b", new ServiceEndpoints(List.of(POD), List.of(new Endpoint("192.0.2.6", Map.of("http", 20001)))));
+        links("c", BALANCED);
+        moveBack();
+        links("a", ServiceEndpoints.NONE.withClosed(List.of("192.0.2.7")), route("c", false));
+        assertThat(stage.states()).contains("back@b:Serving", "back@c:Serving");
+
+        links("a", null, route("c", false));
+        assertThat(stage.states()).contains("back@b:Draining");
+    }
+
+    @Test
+    void oldProviderServesUntilCallerHasImportedNewOne() {
+        List.of("a", "b", "c").forEach(cluster -> declare(cluster, Driver.MCS, null));
+        links("a", ServiceEndpoints.NONE.withClusterSet(List.of("id-b"), null), route("b", false));
+        moveBack();
+        links("a", ServiceEndpoints.NONE.withClusterSet(List.of("id-b"), null), route("c", false));
+        assertThat(stage.states()).contains("back@b:Serving", "back@c:Serving");
+
+        links("a", ServiceEndpoints.NONE.withClusterSet(List.of("id-b", "id-c"), null), route("c", false));
+        assertThat(stage.states()).contains("back@b:Draining");
+    }
+
+    @Test
+    void givesMoveUpIfCallerNeverSwitches() {
+        links("c", BALANCED);
+        moveBack();
+        stage.pass(stage.startDeadline().plusSeconds(1));
+
+        assertThat(stage.states()).contains("back@b:Serving", "back@c:Retired");
+        assertThat(stage.the("back", "c").reason()).contains("a has not applied its newest links");
+    }
+
+    @Test
+    void callerWaitsForEndpointsInItsNewCluster() {
+        moveFront();
+        assertThat(stage.states()).contains("front@a:Serving", "front@c:Preparing");
+
+        links("c", null, route("b", true));
+        assertThat(stage.state("front", "c")).isEqualTo(CopyState.Preparing);
+
+        links("c", null, route("b", false));
+        assertThat(stage.states()).contains("front@a:Draining", "front@c:Serving");
+    }
+
+    @Test
+    void waitsForNothingThatOldCopyLacks() {
+        links("b", PENDING);
+        links("a", null, route("b", true));
+        move("front b=0.9 a=0.5", "back c=0.9 b=0.5");
+
+        assertThat(stage.states()).contains("front@b:Serving", "back@c:Serving");
+    }
+
+    @Test
+    void missingWayHoldsOnlyCallThatIsKnown() {
+        declare("c", Driver.ISTIO, null);
+        moveFront();
+
+        assertThat(stage.state("front", "c")).isEqualTo(CopyState.Serving);
+    }
+
+    @Test
+    void missingWayHoldsCallThatManifestsMention() {
+        ((ObjectNode) front.manifests().get(2).at("/spec/template/spec/containers/0"))
+                .putArray("args")
+                .add("http://back:9080");
+        declare("c", Driver.ISTIO, null);
+        moveFront();
+
+        assertThat(stage.state("front", "c")).isEqualTo(CopyState.Preparing);
+        assertThat(stage.the("front", "c").reason()).contains("c has the driver istio");
+    }
+
+    @Test
+    void failoverNeverWaits() {
+        stage.sheet("front a=0.9", "back b=0.9 c=0.5");
+        stage.silence("b");
+        stage.pass(stage.lostAfter());
+        stage.says("back", "c", CopyCondition.Available);
+
+        assertThat(stage.state("back", "c")).isEqualTo(CopyState.Serving);
+    }
+
+    @Test
+    void entryWaitsForAddress() {
+        moveFrontWithEntry("198.51.100.1");
+        assertThat(stage.states()).contains("front@a:Serving", "front@c:Preparing");
+        assertThat(stage.the("front", "c").reason()).endsWith("Service front has no address in c");
+
+        entry("c", "198.51.100.2");
+        assertThat(stage.states()).contains("front@a:Draining", "front@c:Serving");
+    }
+
+    @Test
+    void entryThatNeverHadAddressDoesNotWait() {
+        moveFrontWithEntry();
+
+        assertThat(stage.state("front", "c")).isEqualTo(CopyState.Serving);
+    }
+
+    @Test
+    void oldProviderServesUntilOtherApplicationHasSwitched() {
+        stage.cluster("d");
+        declare("d", Driver.SERVICE, null);
+        links("d", null, new Route("back", "back", "b", "load balancer", false, true));
+        links("c", BALANCED);
+        moveBack();
+        links("a", null, route("c", false));
+        assertThat(stage.state("back", "b")).isEqualTo(CopyState.Serving);
+
+        links("d", null, new Route("back", "back", "c", "load balancer", false, true));
+        assertThat(stage.state("back", "b")).isEqualTo(CopyState.Draining);
+    }
+
+    @Test
+    void callerWaitsForServiceOfOtherApplication() {
+        front = front.withForeignServices(List.of(new ForeignService(OTHER, "api")));
+        LinkReport linked = new LinkReport(
+                OTHER, List.of(new Route("api", "api", "b", "load balancer", false, true)), Map.of(), null);
+        report("a", linked);
+        links("c", null, route("b", false));
+        moveFront();
+        assertThat(stage.the("front", "c").reason()).contains("to api.other would fail");
+
+        report("c", linked);
+        stage.pass(Duration.ofSeconds(2));
+        assertThat(stage.state("front", "c")).isEqualTo(CopyState.Serving);
+    }
+
+    @Test
+    void lastReportOfRemovedClusterHoldsNoMove() {
+        stage.cluster("d");
+        links("d", null, new Route("back", "back", "b", "load balancer", false, true));
+        stage.hush("d");
+        stage.remove("d");
+        links("c", BALANCED);
+        moveBack();
+        links("a", null, route("c", false));
+
+        assertThat(stage.state("back", "b")).isEqualTo(CopyState.Draining);
+    }
+
+    @Test
+    void serviceThatNewVersionDropsHoldsNoMove() {
+        back = back.withManifests(back.manifests().subList(2, 3));
+        moveBack();
+
+        assertThat(stage.state("back", "c")).isEqualTo(CopyState.Serving);
+        assertThat(stage.state("back", "b")).isNotEqualTo(CopyState.Serving);
+    }
+
+    @Test
+    void copyWithoutReplicasWaitsForNoEndpoints() {
+        back = new ComponentSpec("back", back.tiers(), 0, back.request(), back.affinity(), List.of(), back.manifests());
+        moveBack();
+        assertThat(stage.state("back", "c")).as("an autoscaler wants a pod").isEqualTo(CopyState.Preparing);
+
+        Stamp stamp = stage.the("back", "c").stamp();
+        stage.report(
+                "c",
+                new ComponentReport(
+                        LeadFixture.APP.component("back"),
+                        stamp,
+                        generation,
+                        CopyCondition.Available,
+                        true,
+                        0,
+                        0,
+                        null,
+                        null));
+
+        assertThat(stage.state("back", "c")).isEqualTo(CopyState.Serving);
+        assertThat(stage.state("back", "b")).isNotEqualTo(CopyState.Serving);
+    }
+}

@@ -1,0 +1,36 @@
+package io.qonnect.planner.lead;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.kb.cluster.Resources;
+import org.junit.jupiter.api.Test;
+
+/** The pods of an old copy that still runs leave their capacity to a new version in the same cluster. */
+class OwnCapacityTest {
+
+    private final LeadFixture stage = new LeadFixture();
+
+    @Test
+    void growsInTheClusterOfItsOldCopy() {
+        Resources small = new Resources(150, 1L << 30, 0, 10);
+        Resources large = new Resources(250, 1L << 30, 0, 10);
+        Resources used = new Resources(100, 0, 0, 1);
+        stage.cluster("a", large);
+        stage.cluster("b", small);
+        stage.wish(ShopWishes.wish(ShopWishes.one(100), 1));
+        stage.sheet("front a=0.9 b=0.5");
+        stage.settle();
+        stage.node("a", large, used);
+        stage.wish(ShopWishes.wish(ShopWishes.one(100), 2));
+        stage.sheet("front b=0.9 a=0.1");
+        stage.lasts("front", "b");
+        stage.node("b", small, used);
+        assertThat(stage.states()).containsExactly("front@a:Draining", "front@b:Serving");
+
+        stage.wish(ShopWishes.wish(ShopWishes.one(200), 3));
+        stage.sheet("front b=0.9 a=0.1");
+
+        assertThat(stage.decision().pending()).isEmpty();
+        assertThat(stage.the("front", "a").request().cpuMillis()).isEqualTo(200);
+    }
+}

@@ -1,0 +1,174 @@
+package io.qonnect.planner.lead;
+
+import io.qonnect.kb.application.Algorithm;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ClusterAffinity;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Edge;
+import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.cluster.Capacity;
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.Fact;
+import io.qonnect.kb.cluster.FactState;
+import io.qonnect.kb.cluster.Metric;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.fixture.PaperTestbed;
+import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.link.Connectivity;
+import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.qos.sheet.ScoreRequest;
+import io.qonnect.qos.sheet.Scorer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * A seeded placement problem. Clusters of 8 cores lie on a plane, 2 to 87 ms apart, and are 50 to 95 % full once the
+ * application runs. Its components are connected as a tree with a few more edges; a third of the edges have a Required
+ * limit, and a third a Preferred one.
+ */
+final class PlacementInstance {
+    private static final long CLUSTER_MILLIS = 8_000;
+    private static final List<Algorithm> ALGORITHMS = List.of(Algorithm.Borda, Algorithm.WeightedSum, Algorithm.TOPSIS);
+
+    final ApplicationSpec spec;
+    final ScoreSheet sheet;
+
+    /** Free CPU of each cluster, in millicores. */
+    final long[] free;
+
+    final long[][] distances;
+
+    private final Random random;
+    private final SpecBuilder connected = new SpecBuilder();
+    private final SpecBuilder unconnected = new SpecBuilder();
+
+    /** @param limits false = no edge has a limit, so that only the weights decide */
+    PlacementInstance(long seed, int clusters, int components, boolean limits) {
+        random = new Random(seed * 0x9E3779B97F4A7C15L);
+        for (int i = 0; i < components; i++) {
+            Resources request = new Resources(100L * (3 + random.nextInt(18)), 0, 0, 1);
+            List<Tier> tiers = tiers();
+            connected.component(
+                    new ComponentSpec("c" + i, tiers, 1, request, ClusterAffinity.ANY, edges(i, limits), List.of()));
+            unconnected.component(
+                    new ComponentSpec("c" + i, tiers, 1, request, ClusterAffinity.ANY, List.of(), List.of()));
+        }
+        for (Objective objective : List.of(Objective.energy, Objective.cost, Objective.latency)) {
+            connected.weight(objective, 1 + random.nextInt(4));
+        }
+        spec = connected.algorithm(ALGORITHMS.get(random.nextInt(3))).build();
+        free = free(clusters);
+        distances = distances(clusters);
+        List<ClusterProfile> profiles =
+                IntStream.range(0, clusters).mapToObj(this::profile).toList();
+        sheet = Scorer.score(new ScoreRequest(LeadFixture.APP, 1, spec, profiles, 1, Map.of(), Map.of()));
+    }
+
+    private List<Tier> tiers() {
+        int first = random.nextInt(3);
+        return switch (random.nextInt(4)) {
+            case 0 -> List.of(PaperTestbed.TIERS.get(first));
+            case 1 -> List.of(PaperTestbed.TIERS.get(first), PaperTestbed.TIERS.get((first + 1) % 3));
+            default -> List.of();
+        };
+    }
+
+    private List<Edge> edges(int component, boolean limits) {
+        Map<String, Edge> edges = new TreeMap<>();
+        for (int n = component == 0 ? 0 : random.nextInt(3) == 0 ? 2 : 1; n > 0; n--) {
+            String target = "c" + random.nextInt(component);
+            int millis = 15 + random.nextInt(26);
+            int kind = random.nextInt(3);
+            Edge.Limit limit = kind == 0 || !limits ? null : new Edge.Limit(millis, millis + " ms", kind == 1);
+            edges.put(target, new Edge(target, target, 80, limit));
+        }
+        return List.copyOf(edges.values());
+    }
+
+    /** Fills the clusters with other applications, some clusters faster than others. */
+    private long[] free(int clusters) {
+        long[] left = new long[clusters];
+        Arrays.fill(left, CLUSTER_MILLIS);
+        double[] liked = random.doubles(clusters, 0.3, 1).toArray();
+        long own = spec.components().stream()
+                .mapToLong(c -> c.request().cpuMillis())
+                .sum();
+        long others = Math.round((0.5 + 0.45 * random.nextDouble()) * clusters * CLUSTER_MILLIS) - own;
+        while (others > 0) {
+            int cluster = random.nextInt(clusters);
+            if (left[cluster] >= 250 && random.nextDouble() < liked[cluster]) {
+                left[cluster] -= 250;
+                others -= 250;
+            }
+        }
+        return left;
+    }
+
+    private long[][] distances(int clusters) {
+        double[] x = random.doubles(clusters, 0, 60).toArray();
+        double[] y = random.doubles(clusters, 0, 60).toArray();
+        long[][] all = new long[clusters][clusters];
+        for (int i = 0; i < clusters; i++) {
+            for (int j = 0; j < clusters; j++) {
+                all[i][j] = i == j ? 0 : 2 + Math.round(Math.hypot(x[i] - x[j], y[i] - y[j]));
+            }
+        }
+        return all;
+    }
+
+    private ClusterProfile profile(int cluster) {
+        Map<String, Fact> facts = new TreeMap<>();
+        for (Metric metric : List.of(Metric.POWER, Metric.COST, Metric.LATENCY)) {
+            double value = 5 + 45 * random.nextDouble();
+            facts.put(metric.id(), new Fact(value, metric.unit(), FactState.Fresh, "label", null, null));
+        }
+        Capacity capacity = new Capacity(1, node(cluster), Resources.ZERO, node(cluster));
+        Tier tier = PaperTestbed.TIERS.get(cluster % 3);
+        return new ClusterProfile(
+                "k" + cluster, true, tier, null, null, Map.of(), false, true, null, facts, capacity, "i", 1);
+    }
+
+    private Resources node(int cluster) {
+        return new Resources(free[cluster], 8L << 30, 0, 110);
+    }
+
+    /**
+     * Returns a lead that has read everything and decides with its next step.
+     *
+     * @param jointly false = the wish has no connections, so that one component is placed after the other
+     */
+    LeadFixture lead(boolean jointly) {
+        LeadFixture stage = new LeadFixture();
+        for (int i = 0; i < free.length; i++) {
+            Map<String, String> declared = new TreeMap<>();
+            for (int j = 0; j < i; j++) {
+                declared.put("k" + j, distances[i][j] + " ms");
+            }
+            stage.cluster("k" + i, node(i));
+            stage.declare("k" + i, open -> open.withConnectivity(new Connectivity(null, null, null, declared)));
+        }
+        stage.wish(ShopWishes.wish(jointly ? connected : unconnected, 1));
+        stage.give(new Input.SheetRead(sheet));
+        return stage;
+    }
+
+    /** Returns the cluster that the lead chooses for each component; -1 = none. */
+    int[] choose(boolean jointly) {
+        LeadFixture stage = lead(jointly);
+        stage.drain();
+        int[] places = new int[spec.components().size()];
+        Arrays.fill(places, -1);
+        stage.decision().choices().forEach(choice -> places[index(choice.component())] = index(choice.cluster()));
+        return places;
+    }
+
+    /** Returns the number in the name of a component or cluster. */
+    static int index(String name) {
+        return Integer.parseInt(name.substring(1));
+    }
+}

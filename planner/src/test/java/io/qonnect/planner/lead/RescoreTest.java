@@ -1,0 +1,106 @@
+package io.qonnect.planner.lead;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.kb.application.Algorithm;
+import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.kb.score.ScoreSheet;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A sheet lists only the best clusters; here only one. */
+class RescoreTest {
+    private final LeadFixture stage = new LeadFixture();
+
+    @BeforeEach
+    void addThreeClustersWithWatchdogOnLast() {
+        stage.cluster("a");
+        stage.cluster("b");
+        stage.cluster("c");
+        stage.watch(4_000, "c");
+        stage.wish(ShopWishes.wish(ShopWishes.one().exclusive(), 1));
+    }
+
+    private void listed(String cluster, int feasible, Map<String, Integer> reasons) {
+        listed(stage, cluster, feasible, reasons);
+    }
+
+    static void listed(LeadFixture stage, String cluster, int feasible, Map<String, Integer> reasons) {
+        stage.give(new Input.SheetRead(sheet(stage, cluster, feasible, reasons)));
+        stage.drain();
+    }
+
+    /** Returns a sheet of one component that lists one of its feasible clusters. */
+    static ScoreSheet sheet(LeadFixture stage, String cluster, int feasible, Map<String, Integer> reasons) {
+        ComponentScores scores = new ComponentScores(
+                "front", List.of(new Candidate(cluster, 0.5, 0, List.of())), feasible, reasons, List.of());
+        return new ScoreSheet(LeadFixture.APP, stage.generation(), 7, Algorithm.Borda, false, List.of(scores));
+    }
+
+    private List<List<String>> asked() {
+        return asked(stage);
+    }
+
+    private static List<List<String>> asked(LeadFixture stage) {
+        return stage.rescores.stream()
+                .map(r -> r.full().getOrDefault("front", List.of()))
+                .toList();
+    }
+
+    @Test
+    void requestsOtherCandidatesUntilOneFits() {
+        listed("a", 3, Map.of());
+        assertThat(asked()).containsExactly(List.of("a"));
+        listed("b", 2, Map.of("PassedOver", 1));
+        assertThat(asked()).containsExactly(List.of("a"), List.of("a", "b"));
+        assertThat(stage.decision().pending().get(0).reasons()).isEqualTo(Map.of("NoWatchdog", 2));
+        assertThat(stage.decision().pending().get(0).message())
+                .isEqualTo("front fits nowhere now: 2 of 3 clusters rejected: 2 NoWatchdog.");
+
+        listed("c", 1, Map.of("PassedOver", 2));
+        assertThat(stage.states()).containsExactly("front@c:Preparing");
+    }
+
+    @Test
+    void requestsClusterAgainWhenItFits() {
+        stage.unwatch("c");
+        listed("a", 3, Map.of());
+        listed("b", 2, Map.of("PassedOver", 1));
+        listed("c", 1, Map.of("PassedOver", 2));
+        assertThat(asked()).hasSize(2);
+
+        stage.watch(4_000, "a");
+        stage.drain();
+        assertThat(asked()).hasSize(3).endsWith(List.of("b", "c"));
+    }
+
+    /** Score omits the clusters as requested, but the leader that requested it is dead. */
+    @Test
+    void requestsOmittedClustersUnderNextLeader() {
+        stage.unwatch("c");
+        listed("a", 3, Map.of());
+        listed("b", 2, Map.of("PassedOver", 1));
+        listed("c", 1, Map.of("PassedOver", 2));
+        stage.watch(4_000, "a");
+
+        LeadFixture next = new LeadFixture(stage);
+        next.pass(Duration.ofSeconds(1));
+        assertThat(asked(next)).containsExactly(List.of("c"));
+
+        listed(next, "a", 2, Map.of("PassedOver", 1));
+        assertThat(next.states()).containsExactly("front@a:Preparing");
+    }
+
+    @Test
+    void doesNotRequestWhatNextSheetContains() {
+        stage.watch(4_000, "a");
+        stage.register("a", null, true);
+        listed("a", 3, Map.of());
+        assertThat(stage.states()).isEmpty();
+        assertThat(asked()).isEmpty();
+    }
+}

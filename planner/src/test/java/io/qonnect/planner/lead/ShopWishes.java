@@ -1,0 +1,56 @@
+package io.qonnect.planner.lead;
+
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.fixture.Bookinfo;
+import io.qonnect.kb.fixture.SpecBuilder;
+
+/** Wishes for a small application in which front consumes back. */
+public final class ShopWishes {
+    private ShopWishes() {}
+
+    public static SpecBuilder one() {
+        return new SpecBuilder()
+                .component(Bookinfo.component("front", Tier.edge))
+                .only(Objective.energy);
+    }
+
+    public static SpecBuilder two() {
+        return new SpecBuilder()
+                .component(Bookinfo.component("front", Tier.edge, "back"))
+                .component(Bookinfo.component("back", Tier.edge))
+                .only(Objective.energy);
+    }
+
+    /** Returns the same two components with the given CPU request each. */
+    static SpecBuilder two(long cpuMillis) {
+        return new SpecBuilder()
+                .component(requesting(cpuMillis, Bookinfo.component("front", Tier.edge, "back")))
+                .component(requesting(cpuMillis, Bookinfo.component("back", Tier.edge)))
+                .only(Objective.energy);
+    }
+
+    static SpecBuilder one(long cpuMillis) {
+        return new SpecBuilder()
+                .component(requesting(cpuMillis, Bookinfo.component("front", Tier.edge)))
+                .only(Objective.energy);
+    }
+
+    private static ComponentSpec requesting(long cpuMillis, ComponentSpec component) {
+        return new ComponentSpec(
+                component.name(),
+                component.tiers(),
+                component.replicas(),
+                new Resources(cpuMillis, 0, 0, 1),
+                component.affinity(),
+                component.connectivity(),
+                component.manifests());
+    }
+
+    public static Wish wish(SpecBuilder spec, long generation) {
+        return spec.wish(LeadFixture.APP, generation);
+    }
+}

@@ -1,0 +1,69 @@
+package io.qonnect.planner.lead;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.kb.application.Algorithm;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.kb.score.ScoreSheet;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The only cluster has enough capacity in total, but none of its nodes can take the pod, which waits forever. */
+class StuckPodTest {
+    private static final AppKey OTHER = AppKey.parse("other");
+
+    private final LeadFixture stage = new LeadFixture();
+
+    @BeforeEach
+    void addClusterThatCannotSchedule() {
+        stage.cluster("a", new Resources(1_000, 1L << 30, 0, 10));
+        stage.wish(ShopWishes.wish(ShopWishes.one(800), 1));
+        stage.sheet("front a=0.9");
+        stage.says("front", "a", CopyCondition.Progressing);
+    }
+
+    private void another() {
+        stage.give(new Input.WishRead(0, ShopWishes.one(500).wish(OTHER, 1)));
+        ComponentScores scores =
+                new ComponentScores("front", List.of(new Candidate("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
+        stage.give(new Input.SheetRead(new ScoreSheet(OTHER, 1, 1, Algorithm.Borda, false, List.of(scores))));
+        stage.drain();
+    }
+
+    private boolean isOtherPlaced() {
+        return stage.log.stream()
+                .filter(d -> OTHER.equals(d.application()))
+                .anyMatch(d -> !d.copies().isEmpty());
+    }
+
+    @Test
+    void releasesCapacityAfterDeadline() {
+        another();
+        assertThat(isOtherPlaced()).as("while the first may still start").isFalse();
+        stage.pass(stage.progressDeadline().multipliedBy(2));
+        assertThat(stage.log.stream().anyMatch(d -> !d.failures().isEmpty())).isTrue();
+        assertThat(isOtherPlaced()).as("once it failed to start").isTrue();
+    }
+
+    @Test
+    void reservesNothingForStuckPodAfterStart() {
+        stage.pass(stage.progressDeadline().multipliedBy(2));
+        LeadFixture next = new LeadFixture(stage);
+        next.pass(stage.suspectedAfter());
+        next.give(new Input.WishRead(0, ShopWishes.one(500).wish(OTHER, 1)));
+        ComponentScores scores =
+                new ComponentScores("front", List.of(new Candidate("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
+        next.give(new Input.SheetRead(new ScoreSheet(OTHER, 1, 1, Algorithm.Borda, false, List.of(scores))));
+        next.drain();
+        assertThat(next.log.stream()
+                        .filter(d -> OTHER.equals(d.application()))
+                        .anyMatch(d -> !d.copies().isEmpty()))
+                .isTrue();
+    }
+}

@@ -1,0 +1,226 @@
+package io.qonnect.planner.output;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.ForeignService;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.fixture.Bookinfo;
+import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.link.Connectivity;
+import io.qonnect.kb.link.Route;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.report.Heartbeat;
+import io.qonnect.kb.report.LinkReport;
+import io.qonnect.kb.report.Report;
+import io.qonnect.planner.connectivity.LinkFixture;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class LinkReconcilerTest {
+    private static final String KEY = "links:bookinfo/bookinfo";
+    private final LinkReconciler links = new LinkReconciler();
+
+    @BeforeEach
+    void callerInAAndProviderInB() {
+        for (String cluster : List.of("a", "b")) {
+            links.registration(
+                    cluster,
+                    ClusterRegistration.open(cluster, Tier.fog, null, null, Map.of(), Map.of())
+                            .withConnectivity(new Connectivity(null, "flat", null, Map.of())));
+            heartbeat(cluster, true);
+            links.caughtUp(cluster);
+        }
+        links.wish(new SpecBuilder().components(Bookinfo.unconnected()).wish(Bookinfo.KEY, 1));
+        links.decision(LinkFixture.decision("productpage@a:Serving", "reviews@b:Serving"));
+        reviewsAt("10.2.0.5");
+    }
+
+    private void heartbeat(String cluster, boolean takesLinks) {
+        links.report(cluster, Report.of("i", 1, new Heartbeat(1000, true, false, null, null, takesLinks, null)));
+    }
+
+    private void reviewsAt(String address) {
+        links.report(
+                "b",
+                Report.of(
+                        "i",
+                        2,
+                        new LinkReport(
+                                Bookinfo.KEY,
+                                List.of(),
+                                Map.of("reviews", LinkFixture.pod(address, "192.0.2.2")),
+                                null)));
+    }
+
+    private List<LinkRecord> next() {
+        return links.next(100).stream()
+                .filter(record -> record.recordKey().equals(KEY))
+                .toList();
+    }
+
+    private static String text(LinkRecord record) {
+        return record.cluster() + " "
+                + (record.value() == null ? "tombstone" : new String(record.value(), StandardCharsets.UTF_8));
+    }
+
+    private void readBack(List<LinkRecord> records) {
+        records.forEach(record -> links.tail(record.cluster(), record.recordKey(), record.value()));
+    }
+
+    @Test
+    void followsPodWithoutDecision() {
+        readBack(next());
+        assertThat(next()).isEmpty();
+
+        reviewsAt("10.2.0.6");
+
+        assertThat(next())
+                .extracting(LinkReconcilerTest::text)
+                .singleElement()
+                .asString()
+                .startsWith("a ")
+                .contains("10.2.0.6");
+    }
+
+    @Test
+    void sendsNothingAgainWhenOwnRecordsComeBackLate() {
+        List<LinkRecord> first = next();
+        reviewsAt("10.2.0.6");
+        List<LinkRecord> second = next();
+
+        readBack(first);
+        readBack(second);
+
+        assertThat(next()).isEmpty();
+    }
+
+    @Test
+    void overwritesLateRecordOfFormerLead() {
+        List<LinkRecord> old = next();
+        readBack(old);
+        reviewsAt("10.2.0.6");
+        readBack(next());
+
+        readBack(old);
+
+        assertThat(next())
+                .extracting(LinkReconcilerTest::text)
+                .singleElement()
+                .asString()
+                .contains("10.2.0.6");
+    }
+
+    @Test
+    void sendsFailedRecordAgain() {
+        links.failed(next().get(0));
+
+        assertThat(next()).extracting(LinkRecord::cluster).containsExactly("a");
+    }
+
+    @Test
+    void waitsForReportsInNewTerm() {
+        links.termStarts();
+        links.caughtUp("a");
+        assertThat(next()).isEmpty();
+
+        links.caughtUp("b");
+        assertThat(next()).hasSize(2);
+    }
+
+    @Test
+    void sendsNothingToOlderAgent() {
+        heartbeat("a", false);
+
+        assertThat(links.next(100)).extracting(LinkRecord::cluster).doesNotContain("a");
+    }
+
+    @Test
+    void exportsOldCopyWithItsOwnSelector() {
+        readBack(next());
+        List<ComponentSpec> changed = Bookinfo.unconnected();
+        ((ObjectNode) changed.get(2).manifests().get(1).at("/spec/selector")).put("app", "green");
+
+        links.wish(new SpecBuilder().components(changed).wish(Bookinfo.KEY, 2));
+
+        assertThat(next()).isEmpty();
+    }
+
+    @Test
+    void removesLinksOfClusterWithoutCopy() {
+        readBack(next());
+
+        links.decision(LinkFixture.decision("productpage@b:Serving", "reviews@b:Serving"));
+
+        assertThat(next()).extracting(LinkReconcilerTest::text).contains("a tombstone");
+    }
+
+    @Test
+    void waitsForLastReportOfSilentClusterInNewTerm() {
+        readBack(next());
+        links.decision(LinkFixture.decision("productpage@a:Serving", "reviews@b:Stranded"));
+        links.termStarts();
+        links.forgotten("b", Bookinfo.KEY);
+        links.caughtUp("a");
+
+        assertThat(next()).isEmpty();
+    }
+
+    /** Lets the application shop, which calls reviews, run in a. */
+    private Wish shopCallsReviews() {
+        AppKey shop = AppKey.parse("shop");
+        links.decision(LinkFixture.decision("reviews@b:Serving"));
+        ObjectNode decision = Json.mapper().valueToTree(LinkFixture.decision("till@a:Serving"));
+        decision.put("application", shop.toString());
+        links.decision(Json.tryRead(Json.bytes(decision), Decision.class).orElseThrow());
+        return new SpecBuilder()
+                .component(Bookinfo.component("till", Tier.fog)
+                        .withForeignServices(List.of(new ForeignService(Bookinfo.KEY, "reviews"))))
+                .wish(shop, 1);
+    }
+
+    @Test
+    void linksClusterOfAnotherApplicationWhileThatCalls() {
+        Wish shop = shopCallsReviews();
+        readBack(next());
+
+        links.wish(shop);
+        List<LinkRecord> linked = next();
+        assertThat(linked)
+                .extracting(LinkReconcilerTest::text)
+                .anyMatch(text -> text.startsWith("a ") && text.contains("10.2.0.5"));
+
+        readBack(linked);
+        links.wish(new SpecBuilder()
+                .component(Bookinfo.component("till", Tier.fog))
+                .wish(shop.application(), 2));
+        ObjectNode next = Json.mapper().valueToTree(LinkFixture.decision("till@a:Serving"));
+        next.put("application", "shop/shop").put("generation", 2);
+        ((ObjectNode) next.at("/copies/0")).put("generation", 2);
+        links.decision(Json.tryRead(Json.bytes(next), Decision.class).orElseThrow());
+        assertThat(next()).extracting(LinkReconcilerTest::text).containsExactly("a tombstone", "b tombstone");
+    }
+
+    @Test
+    void keepsLinksOfAnotherApplicationWhoseWishIsUnread() {
+        links.tail("a", KEY, "{}".getBytes(StandardCharsets.UTF_8));
+        Route route = new Route("reviews", "reviews", "b", "pod addresses", false, true);
+        links.report("a", Report.of("i", 3, new LinkReport(Bookinfo.KEY, List.of(route), Map.of(), null)));
+        Wish shop = shopCallsReviews();
+        assertThat(next()).isEmpty();
+
+        links.wish(shop);
+        assertThat(next())
+                .extracting(LinkReconcilerTest::text)
+                .hasSize(2)
+                .noneMatch(text -> text.endsWith("tombstone"));
+    }
+}

@@ -1,0 +1,249 @@
+package io.qonnect.planner.output;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.management.ThreadMXBean;
+import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.command.Command;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.fixture.Bookinfo;
+import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.placement.Placement;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.planner.lead.LeadFixture;
+import io.qonnect.planner.lead.ShopWishes;
+import java.lang.management.ManagementFactory;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class OutputReconcilerTest {
+    private static final ComponentKey FRONT = LeadFixture.APP.component("front");
+
+    private final LeadFixture stage = new LeadFixture();
+    private final OutputReconciler reconciler = new OutputReconciler();
+    private int carried;
+
+    @BeforeEach
+    void placed() {
+        stage.cluster("a");
+        stage.cluster("b");
+        stage.cluster("c");
+        stage.wish(ShopWishes.wish(ShopWishes.one(), 1));
+        stage.sheet("front a=0.9 b=0.5");
+        reconciler.wish(ShopWishes.wish(ShopWishes.one(), 1));
+    }
+
+    private List<OutgoingRecord> next() {
+        for (; carried < stage.log.size(); carried++) {
+            reconciler.decision(stage.log.get(carried), "trace-" + carried);
+        }
+        return reconciler.next(100);
+    }
+
+    private void echo(OutgoingRecord outgoing) {
+        if (outgoing.cluster() == null) {
+            reconciler.placementTail(outgoing.key(), outgoing.value());
+        } else {
+            reconciler.commandTail(outgoing.cluster(), outgoing.key(), outgoing.value());
+        }
+    }
+
+    private static List<String> texts(List<OutgoingRecord> all) {
+        return all.stream()
+                .map(o -> (o.cluster() == null ? "placements" : o.cluster()) + " "
+                        + o.key().component() + " "
+                        + (o.value() == null ? "tombstone" : o.stamp().text()))
+                .toList();
+    }
+
+    @Test
+    void sendsCommandAndPlacementOnce() throws UnreadableRecord {
+        List<OutgoingRecord> first = next();
+        assertThat(texts(first)).containsExactlyInAnyOrder("placements front 5.1", "a front 5.1");
+        assertThat(first.get(0).trace()).isEqualTo("trace-1");
+        first.forEach(this::echo);
+        assertThat(next()).isEmpty();
+
+        OutgoingRecord command =
+                first.stream().filter(o -> o.cluster() != null).findFirst().orElseThrow();
+        Command run = Json.read(Objects.requireNonNull(command.value()), Command.class);
+        assertThat(run.action()).isEqualTo(Command.Action.Run);
+        assertThat(run.objects()).hasSize(3);
+    }
+
+    @Test
+    void sendsNothingWhenTopicsAreUpToDate() {
+        List<OutgoingRecord> sent = next();
+        OutputReconciler fresh = new OutputReconciler();
+        sent.forEach(o -> {
+            if (o.cluster() == null) {
+                fresh.placementTail(o.key(), o.value());
+            } else {
+                fresh.commandTail(o.cluster(), o.key(), o.value());
+            }
+        });
+        fresh.wish(ShopWishes.wish(ShopWishes.one(), 1));
+        stage.log.forEach(d -> fresh.decision(d, null));
+        assertThat(fresh.next(100)).isEmpty();
+    }
+
+    @Test
+    void replacesStaleAndWrongRecords() {
+        List<OutgoingRecord> sent = next();
+        sent.forEach(this::echo);
+        Command stale = new Command(FRONT, new Stamp(2, 9), 0, Command.Action.Stop, 0, List.of());
+        reconciler.commandTail("a", FRONT, Json.bytes(stale));
+        assertThat(texts(next())).containsExactly("a front 5.1");
+
+        Command wrong = new Command(FRONT, new Stamp(5, 1), 1, Command.Action.Run, 9, List.of());
+        reconciler.commandTail("a", FRONT, Json.bytes(wrong));
+        assertThat(texts(next())).containsExactly("a front 5.1");
+    }
+
+    @Test
+    void checksTopicsOnStandby() {
+        List<OutgoingRecord> sent = next();
+        OutputReconciler standby = new OutputReconciler();
+        standby.wish(ShopWishes.wish(ShopWishes.one(), 1));
+        stage.log.forEach(d -> standby.decision(d, null));
+        assertThat(standby.isUnlooked()).isTrue();
+        standby.look(100);
+        assertThat(standby.isUnlooked()).isFalse();
+        assertThat(standby.isUnfinished()).isTrue();
+
+        sent.stream().filter(o -> o.cluster() == null).forEach(o -> standby.placementTail(o.key(), o.value()));
+        standby.look(100);
+        assertThat(texts(standby.next(100))).containsExactly("a front 5.1");
+        assertThat(standby.isUnfinished()).isFalse();
+    }
+
+    @Test
+    void findsWrongCommandAfterStandbyCheck() {
+        next().forEach(this::echo);
+        OutputReconciler standby = new OutputReconciler();
+        standby.wish(ShopWishes.wish(ShopWishes.one(), 1));
+        stage.log.forEach(d -> standby.decision(d, null));
+        Command wrong = new Command(FRONT, new Stamp(5, 1), 1, Command.Action.Run, 9, List.of());
+        standby.commandTail("a", FRONT, Json.bytes(wrong));
+        standby.look(100);
+
+        assertThat(texts(standby.next(100))).containsExactlyInAnyOrder("placements front 5.1", "a front 5.1");
+    }
+
+    @Test
+    void rendersOnlyGenerationOfNewestWish() {
+        OutputReconciler late = new OutputReconciler();
+        stage.log.forEach(d -> late.decision(d, null));
+        assertThat(texts(late.next(100))).containsExactly("placements front 5.1");
+        late.wish(ShopWishes.wish(ShopWishes.one(), 1));
+        assertThat(texts(late.next(100))).containsExactly("a front 5.1");
+
+        OutputReconciler ahead = new OutputReconciler();
+        ahead.wish(ShopWishes.wish(ShopWishes.one(), 2));
+        stage.log.forEach(d -> ahead.decision(d, null));
+        assertThat(texts(ahead.next(100))).containsExactly("placements front 5.1");
+    }
+
+    @Test
+    void writesTombstonesWhenCopiesAreGone() throws UnreadableRecord {
+        next().forEach(this::echo);
+        stage.wish(SpecBuilder.deleted(LeadFixture.APP, 2));
+        stage.drain();
+        List<OutgoingRecord> stop = next();
+        assertThat(texts(stop)).containsExactlyInAnyOrder("placements front 5.2", "a front 5.2");
+        for (OutgoingRecord outgoing : stop) {
+            byte[] value = Objects.requireNonNull(outgoing.value());
+            if (outgoing.cluster() == null) {
+                assertThat(Json.read(value, Placement.class).deleted()).isTrue();
+            } else {
+                assertThat(Json.read(value, Command.class).action()).isEqualTo(Command.Action.Stop);
+            }
+        }
+        stop.forEach(this::echo);
+
+        stage.says("front", "a", CopyCondition.Gone);
+        List<OutgoingRecord> gone = next();
+        assertThat(texts(gone)).containsExactlyInAnyOrder("placements front tombstone", "a front tombstone");
+        gone.forEach(this::echo);
+        assertThat(next()).isEmpty();
+    }
+
+    @Test
+    void resendsFailedRecord() {
+        List<OutgoingRecord> sent = next();
+        reconciler.failed(sent.get(0));
+        assertThat(texts(next())).containsExactly(texts(sent).get(0));
+    }
+
+    @Test
+    void forgetsSentRecordsAfterReset() {
+        List<OutgoingRecord> sent = next();
+        reconciler.reset();
+        assertThat(texts(next())).isEqualTo(texts(sent));
+    }
+
+    @Test
+    void doesNotResendUnchangedPlacement() {
+        next().forEach(this::echo);
+        Decision same = stage.decision();
+        Decision refresh = same.refreshed(new Stamp(same.epoch(), same.seq() + 1), same.term(), same.at(), same.lead());
+        reconciler.decision(refresh, null);
+        assertThat(reconciler.next(100)).isEmpty();
+    }
+
+    @Test
+    void resendsCommandsToRecreatedTopic() {
+        next().forEach(this::echo);
+        assertThat(next()).isEmpty();
+
+        reconciler.commandTopic("b");
+        assertThat(next()).as("another cluster's").isEmpty();
+
+        reconciler.commandTopic("a");
+        assertThat(texts(next())).singleElement().asString().startsWith("a front ");
+    }
+
+    /**
+     * Measured by allocated memory, because time depends on the machine. An earlier version needed eight times as much
+     * for twice as many components.
+     */
+    @Test
+    void scalesLinearlyWithComponents() {
+        allocated(16);
+        long few = allocated(64);
+        long many = allocated(256);
+        assertThat(many).isLessThan(8 * few);
+    }
+
+    /** Returns the bytes that a standby replica allocates to check a decision with that many components. */
+    private static long allocated(int components) {
+        SpecBuilder spec = new SpecBuilder().only(Objective.energy);
+        String[] sheet = new String[components];
+        for (int i = 0; i < components; i++) {
+            String name = "c" + i;
+            spec.component(Bookinfo.component(name, Tier.edge));
+            sheet[i] = name + " a=0.9";
+        }
+        LeadFixture large = new LeadFixture();
+        large.cluster("a");
+        large.wish(ShopWishes.wish(spec, 1));
+        large.sheet(sheet);
+        assertThat(large.decision().choices().size()
+                        + large.decision().pending().size())
+                .isEqualTo(components);
+        OutputReconciler standby = new OutputReconciler();
+        large.log.forEach(d -> standby.decision(d, null));
+
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        standby.look(Integer.MAX_VALUE);
+        return threads.getCurrentThreadAllocatedBytes() - before;
+    }
+}

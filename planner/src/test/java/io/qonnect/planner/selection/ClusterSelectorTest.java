@@ -1,0 +1,72 @@
+package io.qonnect.planner.selection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.kb.application.ClusterAffinity;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.cluster.Growth;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.planner.capacity.FreeCapacity;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Cluster {@code grows} has no node and may add some; {@code room} has a free one. */
+class ClusterSelectorTest {
+    private static final Resources POD = new Resources(1_000, 1, 0, 1);
+    private static final ComponentSpec WEB =
+            new ComponentSpec("web", List.of(), 1, POD, ClusterAffinity.ANY, List.of(), List.of());
+
+    private final RemainingCapacity room = new RemainingCapacity(new ClusterAvailability() {
+        @Override
+        public @Nullable Closed closed(String cluster) {
+            return null;
+        }
+
+        @Override
+        public FreeCapacity free(String cluster, String component) {
+            return cluster.equals("grows")
+                    ? new FreeCapacity(Resources.ZERO, Resources.ZERO, 0, new Growth(8_000, 8, 8_000, 8))
+                    : new FreeCapacity(POD.times(2), POD.times(2), 1);
+        }
+    });
+
+    private Pick place(Candidate... candidates) {
+        ComponentScores scores =
+                new ComponentScores("web", List.of(candidates), candidates.length, Map.of(), List.of());
+        return new ClusterSelector(WEB, scores, room, new EarlierAttempts(Map.of(), Set.of()), 5).place(false);
+    }
+
+    private static Candidate candidate(String cluster, double total, int tierRank) {
+        return new Candidate(cluster, total, tierRank, List.of());
+    }
+
+    @Test
+    void prefersExistingNodeAmongEqualClusters() {
+        Pick pick = place(candidate("grows", 0.5, 0), candidate("room", 0.5, 0));
+        assertThat(pick.cluster()).isEqualTo("room");
+        assertThat(pick.addsNode()).isFalse();
+        assertThat(pick.refused())
+                .isEqualTo(Map.of("grows", "grows would have to add a node, and room is as good and has room now"));
+    }
+
+    @Test
+    void choosesBetterClusterThatMustAddNode() {
+        Pick better = place(candidate("grows", 0.6, 0), candidate("room", 0.5, 0));
+        assertThat(better.cluster()).isEqualTo("grows");
+        assertThat(better.addsNode()).isTrue();
+        assertThat(place(candidate("grows", 0.5, 0), candidate("room", 0.5, 1)).cluster())
+                .isEqualTo("grows");
+    }
+
+    @Test
+    void countsCapacityTakenByOtherComponents() {
+        room.take("room", POD.times(2));
+        assertThat(place(candidate("grows", 0.5, 0), candidate("room", 0.5, 0)).cluster())
+                .isEqualTo("grows");
+    }
+}

@@ -1,0 +1,151 @@
+package io.qonnect.planner.selection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.kb.application.ClusterAffinity;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.NodeLimits;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.report.NodeReport;
+import io.qonnect.planner.capacity.CapacityLedger;
+import io.qonnect.planner.capacity.FreeCapacity;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class RemainingCapacityTest {
+    private static final Resources POD = new Resources(1_000, 0, 0, 1);
+    private static final ComponentSpec WEB =
+            new ComponentSpec("web", List.of(), 1, POD, ClusterAffinity.ANY, List.of(), List.of());
+
+    private final CapacityLedger ledger = new CapacityLedger();
+    private final RemainingCapacity room = new RemainingCapacity(new ClusterAvailability() {
+        @Override
+        public @Nullable Closed closed(String cluster) {
+            return null;
+        }
+
+        @Override
+        public FreeCapacity free(String cluster, String component) {
+            return ledger.freeFor(cluster, ComponentKey.parse("shop/shop/" + component));
+        }
+    });
+
+    RemainingCapacityTest() {
+        for (int i = 0; i < 5; i++) {
+            Resources node = new Resources(4_000, 0, 0, 10);
+            ledger.node(
+                    "a", "i", i, new NodeReport("n" + i, true, true, true, node, Resources.ZERO, Map.of(), Map.of()));
+        }
+    }
+
+    @Test
+    void spreadsRequestOverNodes() {
+        room.take("a", POD.times(10));
+        assertThat(room.refuses("a", WEB)).isNull();
+        room.take("a", POD.times(10));
+        assertThat(room.refuses("a", WEB)).isNotNull();
+    }
+
+    @Test
+    void spreadsRequestOverNodesWithReservations() {
+        ledger.reserve("a", ComponentKey.parse("shop/shop/front"), new Stamp(1, 1), POD.times(5));
+        room.take("a", POD.times(10));
+        assertThat(room.refuses("a", WEB)).isNull();
+    }
+
+    private static CurrentPlace one(Resources request, int replicas) {
+        return new CurrentPlace("a", request.times(replicas), replicas, false, true, null);
+    }
+
+    private static ComponentSpec web(int replicas, long cpuMillis) {
+        Resources pod = new Resources(cpuMillis, 0, 0, 1);
+        return new ComponentSpec("web", List.of(), replicas, pod, ClusterAffinity.ANY, List.of(), List.of());
+    }
+
+    @Test
+    void limitsGrowthOfPodToOneNode() {
+        assertThat(room.refusesGrowth(one(POD, 1), web(1, 5_000))).isNull();
+        assertThat(room.refusesGrowth(one(POD, 1), web(1, 6_000))).isNotNull();
+        assertThat(room.refusesGrowth(one(POD, 3), web(3, 6_000))).isNotNull();
+    }
+
+    @Test
+    void needsNodeForAdditionalReplica() {
+        Resources large = new Resources(5_000, 0, 0, 1);
+        assertThat(room.refusesGrowth(one(large, 1), web(1, 5_000))).isNull();
+        assertThat(room.refusesGrowth(one(large, 1), web(2, 5_000))).isNotNull();
+        assertThat(room.refusesGrowth(one(POD, 1), web(2, 1_000))).isNull();
+    }
+
+    private static ComponentSpec migrated(int replicas, long cpuMillis) {
+        Resources job = new Resources(3_000, 0, 0, 1);
+        Resources both = job.plus(new Resources(cpuMillis, 0, 0, 1));
+        return new ComponentSpec("web", List.of(), replicas, both, job, job, ClusterAffinity.ANY, List.of(), List.of());
+    }
+
+    @Test
+    void countsJobOnceForAllReplicas() {
+        assertThat(room.refuses("a", migrated(17, 1_000))).isNull();
+        assertThat(room.refuses("a", migrated(18, 1_000)))
+                .isEqualTo(new ClusterAvailability.Closed(
+                        "InsufficientCapacity",
+                        "a cannot take 18 x 1000m CPU, 0 MiB and Jobs of 3000m CPU, 0 MiB now"));
+    }
+
+    @Test
+    void keepsUnchangedComponentWithJob() {
+        ComponentSpec component = migrated(10, 100);
+        room.take("a", POD.times(20));
+        CurrentPlace present = new CurrentPlace("a", component.totalRequest(), 10, false, true, null);
+        assertThat(room.refusesGrowth(present, component)).isNull();
+    }
+
+    /** Workloads with different replicas whose pods have the same request. */
+    private static ComponentSpec own(int pods, long cpuMillis) {
+        Resources pod = new Resources(cpuMillis, 0, 0, 1);
+        Resources all = pod.times(pods);
+        return new ComponentSpec("web", List.of(), pods, all, pod, all, ClusterAffinity.ANY, List.of(), List.of());
+    }
+
+    @Test
+    void countsAllPodsOfDifferentReplicas() {
+        assertThat(room.refuses("a", own(20, 1_000))).isNull();
+        assertThat(room.refuses("a", own(21, 1_000)))
+                .isEqualTo(new ClusterAvailability.Closed(
+                        "InsufficientCapacity", "a cannot take 21 replicas of together 21000m CPU, 0 MiB now"));
+        assertThat(room.refusesGrowth(one(POD, 4), own(4, 5_000))).isNull();
+        assertThat(room.refusesGrowth(one(POD, 4), own(4, 6_000)))
+                .as("a pod that is replaced leaves the room of one")
+                .isNotNull();
+    }
+
+    @Test
+    void keepsShrinkingComponentOnFullCluster() {
+        room.take("a", POD.times(30));
+        assertThat(room.refusesGrowth(one(POD, 2), web(1, 1_000))).isNull();
+        assertThat(room.refusesGrowth(one(POD, 2), web(2, 500))).isNull();
+        assertThat(room.refusesGrowth(one(POD, 2), web(0, 9_000))).isNull();
+        assertThat(room.refusesGrowth(one(POD, 0), web(1, 1_000))).isNotNull();
+    }
+
+    /** An existing node gets the capacity of the replaced pod back; an added node must take the whole pod. */
+    @Test
+    void limitsGrowthToLargestNodeThatMayBeAdded() {
+        room.take("a", POD.times(20));
+        assertThat(room.refusesGrowth(one(POD, 1), web(1, 5_000))).isNotNull();
+        ledger.declared(
+                "a",
+                ClusterRegistration.open("a", Tier.cloud, null, null, Map.of(), Map.of())
+                        .with(new NodeLimits("64", "64Gi", "8", null)));
+        assertThat(room.refusesGrowth(one(POD, 1), web(1, 8_000))).isNull();
+        assertThat(room.refusesGrowth(one(POD, 1), web(1, 9_000))).isNotNull();
+        assertThat(room.refusesGrowth(one(POD, 1), web(4, 8_000))).isNull();
+        assertThat(room.refusesGrowth(one(POD, 1), web(9, 8_000))).isNotNull();
+    }
+}

@@ -1,5 +1,0 @@
-/** The driver for implementations of the Multi-Cluster Services API. */
-@NullMarked
-package io.qonnect.routes.connectivity.mcs;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Decides which copy answers the calls to each Service, and has a driver turn that into objects. */
-@NullMarked
-package io.qonnect.routes.connectivity;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Planning of copies: the rules that turn one decision of an application into the next. */
-@NullMarked
-package io.qonnect.routes.copies;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Choice of clusters for all components of an application at once, by the distances between them. */
-@NullMarked
-package io.qonnect.routes.joint;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Liveness of clusters, from the monotonic times at which their heartbeats are received. */
-@NullMarked
-package io.qonnect.routes.liveness;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Determines which commands and placements to send, by comparing the effective decisions with the output topics. */
-@NullMarked
-package io.qonnect.routes.output;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Rendering of commands and placements from decisions, without I/O. */
-@NullMarked
-package io.qonnect.routes.render;
-
-import org.jspecify.annotations.NullMarked;
