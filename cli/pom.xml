@@ -6,14 +6,7 @@
   <name>QONNECT qonnect: the command line</name>
 
   <dependencies>
-    <dependency><groupId>io.qonnect</groupId><artifactId>kb-topics</artifactId></dependency>
-    <dependency><groupId>io.qonnect</groupId><artifactId>qos</artifactId></dependency>
-    <!-- for the first span of a trace; the command line has no metrics -->
-    <dependency><groupId>io.qonnect</groupId><artifactId>telemetry</artifactId><exclusions>
-      <exclusion><groupId>io.micrometer</groupId><artifactId>*</artifactId></exclusion>
-      <exclusion><groupId>io.prometheus</groupId><artifactId>*</artifactId></exclusion>
-    </exclusions></dependency>
-    <dependency><groupId>io.qonnect</groupId><artifactId>planner</artifactId></dependency>
+    <dependency><groupId>io.qonnect</groupId><artifactId>client</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>

@@ -1,6 +1,7 @@
 package io.qonnect.cli;
 
 import io.qonnect.cli.render.Colours;
+import io.qonnect.client.SuggestedCommands;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -19,8 +20,6 @@ public record Console(PrintWriter out, PrintWriter err, SuggestedCommands comman
     /** The options that select a federation. */
     private static final List<String> CONNECTION = List.of("--context", "--bootstrap-servers", "--kafka-config");
 
-    private static final String PROGRAM = System.getProperty("qonnect.program", "./qonnect");
-
     /** Returns the console of a command, after its arguments were parsed. */
     public static Console of(CommandSpec command) {
         CommandLine line = command.commandLine();
@@ -29,12 +28,7 @@ public record Console(PrintWriter out, PrintWriter err, SuggestedCommands comman
                 .filter(given::hasMatchedOption)
                 .map(option -> " " + option + " " + SuggestedCommands.word(given.matchedOptionValue(option, "")))
                 .collect(Collectors.joining());
-        return new Console(line.getOut(), line.getErr(), new SuggestedCommands(PROGRAM, connection));
-    }
-
-    /** The program's name as the user typed it. */
-    public static String program() {
-        return PROGRAM;
+        return new Console(line.getOut(), line.getErr(), new SuggestedCommands(SuggestedCommands.PROGRAM, connection));
     }
 
     /**

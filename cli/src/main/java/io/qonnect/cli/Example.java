@@ -1,5 +1,6 @@
 package io.qonnect.cli;
 
+import io.qonnect.client.SuggestedCommands;
 import java.nio.file.Path;
 
 /** The example application that is shipped with QONNECT. */

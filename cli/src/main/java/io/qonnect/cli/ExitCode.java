@@ -1,5 +1,7 @@
 package io.qonnect.cli;
 
+import io.qonnect.client.RequestFailed;
+
 /** Exit codes. The help of the program lists them. */
 public final class ExitCode {
     public static final int OK = 0;
@@ -19,4 +21,13 @@ public final class ExitCode {
     public static final int UNREAD = 141;
 
     private ExitCode() {}
+
+    static int of(RequestFailed failure) {
+        return switch (failure.kind()) {
+            case Refused -> REFUSED;
+            case Usage -> USAGE;
+            case NotAccepted -> NOT_ACCEPTED;
+            case Unknown -> UNKNOWN;
+        };
+    }
 }

@@ -2,11 +2,14 @@ package io.qonnect.cli;
 
 import io.qonnect.cli.command.LaboratoryCommand;
 import io.qonnect.cli.command.Qonnect;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.SuggestedCommands;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -30,7 +33,8 @@ public final class Main {
 
     /** Runs one command and returns its exit code. Tests call this with their own writers. */
     public static int run(PrintWriter out, PrintWriter err, String... args) {
-        CommandLine commandLine = commandLine(Console.program()).setOut(out).setErr(err);
+        CommandLine commandLine =
+                commandLine(SuggestedCommands.PROGRAM).setOut(out).setErr(err);
         int code = execute(commandLine, args);
         out.flush();
         err.flush();
@@ -110,7 +114,9 @@ public final class Main {
     private static int runParsed(CommandLine.ParseResult parsed) {
         try {
             return new CommandLine.RunLast().execute(parsed);
-        } catch (CommandFailed unwritten) {
+        } catch (OutputClosed closed) {
+            return ExitCode.UNREAD;
+        } catch (RequestFailed unwritten) {
             return printFailure(unwritten, parsed.commandSpec().commandLine().getErr());
         }
     }
@@ -121,26 +127,31 @@ public final class Main {
         err.println(problem.getMessage());
         Optional<String> meant = KubectlHints.meant(args);
         if (meant.isPresent()) {
-            err.println("The command here is: " + String.join(" ", Console.program(), meant.get()));
+            err.println("The command here is: " + String.join(" ", SuggestedCommands.PROGRAM, meant.get()));
         } else {
             CommandLine.UnmatchedArgumentException.printSuggestions(problem, err);
         }
         var spec = command.getCommandSpec();
         String path = spec.qualifiedName().substring(spec.root().name().length());
-        err.println("See: " + Console.program() + path + " --help");
+        err.println("See: " + SuggestedCommands.PROGRAM + path + " --help");
         return ExitCode.USAGE;
     }
 
-    private static int printFailure(CommandFailed failure, PrintWriter err) {
+    private static int printFailure(RequestFailed failure, PrintWriter err) {
         failure.sentences().forEach(s -> err.println(Console.errColours().fault(s)));
-        return failure.exitCode();
+        return ExitCode.of(failure);
     }
 
     private static int handleException(Exception problem, CommandLine command, CommandLine.ParseResult parsed) {
         PrintWriter err = command.getErr();
-        Optional<CommandFailed> failure = Stream.<Throwable>iterate(problem, Objects::nonNull, Throwable::getCause)
-                .filter(CommandFailed.class::isInstance)
-                .map(CommandFailed.class::cast)
+        List<Throwable> causes = Stream.<Throwable>iterate(problem, Objects::nonNull, Throwable::getCause)
+                .toList();
+        if (causes.stream().anyMatch(OutputClosed.class::isInstance)) {
+            return ExitCode.UNREAD;
+        }
+        Optional<RequestFailed> failure = causes.stream()
+                .filter(RequestFailed.class::isInstance)
+                .map(RequestFailed.class::cast)
                 .findFirst();
         if (failure.isPresent()) {
             return printFailure(failure.get(), err);

@@ -1,6 +1,6 @@
 package io.qonnect.cli;
 
-import io.qonnect.cli.render.Texts;
+import io.qonnect.client.text.Texts;
 import java.io.PrintWriter;
 import java.time.Duration;
 

@@ -1,5 +1,6 @@
 package io.qonnect.cli;
 
+import io.qonnect.client.RequestFailed;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -37,11 +38,11 @@ final class StandardOutput extends OutputStream {
         }
     }
 
-    private static CommandFailed failed(String why) {
+    private static RuntimeException failed(String why) {
         // the message is in English, because the launcher sets an English locale
         return why.toLowerCase(Locale.ROOT).contains("pipe")
-                ? CommandFailed.unread()
-                : CommandFailed.unknown("Standard output cannot be written: " + why
+                ? new OutputClosed()
+                : RequestFailed.unknown("Standard output cannot be written: " + why
                         + ". The output is incomplete, and changes may have been made.");
     }
 }

@@ -17,10 +17,10 @@ class ArchitectureTest {
             .importPackages("io.qonnect.cli");
 
     @Test
-    void viewsHaveNoSideEffects() {
+    void pagesHaveNoSideEffects() {
         noClasses()
                 .that()
-                .resideInAnyPackage("io.qonnect.cli.view..", "io.qonnect.cli.render..", "io.qonnect.cli.doctor..")
+                .resideInAnyPackage("io.qonnect.cli.page..", "io.qonnect.cli.render..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(

@@ -1,10 +1,10 @@
 package io.qonnect.cli.command;
 
-import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.rights.KafkaRights;
-import io.qonnect.cli.rights.KafkaRights.Role;
-import io.qonnect.cli.rights.StrimziUser;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.rights.KafkaRights;
+import io.qonnect.client.rights.KafkaRights.Role;
+import io.qonnect.client.rights.StrimziUser;
 import io.qonnect.kb.access.kafka.KafkaAccess;
 import io.qonnect.kb.name.DnsLabel;
 import org.jspecify.annotations.Nullable;
@@ -69,15 +69,15 @@ final class AclsCommand extends BaseCommand {
     @Override
     public Integer call() {
         if (kafka != null && output != Format.strimzi) {
-            throw CommandFailed.usage("--kafka goes with -o strimzi; kafka-acls.sh finds Kafka by $KAFKA.");
+            throw RequestFailed.usage("--kafka goes with -o strimzi; kafka-acls.sh finds Kafka by $KAFKA.");
         }
         if ((role == Role.agent) != (cluster != null)) {
-            throw CommandFailed.usage(
+            throw RequestFailed.usage(
                     "CLUSTER says whose agent it is: give it with the role agent, and with no other.");
         }
         String of = cluster == null ? "" : cluster;
         if (role == Role.agent && !DnsLabel.is(of)) {
-            throw CommandFailed.refused(
+            throw RequestFailed.refused(
                     "CLUSTER is \"" + of + "\"; it must be the name that the cluster joined with, a DNS label.");
         }
         String who = principal != null ? principal : "User:" + (role == Role.agent ? of : "qonnect-" + role);
@@ -89,10 +89,10 @@ final class AclsCommand extends BaseCommand {
         String owner =
                 kafka != null ? kafka : StrimziUser.kafkaAt(System.getenv().getOrDefault(KafkaAccess.SERVERS, ""));
         if (!DnsLabel.is(owner)) {
-            throw CommandFailed.refused("--kafka is \"" + owner + "\"; it must be the name of a Kafka object.");
+            throw RequestFailed.refused("--kafka is \"" + owner + "\"; it must be the name of a Kafka object.");
         }
         return StrimziUser.yaml(role, of, who, owner)
-                .orElseThrow(() -> CommandFailed.refused("--principal is \"" + who
+                .orElseThrow(() -> RequestFailed.refused("--principal is \"" + who
                         + "\"; for Strimzi it must be User:NAME or, with a certificate, User:CN=NAME, where NAME has"
                         + " lower-case letters, digits, dots and hyphens."));
     }

@@ -1,10 +1,10 @@
 package io.qonnect.cli.command;
 
-import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.context.Context;
-import io.qonnect.cli.etcd.EtcdGateway;
-import io.qonnect.cli.view.View;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.context.Context;
+import io.qonnect.client.etcd.EtcdGateway;
+import io.qonnect.client.view.View;
 import io.qonnect.kb.access.etcd.LeaseKeys;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -41,10 +41,10 @@ final class AdoptEtcdCommand extends BaseCommand {
         View view = connection.view(Connection.Part.Decisions, Connection.Part.Reports);
         String inLog = view.fold()
                 .systemId()
-                .orElseThrow(() -> CommandFailed.notAccepted(
+                .orElseThrow(() -> RequestFailed.notAccepted(
                         "The log of decisions is empty: nothing was decided yet, so any etcd will do."));
         if (!inLog.equals(systemId)) {
-            throw CommandFailed.refused("SYSTEM-ID is \"" + systemId + "\"; the log of decisions at "
+            throw RequestFailed.refused("SYSTEM-ID is \"" + systemId + "\"; the log of decisions at "
                     + connection.kafka().bootstrapServers() + " is of \"" + inLog
                     + "\". Give that one if it is meant.");
         }
@@ -80,12 +80,12 @@ final class AdoptEtcdCommand extends BaseCommand {
             return Context.withScheme(etcd);
         }
         if (!connection.isContext()) {
-            throw CommandFailed.usage("Only Kafka is named, which does not say where its leads have their etcd:"
+            throw RequestFailed.usage("Only Kafka is named, which does not say where its leads have their etcd:"
                     + " give that with --etcd URL. Nothing was done.");
         }
         return connection.context().etcdEndpoints().stream()
                 .findFirst()
                 .orElseThrow(() ->
-                        CommandFailed.notAccepted("The context names no etcdEndpoints; give one with --etcd URL."));
+                        RequestFailed.notAccepted("The context names no etcdEndpoints; give one with --etcd URL."));
     }
 }

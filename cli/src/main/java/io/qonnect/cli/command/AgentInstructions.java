@@ -1,8 +1,7 @@
 package io.qonnect.cli.command;
 
-import io.qonnect.cli.Console;
-import io.qonnect.cli.SuggestedCommands;
-import io.qonnect.cli.rights.AgentRights;
+import io.qonnect.client.SuggestedCommands;
+import io.qonnect.client.rights.AgentRights;
 import io.qonnect.kb.access.kafka.KafkaAccess;
 import io.qonnect.kb.link.Driver;
 import java.nio.file.Path;
@@ -28,7 +27,7 @@ final class AgentInstructions {
     /** @param kafkaConfig the client settings that the command line uses for Kafka; null = Kafka needs none */
     static List<String> lines(
             String cluster, String bootstrap, @Nullable String kafkaConfig, String profile, Driver driver) {
-        String program = Console.program();
+        String program = SuggestedCommands.PROGRAM;
         String times = profile.equals("default") ? "" : "QONNECT_PROFILE=" + profile + " ";
         String secret = "kubectl -n " + AgentRights.NAMESPACE + " get secret " + AgentRights.TOKEN + " -o jsonpath=";
         // --kubeconfig in every command: an exported KUBECONFIG would replace the administrator's rights in that shell

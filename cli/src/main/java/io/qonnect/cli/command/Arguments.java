@@ -1,7 +1,7 @@
 package io.qonnect.cli.command;
 
-import io.qonnect.cli.CommandFailed;
-import io.qonnect.cli.Console;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.SuggestedCommands;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.quantity.Span;
 import java.time.Duration;
@@ -18,18 +18,18 @@ final class Arguments {
         try {
             return AppKey.parse(text.replaceFirst("^application/(?=[^/]+/)", ""));
         } catch (IllegalArgumentException e) {
-            throw CommandFailed.usage("APP " + e.getMessage() + ".");
+            throw RequestFailed.usage("APP " + e.getMessage() + ".");
         }
     }
 
     /** The message for an application that does not exist. */
     static String noApplication(String name) {
-        return "There is no application \"" + name + "\". To list them: " + Console.program() + " get apps";
+        return "There is no application \"" + name + "\". To list them: " + SuggestedCommands.PROGRAM + " get apps";
     }
 
     /** Parses a duration such as {@code 30s}. */
     static Duration span(String option, String text) {
         var parsed = Span.parse(text);
-        return parsed.value().orElseThrow(() -> CommandFailed.usage(option + " " + parsed.problem() + "."));
+        return parsed.value().orElseThrow(() -> RequestFailed.usage(option + " " + parsed.problem() + "."));
     }
 }

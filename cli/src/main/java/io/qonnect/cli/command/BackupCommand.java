@@ -1,10 +1,10 @@
 package io.qonnect.cli.command;
 
-import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.backup.Backup;
-import io.qonnect.cli.render.Texts;
-import io.qonnect.cli.view.View;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.backup.Backup;
+import io.qonnect.client.text.Texts;
+import io.qonnect.client.view.View;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -20,13 +20,13 @@ final class BackupCommand extends BaseCommand {
     public Integer call() {
         View view = connection.view(Connection.Part.Clusters, Connection.Part.Applications);
         if (view.unreadable() > 0) {
-            throw CommandFailed.notAccepted(
+            throw RequestFailed.notAccepted(
                     Texts.count(view.unreadable(), "record")
                             + " cannot be read, so that the backup would be incomplete. Use the newest version of this command.");
         }
         Backup backup = Backup.of(view);
         if (backup.clusters().isEmpty() && backup.applications().isEmpty()) {
-            throw CommandFailed.notAccepted("The Kafka at " + connection.kafka().bootstrapServers()
+            throw RequestFailed.notAccepted("The Kafka at " + connection.kafka().bootstrapServers()
                     + " has no cluster and no application. If it lost them, keep your last backup and restore it.");
         }
         console().raw(backup.text());

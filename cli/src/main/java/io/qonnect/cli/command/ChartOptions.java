@@ -1,8 +1,8 @@
 package io.qonnect.cli.command;
 
-import io.qonnect.cli.CommandFailed;
-import io.qonnect.cli.SuggestedCommands;
-import io.qonnect.cli.publish.rendering.ChartTarget;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.SuggestedCommands;
+import io.qonnect.client.publish.rendering.ChartTarget;
 import io.qonnect.kb.kubernetes.SecretValues;
 import io.qonnect.kb.reader.SafeText;
 import java.nio.file.Path;
@@ -42,10 +42,10 @@ final class ChartOptions {
     }
 
     /** Returns the failure for options that were given without a chart. */
-    CommandFailed withoutChart() {
+    RequestFailed withoutChart() {
         String given =
                 values.isEmpty() && settings.isEmpty() ? "--kube-version and --api-versions" : "--values and --set";
-        return CommandFailed.usage(given + " are for charts of Helm, and -f names none.");
+        return RequestFailed.usage(given + " are for charts of Helm, and -f names none.");
     }
 
     /** Returns the options as arguments of a suggested command, which may end up in a log: without the values of Secrets. */
@@ -88,14 +88,14 @@ final class ChartOptions {
      */
     ChartTarget target(@Nullable Connection connection, List<String> tiers, List<String> clusters) {
         if (kubeVersion != null && !ChartTarget.isVersion(kubeVersion)) {
-            throw CommandFailed.usage("--kube-version is " + SafeText.quoted(kubeVersion)
+            throw RequestFailed.usage("--kube-version is " + SafeText.quoted(kubeVersion)
                     + "; it must be a version such as 1.33 or v1.33.4.");
         }
         apiVersions.stream()
                 .filter(entry -> !ChartTarget.isEntry(entry))
                 .findFirst()
                 .ifPresent(entry -> {
-                    throw CommandFailed.usage("--api-versions has " + SafeText.quoted(entry)
+                    throw RequestFailed.usage("--api-versions has " + SafeText.quoted(entry)
                             + "; write such as monitoring.coreos.com/v1 or monitoring.coreos.com/v1/ServiceMonitor.");
                 });
         return reported(connection, tiers, clusters).overriddenBy(kubeVersion, apiVersions);

@@ -1,15 +1,15 @@
 package io.qonnect.cli.command;
 
-import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.Console;
 import io.qonnect.cli.Spinner;
-import io.qonnect.cli.context.Context;
-import io.qonnect.cli.kafka.Follower;
-import io.qonnect.cli.kafka.Listeners;
-import io.qonnect.cli.kafka.Sender;
-import io.qonnect.cli.publish.Inbox;
-import io.qonnect.cli.view.TopicRecord;
-import io.qonnect.cli.view.View;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.context.Context;
+import io.qonnect.client.kafka.Follower;
+import io.qonnect.client.kafka.Listeners;
+import io.qonnect.client.kafka.Sender;
+import io.qonnect.client.publish.Inbox;
+import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.view.View;
 import io.qonnect.kb.access.kafka.KafkaAccess;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.name.AppKey;
@@ -87,11 +87,11 @@ public final class Connection {
     /**
      * Returns the context that {@code up} wrote for the selected federation.
      *
-     * @throws CommandFailed when only a Kafka is given, since the context at hand may belong to another federation
+     * @throws RequestFailed when only a Kafka is given, since the context at hand may belong to another federation
      */
     Context context() {
         if (!isContext()) {
-            throw CommandFailed.usage("Only Kafka is named, by "
+            throw RequestFailed.usage("Only Kafka is named, by "
                     + (bootstrapServers == null ? "$QONNECT_BOOTSTRAP_SERVERS" : "--bootstrap-servers")
                     + ", and this needs a federation that `up` started: name that with --context NAME instead.");
         }
@@ -116,7 +116,7 @@ public final class Connection {
     private KafkaAccess read() {
         if (isContext()) {
             if (kafkaConfig != null) {
-                throw CommandFailed.usage(
+                throw RequestFailed.usage(
                         "--kafka-config goes with --bootstrap-servers or $QONNECT_BOOTSTRAP_SERVERS: the"
                                 + " Kafka of a federation that `up` started asks for nothing.");
             }
@@ -135,7 +135,7 @@ public final class Connection {
             problems.replaceAll(problem -> problem.replaceFirst("^" + KafkaAccess.FILE + " is", "--kafka-config is"));
         }
         if (!problems.isEmpty()) {
-            throw CommandFailed.refused(problems);
+            throw RequestFailed.refused(problems);
         }
         return access;
     }
@@ -158,7 +158,7 @@ public final class Connection {
         KafkaAccess access = address();
         String bootstrap = access.bootstrapServers();
         if (context.keeper().isEmpty() && !Listeners.any(bootstrap)) {
-            throw CommandFailed.notAccepted("The federation \"" + context.name()
+            throw RequestFailed.notAccepted("The federation \"" + context.name()
                     + "\" does not run any more: nothing listens at " + bootstrap + ". Start it again with `"
                     + Context.up(context.name()) + "`.");
         }
@@ -235,7 +235,7 @@ public final class Connection {
         try (Follower follower = follow(view, parts)) {
             try {
                 toEnd(follower);
-            } catch (CommandFailed failed) {
+            } catch (RequestFailed failed) {
                 if (follower.isReadingForbidden()) {
                     return Optional.empty();
                 }

@@ -2,8 +2,8 @@ package io.qonnect.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.context.Context;
-import io.qonnect.cli.render.Texts;
+import io.qonnect.client.context.Context;
+import io.qonnect.client.text.Texts;
 import java.util.StringJoiner;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,10 +1,10 @@
 package io.qonnect.cli.command;
 
-import io.qonnect.cli.CommandFailed;
-import io.qonnect.cli.render.Texts;
-import io.qonnect.cli.view.Progress;
-import io.qonnect.cli.view.View;
-import io.qonnect.cli.view.WishRemarks;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.text.Texts;
+import io.qonnect.client.view.Progress;
+import io.qonnect.client.view.View;
+import io.qonnect.client.view.WishRemarks;
 import io.qonnect.kb.application.reading.DeleteOptions;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
@@ -83,7 +83,7 @@ final class DeleteCommand extends BaseCommand {
 
     private void checkUnseen() {
         if (orphan) {
-            throw CommandFailed.notAccepted(
+            throw RequestFailed.notAccepted(
                     "--orphan needs a Kafka user that may read, to check that the lead knows of it. Nothing was deleted.");
         }
         console().say("This Kafka user may not read, so nothing is known of what is deleted.");
@@ -97,19 +97,19 @@ final class DeleteCommand extends BaseCommand {
                 .map(key -> Arguments.noApplication(Texts.app(key)))
                 .toList();
         if (!missing.isEmpty()) {
-            throw CommandFailed.notAccepted(missing);
+            throw RequestFailed.notAccepted(missing);
         }
         for (AppKey key : keys) {
             if (!orphan) {
                 WishRemarks.ofDeletion(key, view.wishes()).forEach(console()::say);
             } else if (view.wishes().containsKey(key)
                     && WishRemarks.inForce(key, view.wishes()).isEmpty()) {
-                throw CommandFailed.notAccepted(Texts.app(key) + " is deleted already, so --orphan comes too late.");
+                throw RequestFailed.notAccepted(Texts.app(key) + " is deleted already, so --orphan comes too late.");
             } else if (view.fold()
                     .decision(key)
                     .filter(DeleteCommand::isOfOlderLead)
                     .isPresent()) {
-                throw CommandFailed.notAccepted(
+                throw RequestFailed.notAccepted(
                         "The lead that decided on " + Texts.app(key)
                                 + " does not know --orphan, and would delete its objects. Upgrade all leads first. Nothing was deleted.");
             }

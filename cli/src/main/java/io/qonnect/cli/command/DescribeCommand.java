@@ -1,12 +1,12 @@
 package io.qonnect.cli.command;
 
-import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.Console;
 import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.render.Texts;
-import io.qonnect.cli.view.AppDescription;
-import io.qonnect.cli.view.ClusterDescription;
-import io.qonnect.cli.view.View;
+import io.qonnect.cli.page.AppDescription;
+import io.qonnect.cli.page.ClusterDescription;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.text.Texts;
+import io.qonnect.client.view.View;
 import io.qonnect.kb.name.AppKey;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -66,13 +66,13 @@ final class DescribeCommand extends BaseCommand {
 
     private String application(View view, AppKey key) {
         if (!view.wishes().containsKey(key) && view.fold().decision(key).isEmpty()) {
-            throw CommandFailed.notAccepted(Arguments.noApplication(Texts.app(key)));
+            throw RequestFailed.notAccepted(Arguments.noApplication(Texts.app(key)));
         }
         return AppDescription.text(view, key, console().commands());
     }
 
     private static String cluster(View view, String name) {
         return ClusterDescription.text(view, name)
-                .orElseThrow(() -> CommandFailed.notAccepted("There is no cluster \"" + Texts.plain(name) + "\"."));
+                .orElseThrow(() -> RequestFailed.notAccepted("There is no cluster \"" + Texts.plain(name) + "\"."));
     }
 }

@@ -1,15 +1,15 @@
 package io.qonnect.cli.command;
 
-import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.Console;
 import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.doctor.Diagnosis;
-import io.qonnect.cli.doctor.DiagnosisPage;
-import io.qonnect.cli.doctor.Snapshot;
-import io.qonnect.cli.kafka.KafkaInspector;
-import io.qonnect.cli.kafka.Listeners;
-import io.qonnect.cli.render.Texts;
-import io.qonnect.cli.view.View;
+import io.qonnect.cli.page.DiagnosisPage;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.doctor.Diagnosis;
+import io.qonnect.client.doctor.Snapshot;
+import io.qonnect.client.kafka.KafkaInspector;
+import io.qonnect.client.kafka.Listeners;
+import io.qonnect.client.text.Texts;
+import io.qonnect.client.view.View;
 import io.qonnect.kb.access.kafka.KafkaAccess;
 import java.time.Clock;
 import java.util.LinkedHashMap;
@@ -103,7 +103,7 @@ final class DoctorCommand extends BaseCommand {
             connection.toEnd(follower);
             cited = into.cited();
             connection.toEnd(follower);
-        } catch (CommandFailed e) {
+        } catch (RequestFailed e) {
             return new Reading(KafkaInspector.afterSilence(kafka), into.cited());
         }
         return new Reading(KafkaInspector.at(kafka, into.clusters().keySet()), cited);

@@ -1,8 +1,8 @@
 package io.qonnect.cli.command;
 
-import io.qonnect.cli.view.ClusterCopies;
-import io.qonnect.cli.view.Progress;
-import io.qonnect.cli.view.View;
+import io.qonnect.client.view.ClusterCopies;
+import io.qonnect.client.view.Progress;
+import io.qonnect.client.view.View;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import java.time.Duration;
 import picocli.CommandLine.Command;

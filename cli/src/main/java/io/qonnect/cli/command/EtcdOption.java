@@ -1,9 +1,9 @@
 package io.qonnect.cli.command;
 
-import io.qonnect.cli.context.Context;
-import io.qonnect.cli.doctor.Snapshot;
-import io.qonnect.cli.etcd.EtcdGateway;
-import io.qonnect.cli.etcd.EtcdInspector;
+import io.qonnect.client.context.Context;
+import io.qonnect.client.doctor.Snapshot;
+import io.qonnect.client.etcd.EtcdGateway;
+import io.qonnect.client.etcd.EtcdInspector;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;

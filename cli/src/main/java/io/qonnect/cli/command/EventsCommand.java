@@ -1,12 +1,12 @@
 package io.qonnect.cli.command;
 
-import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.Console;
 import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.kafka.Follower;
-import io.qonnect.cli.render.Texts;
-import io.qonnect.cli.view.EventLine;
-import io.qonnect.cli.view.View;
+import io.qonnect.cli.page.EventLine;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.kafka.Follower;
+import io.qonnect.client.text.Texts;
+import io.qonnect.client.view.View;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.record.Json;
 import java.time.Duration;
@@ -61,7 +61,7 @@ final class EventsCommand extends BaseCommand {
     @Override
     public Integer call() {
         if (last < 0) {
-            throw CommandFailed.usage("--last is " + last + "; it must be 0 or more.");
+            throw RequestFailed.usage("--last is " + last + "; it must be 0 or more.");
         }
         View view = new View();
         try (Follower follower = connection.follow(view, Connection.Part.Events)) {

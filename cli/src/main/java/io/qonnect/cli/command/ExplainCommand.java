@@ -1,10 +1,11 @@
 package io.qonnect.cli.command;
 
-import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.render.Texts;
-import io.qonnect.cli.view.AppExplanation;
-import io.qonnect.cli.view.View;
+import io.qonnect.cli.page.ExplanationPage;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.text.Texts;
+import io.qonnect.client.view.AppExplanation;
+import io.qonnect.client.view.View;
 import io.qonnect.kb.name.AppKey;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -56,13 +57,13 @@ final class ExplainCommand extends BaseCommand {
         if (explanation.components().isEmpty()) {
             boolean known =
                     !AppExplanation.of(view, key, Optional.empty()).components().isEmpty();
-            throw CommandFailed.notAccepted(
+            throw RequestFailed.notAccepted(
                     known
                             ? "There is no component \"" + component + "\" in application \"" + name + "\"."
                             : Arguments.noApplication(name));
         }
         switch (output) {
-            case text -> console().raw(explanation.text());
+            case text -> console().raw(ExplanationPage.text(explanation));
             case json -> console().raw(Texts.json(explanation));
             case yaml -> console().raw(Texts.yaml(explanation));
         }

@@ -1,20 +1,20 @@
 package io.qonnect.cli.command;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.Console;
 import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.command.Connection.Part;
-import io.qonnect.cli.doctor.Snapshot;
-import io.qonnect.cli.kafka.Follower;
-import io.qonnect.cli.publish.WishToApplication;
+import io.qonnect.cli.page.Listing;
+import io.qonnect.cli.page.Listings;
 import io.qonnect.cli.render.Table;
-import io.qonnect.cli.render.Texts;
-import io.qonnect.cli.view.AppStatus;
-import io.qonnect.cli.view.ComponentStatus;
-import io.qonnect.cli.view.Listing;
-import io.qonnect.cli.view.Listings;
-import io.qonnect.cli.view.View;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.doctor.Snapshot;
+import io.qonnect.client.kafka.Follower;
+import io.qonnect.client.publish.WishToApplication;
+import io.qonnect.client.text.Texts;
+import io.qonnect.client.view.AppStatus;
+import io.qonnect.client.view.ComponentStatus;
+import io.qonnect.client.view.View;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
@@ -205,7 +205,7 @@ final class GetCommand extends BaseCommand {
             if (watch) {
                 watch(listing, filter, view, follower, items);
             } else if (!missing.isEmpty()) {
-                throw CommandFailed.notAccepted(missing);
+                throw RequestFailed.notAccepted(missing);
             }
         }
         next();

@@ -1,12 +1,12 @@
 package io.qonnect.cli.command;
 
-import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.doctor.DriverAdvice;
-import io.qonnect.cli.kafka.Sender;
-import io.qonnect.cli.kafka.TopicMaker;
-import io.qonnect.cli.publish.ClusterChange;
-import io.qonnect.cli.publish.ConnectivityChange;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.doctor.DriverAdvice;
+import io.qonnect.client.kafka.Sender;
+import io.qonnect.client.kafka.TopicMaker;
+import io.qonnect.client.publish.ClusterChange;
+import io.qonnect.client.publish.ConnectivityChange;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.name.DnsLabel;
@@ -131,7 +131,7 @@ final class JoinCommand extends BaseCommand {
     @Override
     public Integer call() {
         if (!DnsLabel.is(name)) {
-            throw CommandFailed.refused("NAME is \"" + name
+            throw RequestFailed.refused("NAME is \"" + name
                     + "\"; it must be a DNS label: 1 to 63 of a-z, 0-9 and '-', not starting or ending with '-'.");
         }
         ClusterRegistration registration = registration();
@@ -139,12 +139,12 @@ final class JoinCommand extends BaseCommand {
         ClusterRegistration present =
                 connection.view(Connection.Part.Clusters).clusters().get(name);
         if (present != null && !present.equals(registration)) {
-            throw CommandFailed.notAccepted(name + " is a member already, with another registration. Change that with `"
+            throw RequestFailed.notAccepted(name + " is a member already, with another registration. Change that with `"
                     + console().commands().of("set cluster " + name + " FIELD=VALUE") + "`.");
         }
         List<String> problems = malformed(name, TopicMaker.ensure(connection.kafka(), topics(name)));
         if (!problems.isEmpty()) {
-            throw CommandFailed.notAccepted(problems);
+            throw RequestFailed.notAccepted(problems);
         }
         try (Sender sender = connection.sender()) {
             RecordMetadata at = sender.send(Topics.CLUSTERS, SetClusterCommand.TYPE, name, bytes);
@@ -209,7 +209,7 @@ final class JoinCommand extends BaseCommand {
         reserved.addAll(ClusterChange.CONNECTIVITY);
         reserved.retainAll(facts.keySet());
         if (!reserved.isEmpty()) {
-            throw CommandFailed.refused("--fact names " + reserved + ", which are no metrics.");
+            throw RequestFailed.refused("--fact names " + reserved + ", which are no metrics.");
         }
         ClusterRegistration blank = ClusterRegistration.open(name, Tier.UNKNOWN, region, gateway, Map.of(), Map.of());
         return ClusterChange.apply(blank, changes);

@@ -1,6 +1,6 @@
 package io.qonnect.cli.command;
 
-import io.qonnect.cli.CommandFailed;
+import io.qonnect.client.RequestFailed;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -63,7 +63,7 @@ abstract class KindConverter<E extends Enum<E>> implements ITypeConverter<KindCo
         for (String text : more) {
             int slash = text.indexOf('/');
             if (slash < 0 || !kind(text.substring(0, slash)).equals(Optional.of(first.kind()))) {
-                throw CommandFailed.usage("After " + first.kind() + "/" + first.name() + " comes \"" + text
+                throw RequestFailed.usage("After " + first.kind() + "/" + first.name() + " comes \"" + text
                         + "\"; it must be " + first.kind() + "/NAME, too.");
             }
             all.add(text.substring(slash + 1));
@@ -75,7 +75,7 @@ abstract class KindConverter<E extends Enum<E>> implements ITypeConverter<KindCo
     List<String> someNames(Named<E> first, List<String> more) {
         List<String> names = names(first, more);
         if (names.isEmpty()) {
-            throw CommandFailed.usage("Which " + one(first.kind().name()) + "? Give its name.");
+            throw RequestFailed.usage("Which " + one(first.kind().name()) + "? Give its name.");
         }
         return names;
     }

@@ -1,6 +1,6 @@
 package io.qonnect.cli.command;
 
-import io.qonnect.cli.CommandFailed;
+import io.qonnect.client.RequestFailed;
 import picocli.CommandLine.Command;
 
 /**
@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 public abstract class LaboratoryCommand extends BaseCommand {
     @Override
     public Integer call() throws Exception {
-        throw CommandFailed.notAccepted(
+        throw RequestFailed.notAccepted(
                 "\"" + spec.name() + "\" is not on the class path; the launcher (./qonnect) starts it.");
     }
 

@@ -1,9 +1,9 @@
 package io.qonnect.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.context.Context;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.context.Context;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -55,12 +55,12 @@ final class LogsCommand extends BaseCommand {
             return ExitCode.OK;
         }
         if (!logs.has(name)) {
-            throw CommandFailed.notAccepted("There is no process \"" + name + "\" in " + context.name() + "; `"
+            throw RequestFailed.notAccepted("There is no process \"" + name + "\" in " + context.name() + "; `"
                     + console().commands().of("logs") + "` lists them.");
         }
         Path file = Path.of(logs.path(name).asText());
         if (!Files.isReadable(file)) {
-            throw CommandFailed.notAccepted("The log of " + name + " is not there any more: " + file + ".");
+            throw RequestFailed.notAccepted("The log of " + name + " is not there any more: " + file + ".");
         }
         // unlike Files.newBufferedReader, this reader replaces malformed bytes instead of failing
         try (BufferedReader log =

@@ -1,13 +1,13 @@
 package io.qonnect.cli.command;
 
-import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.Console;
 import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.Spinner;
-import io.qonnect.cli.kafka.Follower;
-import io.qonnect.cli.render.Texts;
-import io.qonnect.cli.view.Progress;
-import io.qonnect.cli.view.View;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.kafka.Follower;
+import io.qonnect.client.text.Texts;
+import io.qonnect.client.view.Progress;
+import io.qonnect.client.view.View;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -32,7 +32,7 @@ final class ProgressWaiter {
     /**
      * Waits for an outcome. After the timeout the operation goes on without this command.
      *
-     * @throws CommandFailed after the timeout, with {@link ExitCode#UNKNOWN}
+     * @throws RequestFailed after the timeout, with {@link ExitCode#UNKNOWN}
      */
     static Progress until(Connection connection, Console console, Duration timeout, Function<View, Progress> progress) {
         return until(connection, console, timeout, "It goes on by itself.", progress);
@@ -76,7 +76,7 @@ final class ProgressWaiter {
                     before = now.sentences();
                 }
                 if (spent.compareTo(timeout) > 0) {
-                    throw CommandFailed.unknown("Not done within " + Texts.span(timeout) + ": "
+                    throw RequestFailed.unknown("Not done within " + Texts.span(timeout) + ": "
                             + String.join("; ", before) + ". "
                             + Objects.requireNonNullElse(now.help(), afterwards));
                 }

@@ -1,13 +1,14 @@
 package io.qonnect.cli.command;
 
-import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.publish.SpecFile.Published;
-import io.qonnect.cli.render.Texts;
-import io.qonnect.cli.view.AppExplanation;
-import io.qonnect.cli.view.Names;
-import io.qonnect.cli.view.View;
-import io.qonnect.cli.view.WishRemarks;
+import io.qonnect.cli.page.ExplanationPage;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.dryrun.ServerDryRun;
+import io.qonnect.client.publish.SpecFile.Published;
+import io.qonnect.client.text.Texts;
+import io.qonnect.client.view.Names;
+import io.qonnect.client.view.View;
+import io.qonnect.client.view.WishRemarks;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.Conversion;
 import io.qonnect.kb.application.Wish;
@@ -49,7 +50,7 @@ final class PublishCommand extends BaseCommand {
 
         void check(boolean dryRun) {
             if (!dryRun && (this == json || this == yaml)) {
-                throw CommandFailed.usage("-o " + this + " shows what --dry-run found; give both.");
+                throw RequestFailed.usage("-o " + this + " shows what --dry-run found; give both.");
             }
         }
     }
@@ -88,7 +89,7 @@ final class PublishCommand extends BaseCommand {
         WishRemarks.ofDocument(published.application().spec()).forEach(console()::say);
         Conversion converted = published.application().spec().converted();
         if (converted != null) {
-            AppExplanation.lines(converted).forEach(console()::say);
+            ExplanationPage.lines(converted).forEach(console()::say);
         }
         if (dryRun == DryRun.client) {
             CallRemarks.unlinked(
@@ -123,8 +124,8 @@ final class PublishCommand extends BaseCommand {
     private void ask(Published published) {
         AppKey key = published.application().key();
         ServerDryRun.Answer answer =
-                ServerDryRun.ask(connection, key, published.application().spec());
-        ServerDryRun.show(console(), output, answer.outlook());
+                DryRuns.ask(connection, key, published.application().spec());
+        DryRuns.show(console(), output, answer.outlook());
         answer.replacements().forEach(console()::say);
         answer.unlinked().forEach(console()::say);
         ServerDryRun.unknown(published.application().spec()).ifPresent(console()::say);

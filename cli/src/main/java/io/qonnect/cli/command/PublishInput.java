@@ -1,19 +1,19 @@
 package io.qonnect.cli.command;
 
-import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.Console;
-import io.qonnect.cli.SuggestedCommands;
-import io.qonnect.cli.publish.ApplicationMaker;
-import io.qonnect.cli.publish.HookRule;
-import io.qonnect.cli.publish.KindRule;
-import io.qonnect.cli.publish.ManifestBundle;
-import io.qonnect.cli.publish.ProblemReport;
-import io.qonnect.cli.publish.Source;
-import io.qonnect.cli.publish.Source.Form;
-import io.qonnect.cli.publish.SpecFile;
-import io.qonnect.cli.publish.SpecFile.Published;
-import io.qonnect.cli.publish.rendering.Chart;
-import io.qonnect.cli.publish.rendering.ChartTarget;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.SuggestedCommands;
+import io.qonnect.client.publish.ApplicationMaker;
+import io.qonnect.client.publish.HookRule;
+import io.qonnect.client.publish.KindRule;
+import io.qonnect.client.publish.ManifestBundle;
+import io.qonnect.client.publish.ProblemReport;
+import io.qonnect.client.publish.Source;
+import io.qonnect.client.publish.Source.Form;
+import io.qonnect.client.publish.SpecFile;
+import io.qonnect.client.publish.SpecFile.Published;
+import io.qonnect.client.publish.rendering.Chart;
+import io.qonnect.client.publish.rendering.ChartTarget;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.ReadResult;
@@ -161,7 +161,7 @@ final class PublishInput {
             sentences.add("To leave out what only operators may apply: "
                     + console.commands().of("publish -f " + words()));
         }
-        throw CommandFailed.refused(sentences);
+        throw RequestFailed.refused(sentences);
     }
 
     private boolean hasOptions() {
@@ -180,15 +180,15 @@ final class PublishInput {
             Source.applications(source.path())
                     .forEach(file -> sentences.add(
                             console.commands().of("publish -f " + SuggestedCommands.word(file.toString()))));
-            throw CommandFailed.refused(sentences);
+            throw RequestFailed.refused(sentences);
         }
         if (source.form() == Form.Folder && !source.hasManifests()) {
-            throw CommandFailed.refused(
+            throw RequestFailed.refused(
                     source.path() + " has nothing to publish, or cannot be read. Give a folder with an"
                             + " application, manifests, a Chart.yaml or a kustomization.yaml in it.");
         }
         if (source.form() == Form.Folder && files.size() == 1 && !hasOptions()) {
-            throw CommandFailed.refused(List.of(
+            throw RequestFailed.refused(List.of(
                     source.path() + " has manifests, and no application yet.", makeOne(List.of(source), console)));
         }
     }
@@ -207,7 +207,7 @@ final class PublishInput {
         }
         AppKey key = name != null
                 ? Arguments.app(name)
-                : ownName(sources).map(AppKey::parse).orElseThrow(() -> CommandFailed.usage(makeOne(sources, console)));
+                : ownName(sources).map(AppKey::parse).orElseThrow(() -> RequestFailed.usage(makeOne(sources, console)));
         Map<Objective, Double> weighed = weights.isEmpty() ? Map.of() : SetQosCommand.weights(weights);
         ChartTarget target = chart.target(hasChart ? connection : null, tiers, clusters);
         for (Source source : sources) {

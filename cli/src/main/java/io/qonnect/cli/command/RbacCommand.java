@@ -1,8 +1,8 @@
 package io.qonnect.cli.command;
 
-import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.rights.AgentRights;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.rights.AgentRights;
 import io.qonnect.kb.link.Driver;
 import io.qonnect.kb.reader.DidYouMean;
 import io.qonnect.kb.reader.SafeText;
@@ -41,12 +41,12 @@ final class RbacCommand extends BaseCommand {
     public Integer call() {
         Driver driver = Driver.byId().get(connectivity);
         if (driver == null) {
-            throw CommandFailed.usage("--connectivity is \"" + connectivity + "\"; it must be "
+            throw RequestFailed.usage("--connectivity is \"" + connectivity + "\"; it must be "
                     + DidYouMean.either(Driver.byId().keySet()) + ".");
         }
         for (String name : customResources) {
             if (!DEFINITION.matcher(name).matches()) {
-                throw CommandFailed.usage(
+                throw RequestFailed.usage(
                         "--custom-resources has " + SafeText.quoted(name)
                                 + "; it must be a name that `kubectl get crd` lists, such as externalsecrets.external-secrets.io.");
             }

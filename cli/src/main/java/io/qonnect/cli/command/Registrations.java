@@ -1,10 +1,10 @@
 package io.qonnect.cli.command;
 
-import io.qonnect.cli.CommandFailed;
-import io.qonnect.cli.kafka.Follower;
-import io.qonnect.cli.kafka.Sender;
-import io.qonnect.cli.view.TopicRecord;
-import io.qonnect.cli.view.View;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.kafka.Follower;
+import io.qonnect.client.kafka.Sender;
+import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.view.View;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.reading.ClusterReader;
 import io.qonnect.kb.reader.ReadResult;
@@ -28,7 +28,7 @@ final class Registrations {
     static ClusterRegistration of(View view, String name) {
         ClusterRegistration registration = view.clusters().get(name);
         if (registration == null) {
-            throw CommandFailed.notAccepted("There is no cluster \"" + name + "\". Those registered: "
+            throw RequestFailed.notAccepted("There is no cluster \"" + name + "\". Those registered: "
                     + String.join(", ", view.clusters().keySet()) + ".");
         }
         return registration;
@@ -39,7 +39,7 @@ final class Registrations {
         byte[] bytes = Json.bytes(registration);
         ReadResult<ClusterRegistration> read = ClusterReader.read(registration.name(), bytes);
         if (!read.isOk()) {
-            throw CommandFailed.refused(read.sentences());
+            throw RequestFailed.refused(read.sentences());
         }
         return bytes;
     }
@@ -87,7 +87,7 @@ final class Registrations {
             between.forEach(view::accept);
             if (!view.clusters().containsKey(name)) {
                 log.append(null);
-                throw CommandFailed.notAccepted(name + " was removed meanwhile, and stays so; nothing was changed.");
+                throw RequestFailed.notAccepted(name + " was removed meanwhile, and stays so; nothing was changed.");
             }
             at = log.append(bytes(change.apply(of(view, name))));
         }
@@ -96,8 +96,8 @@ final class Registrations {
     private static List<TopicRecord> readNewer(String name, RegistrationLog log) {
         try {
             return log.newRecords();
-        } catch (CommandFailed silent) {
-            throw CommandFailed.unknown(
+        } catch (RequestFailed silent) {
+            throw RequestFailed.unknown(
                     "The registration of " + name + " was written, but then Kafka did not answer. It may have"
                             + " overwritten a change that somebody else made at the same time. Check the cluster.");
         }

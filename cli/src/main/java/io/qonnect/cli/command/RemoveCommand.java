@@ -1,10 +1,10 @@
 package io.qonnect.cli.command;
 
-import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.view.ClusterCopies;
-import io.qonnect.cli.view.Progress;
-import io.qonnect.cli.view.View;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.view.ClusterCopies;
+import io.qonnect.client.view.Progress;
+import io.qonnect.client.view.View;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.topic.TopicSpec;
 import io.qonnect.kb.topic.Topics;
@@ -101,7 +101,7 @@ final class RemoveCommand extends BaseCommand {
                 sentences.add(0, name + " is not removed: data is there.");
                 sentences.add("It goes when its component or its application is deleted. To leave it there for ever: "
                         + console().commands().of("remove " + name + " --forget"));
-                throw CommandFailed.notAccepted(sentences);
+                throw RequestFailed.notAccepted(sentences);
             }
         } else {
             refuseCopies(copies, sentences);
@@ -112,7 +112,7 @@ final class RemoveCommand extends BaseCommand {
         if (!forget) {
             sentences.add(0, name + " is not removed: copies are there.");
             sentences.add("Next: " + console().commands().of("drain " + name + " --wait"));
-            throw CommandFailed.notAccepted(sentences);
+            throw RequestFailed.notAccepted(sentences);
         }
         if (!copies.canAllBeForgotten()) {
             sentences.add(
@@ -122,11 +122,11 @@ final class RemoveCommand extends BaseCommand {
                             + " either exclusive, finished or with data.");
             sentences.add("Other Stranded copies wait for a cluster that can take them; see: "
                     + console().commands().of("drain " + name + " --wait"));
-            throw CommandFailed.notAccepted(sentences);
+            throw RequestFailed.notAccepted(sentences);
         }
         if (copies.ready()) {
             sentences.add(0, name + " is not removed: its agent is heard, and will remove the Retired copies.");
-            throw CommandFailed.notAccepted(sentences);
+            throw RequestFailed.notAccepted(sentences);
         }
     }
 
@@ -137,7 +137,7 @@ final class RemoveCommand extends BaseCommand {
             said = readConfirmation();
         }
         if (!name.equals(said)) {
-            throw CommandFailed.refused("\"" + said + "\" is not \"" + name + "\"; nothing was done.");
+            throw RequestFailed.refused("\"" + said + "\" is not \"" + name + "\"; nothing was done.");
         }
     }
 
@@ -146,7 +146,7 @@ final class RemoveCommand extends BaseCommand {
             String line = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
             return line == null ? "" : line.strip();
         } catch (IOException e) {
-            throw CommandFailed.notAccepted("Standard input cannot be read; give --yes-i-mean. Nothing was done.");
+            throw RequestFailed.notAccepted("Standard input cannot be read; give --yes-i-mean. Nothing was done.");
         }
     }
 

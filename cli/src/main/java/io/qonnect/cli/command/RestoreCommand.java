@@ -1,16 +1,16 @@
 package io.qonnect.cli.command;
 
-import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.SuggestedCommands;
-import io.qonnect.cli.backup.Backup;
-import io.qonnect.cli.backup.RestoreConditions;
-import io.qonnect.cli.backup.RestorePlan;
-import io.qonnect.cli.kafka.Sender;
-import io.qonnect.cli.kafka.TopicMaker;
-import io.qonnect.cli.render.Texts;
-import io.qonnect.cli.view.Progress;
-import io.qonnect.cli.view.View;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.SuggestedCommands;
+import io.qonnect.client.backup.Backup;
+import io.qonnect.client.backup.RestoreConditions;
+import io.qonnect.client.backup.RestorePlan;
+import io.qonnect.client.kafka.Sender;
+import io.qonnect.client.kafka.TopicMaker;
+import io.qonnect.client.text.Texts;
+import io.qonnect.client.view.Progress;
+import io.qonnect.client.view.View;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
@@ -120,9 +120,9 @@ final class RestoreCommand extends BaseCommand {
                     file.equals("-") ? System.in.readAllBytes() : Files.readAllBytes(Path.of(file)),
                     StandardCharsets.UTF_8);
         } catch (NoSuchFileException absent) {
-            throw CommandFailed.refused("There is no file " + file + ".");
+            throw RequestFailed.refused("There is no file " + file + ".");
         } catch (IOException unreadable) {
-            throw CommandFailed.refused(file + " cannot be read: " + unreadable.getMessage() + ".");
+            throw RequestFailed.refused(file + " cannot be read: " + unreadable.getMessage() + ".");
         }
     }
 
@@ -131,7 +131,7 @@ final class RestoreCommand extends BaseCommand {
         List<String> names =
                 backup.clusters().stream().map(ClusterRegistration::name).toList();
         without.stream().filter(name -> !names.contains(name)).findFirst().ifPresent(name -> {
-            throw CommandFailed.usage(
+            throw RequestFailed.usage(
                     "--without is \"" + name + "\"; the backup has " + String.join(", ", names) + ".");
         });
         return backup.clusters().stream()

@@ -1,10 +1,10 @@
 package io.qonnect.cli.command;
 
-import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.kafka.Sender;
-import io.qonnect.cli.view.Blockers;
-import io.qonnect.cli.view.View;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.kafka.Sender;
+import io.qonnect.client.view.Blockers;
+import io.qonnect.client.view.View;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.order.Order;
@@ -49,7 +49,7 @@ final class ResumeCommand extends BaseCommand {
         View view = connection.view(Connection.Part.Events);
         String stop = Blockers.massFailure(view)
                 .orElseThrow(
-                        () -> CommandFailed.notAccepted("No mass-failure stop holds: there is nothing to resume."));
+                        () -> RequestFailed.notAccepted("No mass-failure stop holds: there is nothing to resume."));
         console().say("The stop to end: " + stop);
         RecordMetadata at = send("", new Order(Order.Kind.Resume, null, null, Instant.now()));
         console().data("resume is ordered: " + Registrations.position(at));
@@ -60,10 +60,10 @@ final class ResumeCommand extends BaseCommand {
     private int application(AppKey key, String shown) {
         View view = connection.view(Connection.Part.Decisions);
         Decision decision =
-                view.fold().decision(key).orElseThrow(() -> CommandFailed.notAccepted(Arguments.noApplication(shown)));
+                view.fold().decision(key).orElseThrow(() -> RequestFailed.notAccepted(Arguments.noApplication(shown)));
         List<String> failed = Blockers.failed(decision);
         if (failed.isEmpty()) {
-            throw CommandFailed.notAccepted("Nothing of " + shown + " has failed: there is nothing to resume.");
+            throw RequestFailed.notAccepted("Nothing of " + shown + " has failed: there is nothing to resume.");
         }
         failed.forEach(l -> console().say("To be tried again: " + l));
         RecordMetadata at = send(key.toString(), new Order(Order.Kind.Resume, key, decision.stamp(), Instant.now()));

@@ -1,8 +1,8 @@
 package io.qonnect.cli.command;
 
 import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.doctor.DriverAdvice;
-import io.qonnect.cli.publish.ClusterChange;
+import io.qonnect.client.doctor.DriverAdvice;
+import io.qonnect.client.publish.ClusterChange;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import java.util.LinkedHashMap;
 import java.util.Map;

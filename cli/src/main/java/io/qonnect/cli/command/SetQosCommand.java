@@ -1,10 +1,10 @@
 package io.qonnect.cli.command;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.publish.WishToApplication;
-import io.qonnect.cli.view.View;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.publish.WishToApplication;
+import io.qonnect.client.view.View;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Objective;
@@ -84,18 +84,18 @@ final class SetQosCommand extends BaseCommand {
         View view = connection.view(Connection.Part.Applications);
         ApplicationSpec newest = connection
                 .newest(view, key)
-                .orElseThrow(() -> CommandFailed.notAccepted(Arguments.noApplication(name)));
+                .orElseThrow(() -> RequestFailed.notAccepted(Arguments.noApplication(name)));
         ObjectNode document = WishToApplication.document(key, newest, wanted);
         byte[] bytes = Json.bytes(document);
         ReadResult<Application> read = ApplicationReader.read(bytes);
         if (!read.isOk()) {
-            throw CommandFailed.refused(read.sentences());
+            throw RequestFailed.refused(read.sentences());
         }
         if (dryRun != null) {
-            ServerDryRun.show(
+            DryRuns.show(
                     console(),
                     output,
-                    ServerDryRun.of(connection, key, read.orElseThrow().spec()));
+                    DryRuns.ask(connection, key, read.orElseThrow().spec()).outlook());
             console().say("Nothing was published. To publish it, leave out --dry-run.");
             return ExitCode.OK;
         }
@@ -108,15 +108,15 @@ final class SetQosCommand extends BaseCommand {
         given.forEach((name, value) -> {
             Objective objective = Objective.byName().get(name);
             if (objective == null) {
-                throw CommandFailed.refused("Objective is \"" + name + "\"; it must be one of "
+                throw RequestFailed.refused("Objective is \"" + name + "\"; it must be one of "
                         + String.join(", ", new ObjectiveNames()) + ".");
             }
             if (all.put(objective, number(name, value)) != null) {
-                throw CommandFailed.refused("cost is given twice; pricing is another name for it.");
+                throw RequestFailed.refused("cost is given twice; pricing is another name for it.");
             }
         });
         if (all.values().stream().allMatch(w -> w == 0)) {
-            throw CommandFailed.refused("All weights are 0; at least one must be above 0, such as energy=1.");
+            throw RequestFailed.refused("All weights are 0; at least one must be above 0, such as energy=1.");
         }
         return all;
     }
@@ -135,7 +135,7 @@ final class SetQosCommand extends BaseCommand {
     }
 
     private static double wrong(String name, String text) {
-        throw CommandFailed.refused(
+        throw RequestFailed.refused(
                 "Weight of " + name + " is \"" + text + "\"; it must be a finite number of at least 0.");
     }
 }

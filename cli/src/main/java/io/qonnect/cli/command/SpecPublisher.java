@@ -1,12 +1,12 @@
 package io.qonnect.cli.command;
 
-import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.Console;
 import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.kafka.Sender;
-import io.qonnect.cli.render.Texts;
-import io.qonnect.cli.view.Names;
-import io.qonnect.cli.view.Progress;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.kafka.Sender;
+import io.qonnect.client.text.Texts;
+import io.qonnect.client.view.Names;
+import io.qonnect.client.view.Progress;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.WishHash;
 import io.qonnect.kb.name.AppKey;
@@ -54,7 +54,7 @@ final class SpecPublisher {
         Progress end = ProgressWaiter.until(
                 connection, console, timeout, view -> Progress.ofSpec(view, key, at.offset(), hash));
         if (end.outcome() == Progress.Outcome.Refused) {
-            throw CommandFailed.refused(end.sentences());
+            throw RequestFailed.refused(end.sentences());
         }
         end.sentences().forEach(this::tell);
         if (end.outcome() == Progress.Outcome.Pending) {
@@ -111,7 +111,7 @@ final class SpecPublisher {
     private int waitForDelete(AppKey key, long offset, Duration timeout) {
         Progress end = ProgressWaiter.until(connection, console, timeout, view -> Progress.ofDelete(view, key, offset));
         if (end.outcome() == Progress.Outcome.Refused) {
-            throw CommandFailed.notAccepted(String.join(" ", end.sentences()));
+            throw RequestFailed.notAccepted(String.join(" ", end.sentences()));
         }
         end.sentences().forEach(this::tell);
         return ProgressWaiter.exitCode(end.outcome());

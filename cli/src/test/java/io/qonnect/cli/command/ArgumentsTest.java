@@ -3,8 +3,8 @@ package io.qonnect.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.qonnect.cli.render.Texts;
-import io.qonnect.cli.view.Names;
+import io.qonnect.client.text.Texts;
+import io.qonnect.client.view.Names;
 import io.qonnect.kb.name.AppKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

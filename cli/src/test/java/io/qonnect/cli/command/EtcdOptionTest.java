@@ -3,7 +3,7 @@ package io.qonnect.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import io.qonnect.cli.doctor.Snapshot;
+import io.qonnect.client.doctor.Snapshot;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.cli.command.Connection.Part;
 import io.qonnect.cli.command.GetCommand.What;
-import io.qonnect.cli.view.Listing;
-import io.qonnect.cli.view.Listings;
-import io.qonnect.cli.view.TopicRecord;
-import io.qonnect.cli.view.View;
+import io.qonnect.cli.page.Listing;
+import io.qonnect.cli.page.Listings;
+import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.view.View;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.decision.Copy;

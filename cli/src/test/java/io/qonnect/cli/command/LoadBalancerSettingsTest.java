@@ -3,8 +3,8 @@ package io.qonnect.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.qonnect.cli.doctor.DriverAdvice;
-import io.qonnect.cli.publish.ClusterChange;
+import io.qonnect.client.doctor.DriverAdvice;
+import io.qonnect.client.publish.ClusterChange;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.reading.ClusterReader;
 import io.qonnect.kb.link.LoadBalancerSettings;

@@ -3,7 +3,7 @@ package io.qonnect.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.view.Progress.Outcome;
+import io.qonnect.client.view.Progress.Outcome;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

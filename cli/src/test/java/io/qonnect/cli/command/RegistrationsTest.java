@@ -3,10 +3,10 @@ package io.qonnect.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.qonnect.cli.CommandFailed;
-import io.qonnect.cli.publish.ClusterChange;
-import io.qonnect.cli.view.TopicRecord;
-import io.qonnect.cli.view.View;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.publish.ClusterChange;
+import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.view.View;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.record.Json;
@@ -29,7 +29,7 @@ class RegistrationsTest {
     void refusesInvalidRegistrations() {
         ClusterRegistration bad = ClusterChange.apply(OLD, Map.of("gateway", "http://10.0.0.7:80"));
         assertThatThrownBy(() -> Registrations.bytes(bad))
-                .isInstanceOf(CommandFailed.class)
+                .isInstanceOf(RequestFailed.class)
                 .hasMessageContaining(
                         "gatewayAddress is \"http://10.0.0.7:80\"; it must be a host name or an IP address")
                 .hasMessageContaining("without scheme and port");

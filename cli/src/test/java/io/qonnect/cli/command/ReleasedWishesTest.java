@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.cli.backup.Backup;
-import io.qonnect.cli.view.View;
+import io.qonnect.client.backup.Backup;
+import io.qonnect.client.view.View;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.WishHash;
 import io.qonnect.kb.application.reading.ApplicationReader;

@@ -3,10 +3,10 @@ package io.qonnect.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.qonnect.cli.CommandFailed;
-import io.qonnect.cli.view.ClusterCopies;
-import io.qonnect.cli.view.TopicRecord;
-import io.qonnect.cli.view.View;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.view.ClusterCopies;
+import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.view.View;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.decision.Copy;
@@ -38,7 +38,7 @@ class RemoveCommandTest {
     void forgetsNothingWhenTheClusterReturned() {
         Iterator<ClusterCopies> looks = List.of(copies(false), copies(true)).iterator();
         assertThatThrownBy(() -> command.mustForget(looks::next))
-                .isInstanceOf(CommandFailed.class)
+                .isInstanceOf(RequestFailed.class)
                 .hasMessageContaining("fog-cost is not removed: its agent is heard");
     }
 

@@ -3,9 +3,12 @@ package io.qonnect.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.cli.view.DryRunResult;
-import io.qonnect.cli.view.TopicRecord;
-import io.qonnect.cli.view.WishRemarks;
+import io.qonnect.cli.page.DryRunPage;
+import io.qonnect.cli.page.ExplanationPage;
+import io.qonnect.client.dryrun.ServerDryRun;
+import io.qonnect.client.view.DryRunResult;
+import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.view.WishRemarks;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Edge;
@@ -75,7 +78,7 @@ class ServerDryRunTest {
         ApplicationSpec renamed = ShopObjects.spec(ShopObjects.component("web", ShopObjects.deployment("web")))
                 .build();
 
-        assertThat(asked.answer(Bookinfo.KEY, renamed).text()).endsWith("""
+        assertThat(DryRunPage.text(asked.answer(Bookinfo.KEY, renamed))).endsWith("""
 
                 PersistentVolumeClaim data of details would be deleted, with its data.
                 Service old of details would be deleted.
@@ -133,13 +136,14 @@ class ServerDryRunTest {
         measured(Instant.now());
         DryRunResult result = asked.answer(Bookinfo.KEY, spec);
         assertThat(result.places()).extracting(DryRunResult.Place::then).containsExactly("fog-cost", "edge-energy");
-        assertThat(List.of(result.text(), result.explanation().text()))
+        assertThat(List.of(DryRunPage.text(result), ExplanationPage.text(result.explanation())))
                 .allSatisfy(text -> assertThat(text)
                         .contains("reviews -> fog-cost: placed together with ratings, in one choice")
                         .contains("reviews in fog-cost calls ratings in edge-energy over 12.00 ms"));
 
         measured(Instant.now().minusSeconds(600));
-        assertThat(asked.answer(Bookinfo.KEY, spec).text()).contains("over an unknown distance, which breaks");
+        assertThat(DryRunPage.text(asked.answer(Bookinfo.KEY, spec)))
+                .contains("over an unknown distance, which breaks");
     }
 
     private void measured(Instant at) {

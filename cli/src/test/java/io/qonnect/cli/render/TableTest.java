@@ -3,6 +3,7 @@ package io.qonnect.cli.render;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.qonnect.client.text.Texts;
 import io.qonnect.kb.name.AppKey;
 import java.time.Duration;
 import java.util.List;

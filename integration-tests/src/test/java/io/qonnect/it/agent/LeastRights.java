@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.cli.rights.AgentRights;
+import io.qonnect.client.rights.AgentRights;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.StrictReader;
 import io.qonnect.testbed.kubernetes.ApiRefused;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.cli.rights.AgentRights;
+import io.qonnect.client.rights.AgentRights;
 import io.qonnect.kb.link.Driver;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.reader.LocatedValue;

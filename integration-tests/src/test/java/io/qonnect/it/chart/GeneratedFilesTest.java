@@ -3,8 +3,8 @@ package io.qonnect.it.chart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.cli.rights.KafkaRights;
-import io.qonnect.cli.rights.StrimziUser;
+import io.qonnect.client.rights.KafkaRights;
+import io.qonnect.client.rights.StrimziUser;
 import io.qonnect.kb.reader.StrictReader;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.TopicSpec;

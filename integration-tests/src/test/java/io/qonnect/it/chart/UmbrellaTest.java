@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.cli.rights.AgentRights;
+import io.qonnect.client.rights.AgentRights;
 import io.qonnect.kb.topic.Topics;
 import java.io.File;
 import java.io.IOException;

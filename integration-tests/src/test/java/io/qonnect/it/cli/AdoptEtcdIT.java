@@ -3,7 +3,7 @@ package io.qonnect.it.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.cli.Main;
-import io.qonnect.cli.etcd.EtcdGateway;
+import io.qonnect.client.etcd.EtcdGateway;
 import io.qonnect.it.testbed.NeedsTools;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.Stamp;

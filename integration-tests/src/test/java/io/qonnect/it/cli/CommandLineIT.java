@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.qonnect.cli.Main;
-import io.qonnect.cli.kafka.Follower;
+import io.qonnect.client.kafka.Follower;
 import io.qonnect.kb.access.kafka.KafkaAccess;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.Wish;

@@ -3,7 +3,7 @@ package io.qonnect.it.lead;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.qonnect.cli.etcd.EtcdGateway;
+import io.qonnect.client.etcd.EtcdGateway;
 import io.qonnect.it.testbed.NeedsTools;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.Decision;

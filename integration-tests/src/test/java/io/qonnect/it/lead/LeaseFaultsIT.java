@@ -3,8 +3,8 @@ package io.qonnect.it.lead;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.qonnect.cli.CommandFailed;
-import io.qonnect.cli.etcd.EtcdGateway;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.etcd.EtcdGateway;
 import io.qonnect.it.testbed.NeedsTools;
 import io.qonnect.testbed.Progress;
 import io.qonnect.testbed.etcd.Etcd;
@@ -198,7 +198,7 @@ class LeaseFaultsIT {
             for (int i = 0; i < 100; i++) {
                 keys.put("/other/" + i, mebibyte);
             }
-        } catch (CommandFailed full) {
+        } catch (RequestFailed full) {
             return;
         }
         throw new AssertionError("it took 100 MiB");

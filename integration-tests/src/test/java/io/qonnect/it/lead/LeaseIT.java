@@ -3,8 +3,8 @@ package io.qonnect.it.lead;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.qonnect.cli.etcd.EtcdGateway;
-import io.qonnect.cli.etcd.EtcdInspector;
+import io.qonnect.client.etcd.EtcdGateway;
+import io.qonnect.client.etcd.EtcdInspector;
 import io.qonnect.it.testbed.NeedsTools;
 import io.qonnect.kb.record.ProductVersion;
 import io.qonnect.testbed.Progress;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.cli.kafka.Sender;
+import io.qonnect.client.kafka.Sender;
 import io.qonnect.it.testbed.NeedsTools;
 import io.qonnect.kb.access.kafka.KafkaAccess;
 import io.qonnect.kb.record.Json;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.cli.Main;
-import io.qonnect.cli.kafka.Sender;
+import io.qonnect.client.kafka.Sender;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.testbed.federation.ClusterKind;

@@ -4,7 +4,7 @@ import static io.qonnect.it.operations.Operator.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.etcd.EtcdGateway;
+import io.qonnect.client.etcd.EtcdGateway;
 import io.qonnect.it.testbed.NeedsTools;
 import io.qonnect.kb.access.etcd.LeaseKeys;
 import io.qonnect.kb.access.kafka.KafkaAccess;

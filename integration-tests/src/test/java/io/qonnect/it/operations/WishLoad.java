@@ -3,9 +3,9 @@ package io.qonnect.it.operations;
 import static io.qonnect.it.operations.Operator.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.cli.kafka.Follower;
-import io.qonnect.cli.kafka.Sender;
-import io.qonnect.cli.view.View;
+import io.qonnect.client.kafka.Follower;
+import io.qonnect.client.kafka.Sender;
+import io.qonnect.client.view.View;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.testbed.federation.Federation;

@@ -1,7 +1,7 @@
 package io.qonnect.it.secured;
 
-import io.qonnect.cli.rights.KafkaRights;
-import io.qonnect.cli.rights.KafkaRights.Role;
+import io.qonnect.client.rights.KafkaRights;
+import io.qonnect.client.rights.KafkaRights.Role;
 import io.qonnect.kb.access.kafka.KafkaAccess;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.testbed.Progress;

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.Main;
-import io.qonnect.cli.etcd.EtcdGateway;
-import io.qonnect.cli.etcd.EtcdInspector;
+import io.qonnect.client.etcd.EtcdGateway;
+import io.qonnect.client.etcd.EtcdInspector;
 import io.qonnect.it.testbed.NeedsTools;
 import io.qonnect.kb.access.kafka.KafkaAccess;
 import io.qonnect.kb.topic.Topics;

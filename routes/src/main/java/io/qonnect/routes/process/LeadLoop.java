@@ -1,6 +1,5 @@
 package io.qonnect.routes.process;
 
-import io.qonnect.planner.output.LinkInputs;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.Trigger;
 import io.qonnect.kb.name.AppKey;
@@ -11,6 +10,7 @@ import io.qonnect.planner.lead.Input;
 import io.qonnect.planner.lead.LeadCore;
 import io.qonnect.planner.lead.Settings;
 import io.qonnect.planner.leadership.Leadership.Phase;
+import io.qonnect.planner.output.LinkInputs;
 import io.qonnect.planner.output.LinkReconciler;
 import io.qonnect.planner.output.OutputReconciler;
 import io.qonnect.routes.metrics.LeadMetrics;

@@ -46,6 +46,7 @@ class PrintedCommandsTest {
     private static List<String> printed() throws IOException {
         List<String> commands = new ArrayList<>();
         List<Path> files = new ArrayList<>(files(Path.of("../cli/src/main/java"), ".java"));
+        files.addAll(files(Path.of("../client/src/main/java"), ".java"));
         files.addAll(files(Path.of("src/main/java/io/qonnect/testbed/command"), ".java"));
         for (Path file : files) {
             String source = Files.readString(file).replaceAll("\\s+", " ");

@@ -2,7 +2,7 @@ package io.qonnect.testbed.bench.moves;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.cli.kafka.Sender;
+import io.qonnect.client.kafka.Sender;
 import io.qonnect.kb.access.kafka.KafkaAccess;
 import io.qonnect.kb.application.Entry;
 import io.qonnect.kb.name.AppKey;

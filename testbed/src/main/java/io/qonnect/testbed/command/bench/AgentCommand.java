@@ -1,6 +1,6 @@
 package io.qonnect.testbed.command.bench;
 
-import io.qonnect.cli.CommandFailed;
+import io.qonnect.client.RequestFailed;
 import io.qonnect.testbed.bench.AgentFootprint;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -48,7 +48,7 @@ final class AgentCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         boolean ascending = applications.stream().sorted().toList().equals(applications);
         if (!ascending || applications.get(0) < 0 || settle < 0 || window < 1) {
-            throw CommandFailed.usage(
+            throw RequestFailed.usage(
                     "--applications must ascend from 0 or above, --settle must be at least 0, --window"
                             + " at least 1.");
         }

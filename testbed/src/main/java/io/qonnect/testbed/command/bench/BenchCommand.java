@@ -1,8 +1,8 @@
 package io.qonnect.testbed.command.bench;
 
-import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.command.LaboratoryCommand;
+import io.qonnect.client.RequestFailed;
 import io.qonnect.testbed.bench.Failover;
 import io.qonnect.testbed.bench.LeadLoss;
 import io.qonnect.testbed.bench.Outage;
@@ -59,7 +59,7 @@ public final class BenchCommand extends LaboratoryCommand.Bench {
             @Mixin MeasurementRunner measuring)
             throws InterruptedException {
         if (!(rate > 0 && rate <= 10_000) || count < 1 || warmup < 0) {
-            throw CommandFailed.usage(
+            throw RequestFailed.usage(
                     "--rate must be above 0 and at most 10000, --count at least 1, --warmup at least 0.");
         }
         PublishToApplied.Settings settings = new PublishToApplied.Settings(rate, count, warmup);
@@ -117,7 +117,7 @@ public final class BenchCommand extends LaboratoryCommand.Bench {
             @Mixin MeasurementRunner measuring)
             throws InterruptedException {
         if (seconds < 1) {
-            throw CommandFailed.usage("--seconds must be at least 1.");
+            throw RequestFailed.usage("--seconds must be at least 1.");
         }
         return measuring.onOwn(
                 "outage", 1, 1, own -> new Outage(own.target(), own.faults(), measuring::say).run(seconds));
@@ -146,7 +146,7 @@ public final class BenchCommand extends LaboratoryCommand.Bench {
             @Mixin MeasurementRunner measuring)
             throws InterruptedException {
         if (applications < 1 || components < 1) {
-            throw CommandFailed.usage("--applications and --components must be at least 1.");
+            throw RequestFailed.usage("--applications and --components must be at least 1.");
         }
         return measuring.onOwn(
                 "recovery",

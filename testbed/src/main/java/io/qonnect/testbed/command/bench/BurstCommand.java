@@ -1,6 +1,6 @@
 package io.qonnect.testbed.command.bench;
 
-import io.qonnect.cli.CommandFailed;
+import io.qonnect.client.RequestFailed;
 import io.qonnect.testbed.bench.Burst;
 import io.qonnect.testbed.bench.load.Bookinfos;
 import io.qonnect.testbed.bench.load.SmallApps;
@@ -53,7 +53,7 @@ final class BurstCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (count < 1) {
-            throw CommandFailed.usage("--count must be at least 1.");
+            throw RequestFailed.usage("--count must be at least 1.");
         }
         return measuring.onAny(
                 context.name,

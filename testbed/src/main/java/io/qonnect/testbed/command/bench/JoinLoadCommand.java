@@ -1,6 +1,6 @@
 package io.qonnect.testbed.command.bench;
 
-import io.qonnect.cli.CommandFailed;
+import io.qonnect.client.RequestFailed;
 import io.qonnect.testbed.bench.JoinLoad;
 import io.qonnect.testbed.bench.PublishToApplied;
 import io.qonnect.testbed.federation.ClusterKind;
@@ -48,11 +48,11 @@ final class JoinLoadCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (count < 1 || !(rate > 0 && rate <= 10_000) || applications < 1 || warmup < 0) {
-            throw CommandFailed.usage("--count and --applications must be at least 1, --rate above 0 and at most 10000,"
+            throw RequestFailed.usage("--count and --applications must be at least 1, --rate above 0 and at most 10000,"
                     + " --warmup at least 0.");
         }
         if (measuring.federation.options(Path.of(""), hint -> {}).clusterKind() != ClusterKind.sim) {
-            throw CommandFailed.usage("Only simulated clusters join here: give --clusters sim.");
+            throw RequestFailed.usage("Only simulated clusters join here: give --clusters sim.");
         }
         PublishToApplied.Settings settings = new PublishToApplied.Settings(rate, applications, warmup);
         return measuring.onOwn("join", MeasurementRunner.ALL_TIERS, 1, own -> {

@@ -1,9 +1,9 @@
 package io.qonnect.testbed.command.bench;
 
-import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.Console;
 import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.render.Texts;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.text.Texts;
 import io.qonnect.testbed.bench.Target;
 import io.qonnect.testbed.bench.observe.NotMeasured;
 import io.qonnect.testbed.command.federation.FederationFaults;
@@ -104,7 +104,7 @@ final class MeasurementRunner {
         try {
             return measurement.run();
         } catch (NotMeasured failed) {
-            throw CommandFailed.notAccepted("The measurement failed: " + failed.getMessage() + ".");
+            throw RequestFailed.notAccepted("The measurement failed: " + failed.getMessage() + ".");
         }
     }
 

@@ -1,8 +1,8 @@
 package io.qonnect.testbed.command.bench;
 
-import io.qonnect.cli.CommandFailed;
-import io.qonnect.cli.publish.SpecFile;
 import io.qonnect.cli.render.Table;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.publish.SpecFile;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.testbed.bench.observe.MemberWatcher;
@@ -49,7 +49,7 @@ final class MoveTrials implements AutoCloseable {
 
     static void check(int moves, int applications, int rate) {
         if (moves < 0 || rate < 1 || applications < 1 || applications > MAX_APPLICATIONS) {
-            throw CommandFailed.usage(
+            throw RequestFailed.usage(
                     "--moves must not be negative, --rate must be at least 1, and --applications from 1 to "
                             + MAX_APPLICATIONS + ".");
         }

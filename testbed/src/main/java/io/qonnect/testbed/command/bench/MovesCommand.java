@@ -1,6 +1,6 @@
 package io.qonnect.testbed.command.bench;
 
-import io.qonnect.cli.CommandFailed;
+import io.qonnect.client.RequestFailed;
 import io.qonnect.kb.application.Entry;
 import io.qonnect.testbed.bench.moves.HarmlessMoves;
 import java.util.concurrent.Callable;
@@ -47,7 +47,7 @@ final class MovesCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (moves < 1 || rate < 1 || rate > 1000) {
-            throw CommandFailed.usage("--moves must be at least 1, and --rate from 1 to 1000.");
+            throw RequestFailed.usage("--moves must be at least 1, and --rate from 1 to 1000.");
         }
         HarmlessMoves.Settings settings = new HarmlessMoves.Settings(moves, rate, entry);
         measuring.federation.takeReal();

@@ -1,8 +1,8 @@
 package io.qonnect.testbed.command.bench;
 
-import io.qonnect.cli.CommandFailed;
-import io.qonnect.cli.Console;
-import io.qonnect.cli.context.Context;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.SuggestedCommands;
+import io.qonnect.client.context.Context;
 import io.qonnect.testbed.bench.Target;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ record RunningFederation(Context context) {
             return Optional.of(new RunningFederation(context));
         }
         if (given != null) {
-            throw CommandFailed.notAccepted("The federation \"" + name
+            throw RequestFailed.notAccepted("The federation \"" + name
                     + "\" does not run any more. Start it again with `" + Context.up(name) + "`.");
         }
         return Optional.empty();
@@ -48,8 +48,8 @@ record RunningFederation(Context context) {
                 .properties()
                 .forEach(e -> kubeconfigs.put(e.getKey(), Path.of(e.getValue().asText())));
         if (kubeconfigs.size() < members) {
-            throw CommandFailed.notAccepted("The federation that runs has " + kubeconfigs.size() + " of the " + members
-                    + " members that this needs at least. End it first: `" + Console.program() + " down`.");
+            throw RequestFailed.notAccepted("The federation that runs has " + kubeconfigs.size() + " of the " + members
+                    + " members that this needs at least. End it first: `" + SuggestedCommands.PROGRAM + " down`.");
         }
         Map<String, Long> pids = new LinkedHashMap<>();
         context.content()

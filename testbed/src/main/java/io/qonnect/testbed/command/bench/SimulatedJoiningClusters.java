@@ -1,6 +1,6 @@
 package io.qonnect.testbed.command.bench;
 
-import io.qonnect.cli.kafka.Sender;
+import io.qonnect.client.kafka.Sender;
 import io.qonnect.kb.access.kafka.KafkaAccess;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.testbed.bench.JoiningClusters;

@@ -1,6 +1,6 @@
 package io.qonnect.testbed.command.bench;
 
-import io.qonnect.cli.CommandFailed;
+import io.qonnect.client.RequestFailed;
 import io.qonnect.testbed.bench.SpecsRate;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -71,7 +71,7 @@ final class SpecsCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         boolean inOrder = components >= 1 && start > 0 && factor > 1 && most >= start && hold >= 1 && warmup >= 0;
         if (!inOrder) {
-            throw CommandFailed.usage(
+            throw RequestFailed.usage(
                     "--components and --hold must be at least 1, --warmup at least 0, --start above 0,"
                             + " --factor above 1, --most at least --start.");
         }

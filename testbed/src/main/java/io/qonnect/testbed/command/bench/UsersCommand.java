@@ -1,6 +1,6 @@
 package io.qonnect.testbed.command.bench;
 
-import io.qonnect.cli.CommandFailed;
+import io.qonnect.client.RequestFailed;
 import io.qonnect.testbed.federation.Federation;
 import io.qonnect.testbed.federation.PodPart;
 import io.qonnect.testbed.real.RealCluster;
@@ -55,7 +55,7 @@ final class UsersCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         MoveTrials.check(moves, applications, rate);
         if (cutOff < 0) {
-            throw CommandFailed.usage("--cut-off must not be negative.");
+            throw RequestFailed.usage("--cut-off must not be negative.");
         }
         measuring.federation.takeReal();
         return measuring.onOwn("users", 3, 1, own -> measure(own.running().federation()));
@@ -117,7 +117,7 @@ final class UsersCommand implements Callable<Integer> {
             TimeUnit.SECONDS.sleep(seconds);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw CommandFailed.notAccepted("interrupted");
+            throw RequestFailed.notAccepted("interrupted");
         }
     }
 }

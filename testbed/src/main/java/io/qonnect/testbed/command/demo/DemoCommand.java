@@ -1,12 +1,13 @@
 package io.qonnect.testbed.command.demo;
 
-import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.Console;
 import io.qonnect.cli.Example;
 import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.command.LaboratoryCommand;
-import io.qonnect.cli.publish.SpecFile;
-import io.qonnect.cli.render.Texts;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.SuggestedCommands;
+import io.qonnect.client.publish.SpecFile;
+import io.qonnect.client.text.Texts;
 import io.qonnect.kb.application.Application;
 import io.qonnect.testbed.command.federation.FederationFaults;
 import io.qonnect.testbed.command.federation.FederationFlags;
@@ -98,7 +99,7 @@ public final class DemoCommand extends LaboratoryCommand.Demo {
     private void end(Console console, TemporaryFederation own, boolean ok) throws InterruptedException {
         if (keep) {
             console.say("The federation runs until you interrupt this. In another terminal:");
-            console.say("  " + Console.program() + " get components --bootstrap-servers "
+            console.say("  " + SuggestedCommands.PROGRAM + " get components --bootstrap-servers "
                     + own.federation().bootstrapServers());
             if (flags.areReal()) {
                 console.say(NetworkHint.hint(own.federation().real().namespace()));
@@ -106,7 +107,7 @@ public final class DemoCommand extends LaboratoryCommand.Demo {
             new CountDownLatch(1).await();
         }
         if (!ok) {
-            throw CommandFailed.notAccepted("Some steps failed; see the lines with \"wrong\" above.");
+            throw RequestFailed.notAccepted("Some steps failed; see the lines with \"wrong\" above.");
         }
         console.next("up");
         console.next("publish -f " + Example.bookinfo() + " --wait");

@@ -1,7 +1,7 @@
 package io.qonnect.testbed.command.demo;
 
 import io.qonnect.cli.render.Table;
-import io.qonnect.cli.render.Texts;
+import io.qonnect.client.text.Texts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 package io.qonnect.testbed.command.demo;
 
-import io.qonnect.cli.kafka.Follower;
-import io.qonnect.cli.kafka.Sender;
-import io.qonnect.cli.publish.WishToApplication;
-import io.qonnect.cli.view.View;
+import io.qonnect.client.kafka.Follower;
+import io.qonnect.client.kafka.Sender;
+import io.qonnect.client.publish.WishToApplication;
+import io.qonnect.client.view.View;
 import io.qonnect.kb.access.kafka.KafkaAccess;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.Objective;

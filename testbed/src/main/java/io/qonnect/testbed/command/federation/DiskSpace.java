@@ -1,6 +1,6 @@
 package io.qonnect.testbed.command.federation;
 
-import io.qonnect.cli.CommandFailed;
+import io.qonnect.client.RequestFailed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +15,7 @@ final class DiskSpace {
     static void prepare(Path folder) throws IOException {
         long free = Files.getFileStore(Files.createDirectories(folder)).getUsableSpace();
         if (free < NEEDED) {
-            throw CommandFailed.notAccepted("Only " + (free >> 20) + " MiB are free where " + folder
+            throw RequestFailed.notAccepted("Only " + (free >> 20) + " MiB are free where " + folder
                     + " is; a federation needs " + (NEEDED >> 20)
                     + " MiB for its data and logs. Free some, or set XDG_STATE_HOME to a folder on another disk.");
         }

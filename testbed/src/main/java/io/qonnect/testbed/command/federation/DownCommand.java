@@ -1,11 +1,11 @@
 package io.qonnect.testbed.command.federation;
 
-import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.Console;
 import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.Spinner;
 import io.qonnect.cli.command.LaboratoryCommand;
-import io.qonnect.cli.context.Context;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.context.Context;
 import io.qonnect.testbed.federation.RealMembers;
 import io.qonnect.testbed.process.Folders;
 import java.io.IOException;
@@ -59,7 +59,7 @@ public final class DownCommand extends LaboratoryCommand.Down {
                     .toList();
             for (ProcessHandle part : left) {
                 if (!ended(part, 10)) {
-                    throw CommandFailed.unknown("Process " + part.pid() + " is still there; end it by hand.");
+                    throw RequestFailed.unknown("Process " + part.pid() + " is still there; end it by hand.");
                 }
             }
         }

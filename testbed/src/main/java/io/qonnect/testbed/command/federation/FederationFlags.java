@@ -1,6 +1,6 @@
 package io.qonnect.testbed.command.federation;
 
-import io.qonnect.cli.CommandFailed;
+import io.qonnect.client.RequestFailed;
 import io.qonnect.testbed.federation.ClusterKind;
 import io.qonnect.testbed.federation.FederationOptions;
 import io.qonnect.testbed.tools.Tools;
@@ -55,7 +55,7 @@ public final class FederationFlags {
         between("--members", members(), 1, maxMembers(clusterKind));
         between("--leads", leads(), 1, clusterKind == ClusterKind.real ? members() : 9);
         if (!profile().equals("fast") && !profile().equals("default")) {
-            throw CommandFailed.usage("--profile is \"" + profile() + "\"; it must be fast or default.");
+            throw RequestFailed.usage("--profile is \"" + profile() + "\"; it must be fast or default.");
         }
         return FederationOptions.paper(folder)
                 .withMembers(members())
@@ -89,14 +89,14 @@ public final class FederationFlags {
     /** Fails if the user asked for fewer members or leads than the command needs. */
     public void atLeast(int neededMembers, int neededLeads) {
         if (members() < neededMembers || leads() < neededLeads) {
-            throw CommandFailed.usage(
+            throw RequestFailed.usage(
                     "This needs at least " + neededMembers + " members and " + neededLeads + " leads.");
         }
     }
 
     private static void between(String option, int value, int least, int most) {
         if (value < least || value > most) {
-            throw CommandFailed.usage(option + " is " + value + "; it must be from " + least + " to " + most + ".");
+            throw RequestFailed.usage(option + " is " + value + "; it must be from " + least + " to " + most + ".");
         }
     }
 
@@ -108,7 +108,7 @@ public final class FederationFlags {
     /** Selects clusters with real nodes; fails if the user asked for others. */
     public void takeReal() {
         if (clusters != null && clusters != ClusterKind.real) {
-            throw CommandFailed.usage("This needs --clusters real.");
+            throw RequestFailed.usage("This needs --clusters real.");
         }
         clusters = ClusterKind.real;
     }

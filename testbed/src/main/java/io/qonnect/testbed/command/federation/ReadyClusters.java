@@ -1,7 +1,7 @@
 package io.qonnect.testbed.command.federation;
 
-import io.qonnect.cli.kafka.Follower;
-import io.qonnect.cli.view.View;
+import io.qonnect.client.kafka.Follower;
+import io.qonnect.client.view.View;
 import io.qonnect.kb.access.kafka.KafkaAccess;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.topic.Topics;

@@ -1,7 +1,7 @@
 package io.qonnect.testbed.command.federation;
 
-import io.qonnect.cli.CommandFailed;
-import io.qonnect.cli.render.Texts;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.text.Texts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ public final class ReportFile {
         }
         Path folder = file.toAbsolutePath().getParent();
         if (Files.isDirectory(file) || folder == null || !Files.isWritable(folder)) {
-            throw CommandFailed.usage(
+            throw RequestFailed.usage(
                     "--report is \"" + file + "\"; it must be a file in a folder that can be written.");
         }
     }
@@ -32,7 +32,7 @@ public final class ReportFile {
         try {
             Files.writeString(file, Texts.json(report));
         } catch (IOException e) {
-            throw CommandFailed.notAccepted("The report cannot be written to " + file + ": " + e.getMessage());
+            throw RequestFailed.notAccepted("The report cannot be written to " + file + ": " + e.getMessage());
         }
     }
 }

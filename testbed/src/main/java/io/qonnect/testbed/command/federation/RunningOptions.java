@@ -1,8 +1,8 @@
 package io.qonnect.testbed.command.federation;
 
-import io.qonnect.cli.CommandFailed;
-import io.qonnect.cli.Console;
-import io.qonnect.cli.context.Context;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.SuggestedCommands;
+import io.qonnect.client.context.Context;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.StreamSupport;
@@ -22,7 +22,7 @@ public record RunningOptions(Context context) {
             Object asked = option == null ? is : option.getValue();
             if (!is.equals(String.valueOf(asked))) {
                 boolean flag = asked instanceof Boolean;
-                throw CommandFailed.usage("The federation \"" + context.name() + "\" runs "
+                throw RequestFailed.usage("The federation \"" + context.name() + "\" runs "
                         + (flag ? "without " + name : "with " + name + " " + is + ", not " + asked)
                         + ". Leave that out to take it as it is, or end it first: `" + down() + "`.");
             }
@@ -30,7 +30,7 @@ public record RunningOptions(Context context) {
     }
 
     private String down() {
-        return Console.program() + " down"
+        return SuggestedCommands.PROGRAM + " down"
                 + (context.name().equals(Context.DEFAULT_NAME) ? "" : " --context " + context.name());
     }
 

@@ -1,11 +1,11 @@
 package io.qonnect.testbed.command.federation;
 
-import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.Console;
 import io.qonnect.cli.MachineFault;
 import io.qonnect.cli.Spinner;
-import io.qonnect.cli.context.Context;
-import io.qonnect.cli.render.Texts;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.context.Context;
+import io.qonnect.client.text.Texts;
 import io.qonnect.testbed.Progress;
 import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.federation.Distribution;
@@ -76,7 +76,7 @@ public final class TemporaryFederation implements AutoCloseable {
             if (Files.isDirectory(folder)) {
                 sentences.add("Its logs are in " + folder + ".");
             }
-            throw CommandFailed.notAccepted(sentences);
+            throw RequestFailed.notAccepted(sentences);
         }
     }
 

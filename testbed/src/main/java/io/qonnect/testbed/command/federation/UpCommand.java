@@ -1,14 +1,14 @@
 package io.qonnect.testbed.command.federation;
 
-import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.Console;
 import io.qonnect.cli.Example;
 import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.MachineFault;
 import io.qonnect.cli.Spinner;
 import io.qonnect.cli.command.LaboratoryCommand;
-import io.qonnect.cli.context.Context;
-import io.qonnect.cli.render.Texts;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.context.Context;
+import io.qonnect.client.text.Texts;
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.federation.ClusterKind;
@@ -63,7 +63,7 @@ public final class UpCommand extends LaboratoryCommand.Up {
         Console console = console();
         String name = Context.name(context, System.getenv());
         if (!DnsLabel.is(name)) {
-            throw CommandFailed.usage("--context is \"" + name + "\"; it must be a DNS label.");
+            throw RequestFailed.usage("--context is \"" + name + "\"; it must be a DNS label.");
         }
         Path folder = Context.home(System.getenv()).resolve(name);
         Path file = folder.resolve("context.json");
@@ -119,7 +119,7 @@ public final class UpCommand extends LaboratoryCommand.Up {
                 RealImages.make(Distribution.find(), line -> spinner.say("  " + line));
             }
         } catch (TestbedException | UncheckedIOException e) {
-            throw CommandFailed.notAccepted(MachineFault.of(e).orElse(List.of(String.valueOf(e.getMessage()))));
+            throw RequestFailed.notAccepted(MachineFault.of(e).orElse(List.of(String.valueOf(e.getMessage()))));
         }
     }
 
@@ -168,7 +168,7 @@ public final class UpCommand extends LaboratoryCommand.Up {
                 }
                 if (over || System.nanoTime() - end > 0) {
                     keeper.destroyForcibly();
-                    throw CommandFailed.notAccepted(
+                    throw RequestFailed.notAccepted(
                             "The federation could not be started; see " + log + " and the logs beside it.");
                 }
             }

@@ -3,7 +3,8 @@ package io.qonnect.testbed.command.simulate;
 import io.qonnect.cli.Console;
 import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.render.Table;
-import io.qonnect.cli.render.Texts;
+import io.qonnect.client.SuggestedCommands;
+import io.qonnect.client.text.Texts;
 import io.qonnect.testbed.simulation.Options;
 import io.qonnect.testbed.simulation.Outcome;
 import io.qonnect.testbed.simulation.Profile;
@@ -105,7 +106,7 @@ final class CampaignSimulator {
                 long seed = outcome.options().seed();
                 console.data("seed " + seed + ": " + found(outcome));
                 console.data("  " + outcome.options().text());
-                console.data("  replay: " + Console.program() + " simulate --replay " + seed
+                console.data("  replay: " + SuggestedCommands.PROGRAM + " simulate --replay " + seed
                         + (profile == Profile.small ? "" : " --size " + profile));
             }
             long now = System.nanoTime();

@@ -1,7 +1,7 @@
 package io.qonnect.testbed.command.simulate;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import io.qonnect.cli.CommandFailed;
+import io.qonnect.client.RequestFailed;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.simulation.Options;
 import io.qonnect.testbed.simulation.Outcome;
@@ -77,8 +77,8 @@ final class ReportLines implements AutoCloseable {
         return line;
     }
 
-    private CommandFailed unwritable(IOException failed) {
-        return CommandFailed.notAccepted("The report cannot be written to " + file + ": " + failed.getMessage());
+    private RequestFailed unwritable(IOException failed) {
+        return RequestFailed.notAccepted("The report cannot be written to " + file + ": " + failed.getMessage());
     }
 
     @Override

@@ -1,8 +1,8 @@
 package io.qonnect.testbed.command.simulate;
 
-import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.Console;
 import io.qonnect.cli.command.LaboratoryCommand;
+import io.qonnect.client.RequestFailed;
 import io.qonnect.testbed.command.federation.ReportFile;
 import java.nio.file.Path;
 import java.util.List;
@@ -84,7 +84,7 @@ public final class SimulateCommand extends LaboratoryCommand.Simulate {
             return CampaignSimulator.simulate(wanted, console);
         }
         if (replay != null || report != null) {
-            throw CommandFailed.usage("--mutants prints a table; leave out --replay and --report.");
+            throw RequestFailed.usage("--mutants prints a table; leave out --replay and --report.");
         }
         SeedRange range = seeds == null ? new SeedRange(1, MUTANT_SEEDS) : seeds;
         return MutantReport.run(mutants, range, console);
@@ -93,17 +93,17 @@ public final class SimulateCommand extends LaboratoryCommand.Simulate {
     private SimulationRequest wanted() {
         int beside = threads == null ? Runtime.getRuntime().availableProcessors() : threads;
         if (beside < 1 || beside > MAX_THREADS) {
-            throw CommandFailed.usage("--threads is " + beside + "; it must be from 1 to " + MAX_THREADS + ".");
+            throw RequestFailed.usage("--threads is " + beside + "; it must be from 1 to " + MAX_THREADS + ".");
         }
         if (replay == null) {
             return new SimulationRequest(
                     seeds == null ? new SeedRange(1, 100) : seeds, size, false, beside, report, stopOnFirst);
         }
         if (seeds != null) {
-            throw CommandFailed.usage("--replay runs one seed alone; leave out --seeds.");
+            throw RequestFailed.usage("--replay runs one seed alone; leave out --seeds.");
         }
         if (replay < 0) {
-            throw CommandFailed.usage("--replay is " + replay + "; a seed is 0 or above.");
+            throw RequestFailed.usage("--replay is " + replay + "; a seed is 0 or above.");
         }
         return new SimulationRequest(new SeedRange(replay, replay), size, true, 1, report, stopOnFirst);
     }

@@ -1,9 +1,10 @@
 package io.qonnect.testbed.command.soak;
 
-import io.qonnect.cli.CommandFailed;
 import io.qonnect.cli.Console;
 import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.command.LaboratoryCommand;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.SuggestedCommands;
 import io.qonnect.testbed.command.federation.FederationFlags;
 import io.qonnect.testbed.command.federation.ReportFile;
 import io.qonnect.testbed.command.federation.TemporaryFederation;
@@ -78,7 +79,7 @@ public final class SoakCommand extends LaboratoryCommand.Soak {
     public Integer call() throws InterruptedException {
         Console console = console();
         if (!(minutes > 0 && minutes <= 1440) || !(rate > 0 && rate <= 1000) || !(every >= 0.1)) {
-            throw CommandFailed.usage(
+            throw RequestFailed.usage(
                     "--minutes must be above 0 and at most 1440, --specs-per-second above 0 and at most"
                             + " 1000, --fault-every at least 0.1.");
         }
@@ -113,7 +114,7 @@ public final class SoakCommand extends LaboratoryCommand.Soak {
         return String.format(
                 Locale.ROOT,
                 "%s soak --minutes %s --seed %d --clusters %s %s --specs-per-second %s %s --fault-every %s",
-                Console.program(),
+                SuggestedCommands.PROGRAM,
                 minutes,
                 plan.seed(),
                 clusterKind,

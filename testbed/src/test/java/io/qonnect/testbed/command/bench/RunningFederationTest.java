@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.qonnect.cli.CommandFailed;
+import io.qonnect.client.RequestFailed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ class RunningFederationTest {
         write(Instant.EPOCH);
         assertThat(RunningFederation.find(null, environment())).isEmpty();
         assertThatThrownBy(() -> RunningFederation.find("default", environment()))
-                .isInstanceOf(CommandFailed.class)
+                .isInstanceOf(RequestFailed.class)
                 .hasMessage("The federation \"default\" does not run any more. Start it again with `./qonnect up`.");
     }
 

@@ -1,5 +1,0 @@
-/** Access to etcd through its HTTP gateway: inspects members, and writes the base epoch for {@code adopt-etcd}. */
-@NullMarked
-package io.qonnect.cli.etcd;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,145 @@
+package io.qonnect.cli.page;
+
+import io.qonnect.cli.render.Table;
+import io.qonnect.client.SuggestedCommands;
+import io.qonnect.client.text.Texts;
+import io.qonnect.client.view.AppExplanation;
+import io.qonnect.client.view.AppStatus;
+import io.qonnect.client.view.ComponentStatus;
+import io.qonnect.client.view.Moves.Move;
+import io.qonnect.client.view.View;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.decision.Choice;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.report.CopyCondition;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The page of {@code describe app}: the wish, the clusters and the reasons for them, moves, and events. */
+public final class AppDescription {
+    private static final int MAX_MOVES = 10;
+
+    private final View view;
+    private final AppKey key;
+    private final Optional<ApplicationSpec> spec;
+
+    private AppDescription(View view, AppKey key) {
+        this.view = view;
+        this.key = key;
+        this.spec = Optional.ofNullable(view.wishes().get(key)).flatMap(Wish::wanted);
+    }
+
+    /**
+     * Returns the whole page.
+     *
+     * @param commands formats the commands that would end a wait
+     */
+    public static String text(View view, AppKey key, SuggestedCommands commands) {
+        AppDescription description = new AppDescription(view, key);
+        List<String> waits = WaitReasons.lines(view, key, commands);
+        return new Page(description.head())
+                .section("Wish", description.spec.map(WishText::lines).orElse(List.of("Deleted.")))
+                .section("Places", description.places())
+                .section("Calls", CallTable.lines(view, key))
+                .section("Noted", description.noted())
+                .section("Why there", description.why())
+                .section("Exclusive", FencingText.lines(view, key))
+                .section("Moves", description.moves())
+                .section("Left behind", description.left())
+                .section("Waits for", waits.isEmpty() ? List.of("Nothing.") : waits)
+                .events(view, e -> key.toString().equals(e.application()))
+                .text();
+    }
+
+    private String head() {
+        AppStatus status = AppStatus.of(view, key);
+        long poorly = ComponentStatus.of(view, key).stream()
+                .filter(ComponentStatus::servesPoorly)
+                .count();
+        return Texts.app(key) + (key.namespace().equals(key.name()) ? "" : " in namespace " + key.namespace()) + ": "
+                + status.state() + ", " + status.serving() + " of " + status.components()
+                + " components serve" + (poorly == 0 ? "" : ", " + poorly + " with fewer pods than wanted")
+                + ". Generation " + status.generation() + ".";
+    }
+
+    private List<String> places() {
+        Table table = new Table(List.of("COMPONENT", "TIER", "STATE", "CLUSTER", "COPY", "READY", "GENERATION"));
+        for (ComponentStatus component : ComponentStatus.of(view, key)) {
+            String tiers = spec.flatMap(s -> s.component(component.component()))
+                    .map(AppDescription::tiers)
+                    .orElse("-");
+            Listings.COMPONENTS.lines(component, false).forEach(cells -> {
+                List<String> row = new ArrayList<>(cells.subList(1, cells.size()));
+                row.add(1, tiers);
+                table.row(row);
+            });
+        }
+        return table.text().lines().toList();
+    }
+
+    private static String tiers(ComponentSpec component) {
+        return component.tiers().isEmpty()
+                ? "any"
+                : component.tiers().stream().map(Tier::name).collect(Collectors.joining(","));
+    }
+
+    /**
+     * Returns the agents' messages about copies that are Available. Messages about other copies are shown with what the
+     * application waits for.
+     */
+    private List<String> noted() {
+        return ComponentStatus.of(view, key).stream()
+                .flatMap(component -> component.copies().stream()
+                        .filter(c -> c.seen() == CopyCondition.Available && c.message() != null)
+                        .map(c -> component.component() + " in " + c.cluster() + ": " + c.trouble()))
+                .toList();
+    }
+
+    private List<String> why() {
+        return view.fold().decision(key).stream()
+                .flatMap(d -> d.choices().stream())
+                .flatMap(AppDescription::why)
+                .toList();
+    }
+
+    /** Returns the first sentence, followed by the others with an indent. */
+    private static Stream<String> why(Choice choice) {
+        return IntStream.range(0, choice.why().size())
+                .mapToObj(i -> (i == 0 ? "" : "  ") + Texts.plain(choice.why().get(i)));
+    }
+
+    private List<String> moves() {
+        Table table = new Table(List.of("DECIDED", "COMPONENT", "FROM", "TO", "SERVED AFTER", "BECAUSE"));
+        List<Move> all = view.moves(key);
+        for (Move move : Page.lastOf(MAX_MOVES, all)) {
+            table.row(List.of(
+                    move.at().truncatedTo(ChronoUnit.SECONDS).toString(),
+                    move.component(),
+                    Objects.requireNonNullElse(move.from(), "-"),
+                    move.to(),
+                    move.took().map(Texts::span).orElse("-"),
+                    Texts.plain(move.why())));
+        }
+        return all.isEmpty() ? List.of() : table.text().lines().toList();
+    }
+
+    private List<String> left() {
+        return view.fold().decision(key).stream()
+                .flatMap(d -> d.kept().stream())
+                .map(AppExplanation::left)
+                .toList();
+    }
+
+    static String indented(String block) {
+        return block.lines().map(l -> "  " + l + "\n").collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,53 @@
+package io.qonnect.cli.page;
+
+import io.qonnect.cli.render.Table;
+import io.qonnect.client.text.Texts;
+import io.qonnect.client.view.Calls;
+import io.qonnect.client.view.Calls.Call;
+import io.qonnect.client.view.NetworkView;
+import io.qonnect.client.view.View;
+import io.qonnect.kb.name.AppKey;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The section of {@code describe} that says who calls whom. */
+final class CallTable {
+
+    private CallTable() {}
+
+    /** Returns the calls as a table, with those that other applications make to this one; empty = there are none. */
+    static List<String> lines(View view, AppKey key) {
+        List<Call> calls = new ArrayList<>(Calls.of(view, key));
+        calls.addAll(Calls.ofGuests(view, key));
+        if (calls.isEmpty()) {
+            return List.of();
+        }
+        Table table = new Table(List.of("CALLERS", "IN", "SERVICE", "ANSWERS IN", "WAY", "CONNECTION"));
+        Map<List<String>, Set<String>> callers = new LinkedHashMap<>();
+        for (Call call : calls) {
+            String to = Objects.requireNonNullElse(call.to(), "-");
+            String time = view.network()
+                    .connection(call.from(), to)
+                    .map(NetworkView::result)
+                    .orElse("-");
+            callers.computeIfAbsent(
+                            List.of(
+                                    call.from(),
+                                    call.service(),
+                                    Texts.plain(to),
+                                    Texts.plain(Objects.requireNonNullElse(call.way(), "none")),
+                                    time),
+                            row -> new LinkedHashSet<>())
+                    .add(call.caller());
+        }
+        callers.forEach((row, names) -> table.row(
+                Stream.concat(Stream.of(String.join(",", names)), row.stream()).toList()));
+        return table.text().lines().toList();
+    }
+}

@@ -1,0 +1,97 @@
+package io.qonnect.cli.page;
+
+import io.qonnect.cli.render.Table;
+import io.qonnect.client.text.Texts;
+import io.qonnect.client.view.ClusterCopies;
+import io.qonnect.client.view.ClusterStatus;
+import io.qonnect.client.view.NetworkView;
+import io.qonnect.client.view.View;
+import io.qonnect.kb.link.Connectivity;
+import io.qonnect.kb.link.LoadBalancerSettings;
+import io.qonnect.planner.connectivity.driver.ClusterNetwork;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** The page of {@code describe cluster}: state, facts, copies and events. */
+public final class ClusterDescription {
+    private static final Set<String> SHOWN_ELSEWHERE =
+            Set.of("CLUSTER", "STATE", "WHY", "POWER", "PRICE", "BANDWIDTH", "CARBON", "LATENCY");
+
+    private ClusterDescription() {}
+
+    /** Returns the whole page; empty when the cluster does not exist. */
+    public static Optional<String> text(View view, String name) {
+        return ClusterStatus.all(view).stream()
+                .filter(c -> c.cluster().equals(name))
+                .findFirst()
+                .map(cluster -> text(view, cluster));
+    }
+
+    private static String text(View view, ClusterStatus cluster) {
+        String reason = cluster.reason();
+        ClusterCopies copies = ClusterCopies.of(view, cluster.cluster());
+        boolean leaving = cluster.state() == ClusterStatus.State.Draining;
+        return new Page(cluster.cluster() + ": " + cluster.state()
+                        + (reason == null ? "." : ". " + Texts.plain(reason)))
+                .section("Cluster", overview(cluster))
+                .section("Facts", facts(cluster))
+                .section("Connections", connections(view, cluster.cluster()))
+                .section("Copies", leaving ? copies.leaving().sentences() : copies.lines())
+                .events(view, e -> cluster.cluster().equals(e.cluster()))
+                .text();
+    }
+
+    /** Returns the columns of the wide listing as rows, except for those that other sections show. */
+    private static List<String> overview(ClusterStatus cluster) {
+        List<String> titles = Listings.CLUSTERS.titles(true);
+        List<String> cells = Listings.CLUSTERS.lines(cluster, true).get(0);
+        Table table = new Table(List.of("", ""));
+        for (int i = 0; i < titles.size(); i++) {
+            if (!SHOWN_ELSEWHERE.contains(titles.get(i))) {
+                table.row(List.of(titles.get(i), cells.get(i)));
+            }
+        }
+        cluster.labels().forEach((label, value) -> table.row(List.of("LABEL", Texts.plain(label + "=" + value))));
+        return table.rowsOnly().lines().toList();
+    }
+
+    private static List<String> connections(View view, String cluster) {
+        Connectivity declared = ClusterNetwork.unknown(cluster)
+                .with(view.clusters().get(cluster))
+                .connectivity();
+        if (declared.equals(Connectivity.NONE)) {
+            return List.of();
+        }
+        Table table = new Table(List.of("", ""));
+        table.row(List.of("driver", declared.effectiveDriver().id()));
+        Optional.ofNullable(declared.network())
+                .ifPresent(network -> table.row(List.of("network", Texts.plain(network))));
+        Optional.ofNullable(declared.expose()).ifPresent(expose -> table.row(List.of("expose", expose.id())));
+        LoadBalancerSettings balancer = declared.loadBalancerOrNone();
+        if (!balancer.sourceRanges().isEmpty()) {
+            table.row(List.of("source ranges", Texts.plain(String.join(", ", balancer.sourceRanges()))));
+        }
+        Optional.ofNullable(balancer.className()).ifPresent(name -> table.row(List.of("class", Texts.plain(name))));
+        balancer.annotations()
+                .forEach((key, value) -> table.row(List.of("annotation", Texts.plain(key + "=" + value))));
+        declared.distances()
+                .forEach((to, time) -> table.row(List.of("to " + Texts.plain(to), Texts.plain(time) + ", declared")));
+        view.network().report(cluster).stream()
+                .flatMap(report -> report.connections().stream())
+                .forEach(one -> table.row(List.of(
+                        "to " + Texts.plain(one.peer().cluster()),
+                        NetworkView.result(one) + ", by "
+                                + Texts.plain(one.peer().way()))));
+        return table.rowsOnly().lines().toList();
+    }
+
+    private static List<String> facts(ClusterStatus cluster) {
+        Table table = new Table(List.of("", ""));
+        new TreeMap<>(cluster.facts())
+                .keySet()
+                .forEach(metric -> table.row(List.of(Texts.plain(metric), cluster.fact(metric))));
+        return table.rowsOnly().lines().toList();
+    }
+}

@@ -1,0 +1,160 @@
+package io.qonnect.cli.page;
+
+import static io.qonnect.cli.page.Listing.column;
+import static io.qonnect.cli.page.Listing.wide;
+
+import io.qonnect.client.text.Texts;
+import io.qonnect.client.view.AppStatus;
+import io.qonnect.client.view.ClusterStatus;
+import io.qonnect.client.view.ComponentStatus;
+import io.qonnect.client.view.ComponentStatus.CopyStatus;
+import io.qonnect.client.view.LeadStatus;
+import io.qonnect.client.view.Names;
+import io.qonnect.client.view.View;
+import io.qonnect.kb.cluster.Growth;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** The listings of {@code get}. */
+public final class Listings {
+    public static final Listing<AppStatus> APPS = new Listing<>(
+            AppStatus::all,
+            a -> Names.application(a.application()),
+            List.of(
+                    column("APPLICATION", a -> Texts.app(a.application())),
+                    column("GENERATION", a -> a.generation() < 0 ? "-" : Long.toString(a.generation())),
+                    column("STATE", a -> a.state().name()),
+                    column("SERVING", a -> a.serving() + "/" + a.components()),
+                    column("WISH", AppStatus::wish),
+                    wide("ALGORITHM", a -> or(a.algorithm())),
+                    wide("DECISION", a -> or(a.stamp())),
+                    wide("DECIDED", a -> or(a.decidedAt())),
+                    wide("CLUSTERS", a -> String.join(",", a.clusters().values())),
+                    wide("WHY", a -> or(String.join("; ", a.troubles())))),
+            a -> List.of(or(String.join("; ", a.troubles()))),
+            UnaryOperator.identity());
+
+    public static final Listing<ComponentStatus> COMPONENTS = new Listing<>(
+            view -> AppStatus.all(view).stream()
+                    .flatMap(a -> ComponentStatus.of(view, a.application()).stream())
+                    .toList(),
+            c -> Names.component(c.application(), c.component()),
+            List.of(
+                    column("APPLICATION", c -> Texts.app(c.application())),
+                    column("COMPONENT", ComponentStatus::component),
+                    column("STATE", c -> c.state().name()),
+                    copies("CLUSTER", false, CopyStatus::cluster),
+                    copies("COPY", false, c -> c.state().name()),
+                    copies("READY", false, CopyStatus::ready),
+                    copies("GENERATION", false, c -> Long.toString(c.generation())),
+                    copies("STAMP", true, CopyStatus::stamp),
+                    new Listing.Column<>("WHY", true, Listings::why)),
+            Listings::reasons,
+            UnaryOperator.identity());
+
+    public static final Listing<ClusterStatus> CLUSTERS = new Listing<>(
+            ClusterStatus::all,
+            c -> Names.cluster(c.cluster()),
+            List.of(
+                    column("CLUSTER", ClusterStatus::cluster),
+                    column("TIER", c -> c.tier().name()),
+                    column("STATE", c -> c.state().name()),
+                    column("COPIES", c -> Integer.toString(c.copies())),
+                    column(
+                            "FREE CPU",
+                            c -> number(c.capacity().free().cpuMillis() / 1000.0) + " of "
+                                    + number(c.capacity().allocatable().cpuMillis() / 1000.0)),
+                    column("POWER", c -> c.fact("power.node")),
+                    column("PRICE", c -> c.fact("cost.node")),
+                    wide(
+                            "FREE MEMORY",
+                            c -> gib(c.capacity().free().memoryBytes()) + " of "
+                                    + gib(c.capacity().allocatable().memoryBytes())),
+                    wide("BANDWIDTH", c -> c.fact("network.bandwidth")),
+                    wide("CARBON", c -> c.fact("carbon.intensity")),
+                    wide("LATENCY", c -> c.fact("network.latency")),
+                    wide(
+                            "NODES",
+                            c -> c.capacity().nodes() + growth(c.capacity().growth())),
+                    wide("REGION", c -> or(c.region())),
+                    wide("GATEWAY", c -> or(c.gatewayAddress())),
+                    wide("LAST REPORT", c -> or(c.lastReport())),
+                    wide("WHY", c -> or(c.reason()))),
+            c -> List.of(or(c.reason())),
+            ClusterStatus::withoutLastReport);
+
+    private Listings() {}
+
+    /**
+     * Returns the listing of leads.
+     *
+     * @param held returns the epoch of the lead that holds the lease, see {@link LeadStatus#all}
+     */
+    public static Listing<LeadStatus> leads(Function<View, @Nullable Long> held) {
+        return new Listing<>(
+                view -> LeadStatus.all(view, held.apply(view)),
+                l -> Names.lead(l.lead()),
+                List.of(
+                        column("LEAD", LeadStatus::lead),
+                        column("STATE", l -> l.state().name()),
+                        column("EPOCH", l -> Long.toString(l.epoch())),
+                        column("SINCE", l -> or(l.since())),
+                        column("DECISIONS", l -> Long.toString(l.decisions())),
+                        wide("LAST DECISION", l -> or(l.last()))));
+    }
+
+    private static Listing.Column<ComponentStatus> copies(
+            String title, boolean wide, Function<CopyStatus, String> cell) {
+        return new Listing.Column<>(
+                title,
+                wide,
+                c -> c.copies().isEmpty()
+                        ? List.of("-")
+                        : c.copies().stream().map(cell).toList());
+    }
+
+    /** Returns the present problems, without the reasons of the decision. */
+    private static List<String> reasons(ComponentStatus component) {
+        String pending = or(component.pending());
+        return component.copies().isEmpty()
+                ? List.of(pending)
+                : component.copies().stream()
+                        .map(c -> c.trouble().isEmpty() ? pending : c.trouble())
+                        .toList();
+    }
+
+    private static List<String> why(ComponentStatus component) {
+        String pending = component.pending();
+        if (component.copies().isEmpty()) {
+            return List.of(pending == null ? "-" : Texts.plain(pending));
+        }
+        return component.copies().stream()
+                .map(c -> Texts.plain(pending == null ? c.reason() : c.reason() + " " + pending))
+                .toList();
+    }
+
+    private static String or(@Nullable Object value) {
+        return value == null || value.toString().isEmpty() ? "-" : Texts.plain(value.toString());
+    }
+
+    /** Describes the capacity that further nodes may add; empty = the cluster is not elastic. */
+    private static String growth(@Nullable Growth growth) {
+        if (growth == null) {
+            return "";
+        }
+        return growth.equals(Growth.NONE)
+                ? ", no more may be added"
+                : ", may add " + number(growth.cpuMillis() / 1000.0) + " cores and " + gib(growth.memoryBytes());
+    }
+
+    private static String gib(long bytes) {
+        return String.format(Locale.ROOT, "%.1f GiB", bytes / (double) (1L << 30));
+    }
+
+    private static String number(double value) {
+        return String.format(Locale.ROOT, "%.1f", value).replaceFirst("\\.0$", "");
+    }
+}

@@ -1,5 +1,0 @@
-/** Converts files to the record that is published, and an accepted wish back to a document. */
-@NullMarked
-package io.qonnect.cli.publish;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Renders charts and Kustomizations to manifests with the user's {@code helm} and {@code kubectl}. */
-@NullMarked
-package io.qonnect.cli.publish.rendering;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Least privileges: of agents and watchdogs in their clusters, and of all roles at Kafka. */
-@NullMarked
-package io.qonnect.cli.rights;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.qonnect.cli.context;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.qonnect.cli.doctor;
-
-import org.jspecify.annotations.NullMarked;

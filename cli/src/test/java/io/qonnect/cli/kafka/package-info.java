@@ -1,4 +1,0 @@
-@NullMarked
-package io.qonnect.cli.kafka;
-
-import org.jspecify.annotations.NullMarked;

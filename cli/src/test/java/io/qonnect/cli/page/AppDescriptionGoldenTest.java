@@ -1,0 +1,291 @@
+package io.qonnect.cli.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.qonnect.client.SuggestedCommands;
+import io.qonnect.client.view.Moves;
+import io.qonnect.client.view.Progress;
+import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.view.View;
+import io.qonnect.kb.application.Constraint;
+import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.decision.Choice;
+import io.qonnect.kb.decision.Citation;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.decision.Trigger;
+import io.qonnect.kb.fixture.Bookinfo;
+import io.qonnect.kb.fixture.PaperTestbed;
+import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.report.Heartbeat;
+import io.qonnect.kb.report.Report;
+import io.qonnect.kb.report.ReportPosition;
+import io.qonnect.kb.topic.Topics;
+import io.qonnect.qos.sheet.ScoreRequest;
+import io.qonnect.qos.sheet.Scorer;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class AppDescriptionGoldenTest {
+    private static final Instant AT = Instant.parse("2026-01-02T03:04:05Z");
+    private static final SuggestedCommands COMMANDS = new SuggestedCommands("./qonnect", "");
+
+    private final View view = new View();
+    private long offset;
+    private long seq;
+
+    @Test
+    void describesWishPlacesMovesAndWaits() {
+        put(
+                Topics.APPLICATIONS,
+                one().weight(Objective.energy, 0.7).weight(Objective.cost, 0.3).cooldownSeconds(60));
+        decide(0, "WishChanged", placed("fog-cost"), copy("fog-cost", CopyState.Preparing));
+        decide(2, "CopyReported", placed("fog-cost"), copy("fog-cost", CopyState.Serving));
+        availableOnFogCost();
+        decide(
+                60,
+                "BetterOffer",
+                placed("fog-energy"),
+                copy("fog-cost", CopyState.Serving),
+                copy("fog-energy", CopyState.Preparing));
+        assertThat(AppDescription.text(view, Bookinfo.KEY, COMMANDS)).isEqualTo("""
+                bookinfo: Moving, 1 of 1 components serve. Generation 7.
+
+                Wish
+                  Wants the least power (70 %), then the lowest price (30 %); ranked by Borda.
+                  Moves for a gain of at least 5 %, not within 60 s of its last move.
+
+                Places
+                  COMPONENT   TIER   STATE    CLUSTER      COPY        READY   GENERATION
+                  details     fog    Moving   fog-cost     Serving     1/1     7
+                  details     fog    Moving   fog-energy   Preparing   -       7
+
+                Why there
+                  details -> fog-energy: it is best.
+                    Nearest: another, 0.20 behind.
+
+                Moves
+                  DECIDED                COMPONENT   FROM       TO           SERVED AFTER   BECAUSE
+                  2026-01-02T03:04:05Z   details     -          fog-cost     2.0 s          WishChanged: it is best.
+                  2026-01-02T03:05:05Z   details     fog-cost   fog-energy   -              BetterOffer: it is best.
+
+                Waits for
+                  details in fog-energy to become Available (- ready).
+                """);
+    }
+
+    @Test
+    void onlyLastMoveToClusterArrives() {
+        decide(0, "WishChanged", placed("fog-energy"), copy("fog-energy", CopyState.Preparing));
+        decide(120, "CopyFailed", placed("fog-cost"), copy("fog-cost", CopyState.Preparing));
+        decide(7200, "WishChanged", placed("fog-energy"), copy("fog-energy", CopyState.Preparing));
+        decide(7203, "CopyReported", placed("fog-energy"), copy("fog-energy", CopyState.Serving));
+        assertThat(view.moves(Bookinfo.KEY))
+                .extracting(Moves.Move::to, Moves.Move::arrived)
+                .containsExactly(
+                        tuple("fog-energy", null), tuple("fog-cost", null), tuple("fog-energy", AT.plusSeconds(7203)));
+    }
+
+    @Test
+    void placementBeforeTheLogBeginsIsNoMove() {
+        decide(0, "WishChanged", new Pending("other", Map.of("NotReady", 3), "other fits nowhere now."));
+        decide(60, "Refresh", placed("fog-cost"), copy("fog-cost", CopyState.Serving));
+        assertThat(view.moves(Bookinfo.KEY)).isEmpty();
+
+        decide(90, "BetterOffer", placed("fog-energy"), copy("fog-cost", CopyState.Serving));
+        assertThat(view.moves(Bookinfo.KEY))
+                .extracting(Moves.Move::from, Moves.Move::to)
+                .containsExactly(tuple("fog-cost", "fog-energy"));
+    }
+
+    @Test
+    void suggestsChangesForPendingComponent() {
+        SpecBuilder wish = one().only(Objective.cost).constraint("cost.node", Constraint.Op.lt, 0.001, "0.001 EUR/h");
+        Wish accepted = put(Topics.APPLICATIONS, wish);
+        put(
+                Topics.SCORE_SHEETS,
+                Scorer.score(new ScoreRequest(
+                        Bookinfo.KEY,
+                        7,
+                        accepted.wanted().orElseThrow(),
+                        PaperTestbed.profiles(),
+                        1,
+                        Map.of(),
+                        Map.of())));
+        decide(0, "WishChanged", new Pending("details", Map.of("ConstraintViolated", 3), "details fits nowhere now."));
+        assertThat(AppDescription.text(view, Bookinfo.KEY, COMMANDS))
+                .contains("Only where cost.node is below 0.001 EUR/h.")
+                .contains("details is Pending: details fits nowhere now.\n    not fog-cost: ")
+                .contains("To change that: loosen the constraint.");
+    }
+
+    @Test
+    void explainsFailedCopy() {
+        Wish accepted = put(Topics.APPLICATIONS, one().only(Objective.cost));
+        decide(0, "WishChanged", placed("fog-cost"), copy("fog-cost", CopyState.Preparing));
+        onFogCost(CopyCondition.Failed, 0, "the cluster does not serve Integration of camel.apache.org/v1");
+        String why = "(0/1 ready; Failed: the cluster does not serve Integration of camel.apache.org/v1)";
+        assertThat(AppDescription.text(view, Bookinfo.KEY, COMMANDS))
+                .contains("  details in fog-cost to become Available " + why + ".\n");
+        assertThat(Progress.ofSpec(view, Bookinfo.KEY, 7, accepted.hash()).sentences())
+                .containsExactly("generation 7: details Preparing on fog-cost " + why);
+    }
+
+    /** Known problems are shown before the start deadline, not only after it. */
+    @Test
+    void explainsStartingCopy() {
+        Wish accepted = put(Topics.APPLICATIONS, one().only(Objective.cost));
+        decide(0, "WishChanged", placed("fog-cost"), copy("fog-cost", CopyState.Preparing));
+        onFogCost(CopyCondition.Progressing, 0, "Readiness probe failed: HTTP 503");
+        String why = "(0/1 ready; Readiness probe failed: HTTP 503)";
+        assertThat(AppDescription.text(view, Bookinfo.KEY, COMMANDS))
+                .contains("  details in fog-cost to become Available " + why + ".\n");
+        assertThat(Progress.ofSpec(view, Bookinfo.KEY, 7, accepted.hash()).sentences())
+                .containsExactly("generation 7: details Preparing on fog-cost " + why);
+    }
+
+    @Test
+    void showsMessageAboutAvailableCopy() {
+        put(Topics.APPLICATIONS, one().only(Objective.cost));
+        decide(0, "WishChanged", placed("fog-cost"), copy("fog-cost", CopyState.Serving));
+        onFogCost(CopyCondition.Available, 1, "Service web was changed by kubectl-edit; it was put back");
+        assertThat(AppDescription.text(view, Bookinfo.KEY, COMMANDS))
+                .contains("Noted\n  details in fog-cost: Service web was changed by kubectl-edit; it was put back\n")
+                .endsWith("Waits for\n  Nothing.\n");
+    }
+
+    @Test
+    void namesPendingComponentOnce() {
+        Wish accepted = put(Topics.APPLICATIONS, one().only(Objective.cost));
+        decide(0, "WishChanged", new Pending("details", Map.of("NotReady", 3), "details fits nowhere now."));
+        assertThat(Progress.ofSpec(view, Bookinfo.KEY, 7, accepted.hash()).sentences())
+                .containsExactly("details fits nowhere now.");
+        decide(1, "Refresh", new Pending("details", Map.of("DataKept", 1), "a is cordoned; its data is there"));
+        assertThat(Progress.ofSpec(view, Bookinfo.KEY, 7, accepted.hash()).sentences())
+                .containsExactly("details: a is cordoned; its data is there");
+    }
+
+    @Test
+    void suggestsResumeForAbandonedComponent() {
+        put(Topics.APPLICATIONS, one().only(Objective.cost));
+        decide(0, "Deadline", new Pending("details", Map.of("RepeatedlyFailed", 3), "details failed 3 times."));
+        assertThat(AppDescription.text(view, Bookinfo.KEY, COMMANDS)).endsWith("""
+                        Waits for
+                          details is Pending: details failed 3 times.
+                            To have it tried again: ./qonnect resume bookinfo
+                        """);
+    }
+
+    @Test
+    void waitsForNothingWhenWishIsFulfilled() {
+        put(Topics.APPLICATIONS, one().only(Objective.energy));
+        decide(0, "WishChanged", placed("fog-cost"), copy("fog-cost", CopyState.Serving));
+        assertThat(AppDescription.text(view, Bookinfo.KEY, COMMANDS))
+                .endsWith("  details in fog-cost serves: its agent to say that it is Available (- ready).\n");
+        availableOnFogCost();
+        assertThat(AppDescription.text(view, Bookinfo.KEY, COMMANDS))
+                .contains("Wants the least power, whatever else it takes; ranked by Borda.")
+                .endsWith("Waits for\n  Nothing.\n");
+    }
+
+    @Test
+    void describesFencingOfExclusiveApplication() {
+        put(Topics.APPLICATIONS, one().only(Objective.cost).exclusive());
+        Copy copy = Copy.builder("details", "fog-cost", CopyState.Serving, new Stamp(5, 1))
+                .generation(7)
+                .size(1, Resources.ZERO)
+                .reason("as decided")
+                .exclusive(30, new ReportPosition("i", 1))
+                .build();
+        decide(0, "WishChanged", placed("fog-cost"), copy);
+        assertThat(AppDescription.text(view, Bookinfo.KEY, COMMANDS))
+                .contains(
+                        "Never runs twice: a component starts elsewhere only when it has surely stopped where it was.")
+                .contains("details starts nowhere else by itself, should fog-cost be lost: it is not known that a");
+
+        put(Topics.reports("fog-cost"), Report.of("i", 2, new Heartbeat(1000, true, false, 40_000L)));
+        assertThat(AppDescription.text(view, Bookinfo.KEY, COMMANDS)).contains("""
+                Exclusive
+                  Assumed of every cluster: its kubelets reach their API server, its watchdog runs, and clocks run at one rate.
+                  details starts elsewhere 75 s after the last heartbeat, should fog-cost be lost.
+                """);
+    }
+
+    private static SpecBuilder one() {
+        return new SpecBuilder().component(Bookinfo.component("details", Tier.fog));
+    }
+
+    private static Choice placed(String cluster) {
+        return new Choice(
+                "details",
+                cluster,
+                null,
+                1,
+                List.of("details -> " + cluster + ": it is best.", "Nearest: another, 0.20 behind."));
+    }
+
+    private static Copy copy(String cluster, CopyState state) {
+        return Copy.builder("details", cluster, state, new Stamp(5, 1))
+                .generation(7)
+                .size(1, Resources.ZERO)
+                .reason("as decided")
+                .build();
+    }
+
+    private void decide(int second, String trigger, Choice choice, Copy... copies) {
+        decide(second, trigger, List.of(copies), List.of(), List.of(choice));
+    }
+
+    private void decide(int second, String trigger, Pending pending) {
+        decide(second, trigger, List.of(), List.of(pending), List.of());
+    }
+
+    private void decide(int second, String trigger, List<Copy> copies, List<Pending> pending, List<Choice> choices) {
+        if (seq == 0) {
+            put(Topics.DECISIONS, Decision.barrier(new Stamp(5, 0), "t", "s", AT, "lead-1"));
+        }
+        put(
+                Topics.DECISIONS,
+                Decision.change(new Stamp(5, ++seq), "t", "s", AT.plusSeconds(second), "lead-1")
+                        .application(Bookinfo.KEY, 7)
+                        .copies(copies)
+                        .pending(pending)
+                        .trigger(new Trigger(trigger, "it is so"))
+                        .cited(new Citation(7, 1, Map.of()))
+                        .choices(choices)
+                        .build());
+    }
+
+    private void availableOnFogCost() {
+        onFogCost(CopyCondition.Available, 1, null);
+    }
+
+    private void onFogCost(CopyCondition condition, int ready, @Nullable String message) {
+        ComponentReport body = new ComponentReport(
+                Bookinfo.KEY.component("details"), new Stamp(5, 1), 7, condition, true, ready, 1, null, message);
+        put(Topics.reports("fog-cost"), Report.of("i", 1, body));
+    }
+
+    private Wish put(String topic, SpecBuilder spec) {
+        Wish wish = spec.wish(Bookinfo.KEY, 7);
+        put(topic, wish);
+        return wish;
+    }
+
+    private void put(String topic, Object value) {
+        view.accept(new TopicRecord(topic, 0, offset++, AT.toEpochMilli(), Bookinfo.KEY.toString(), Json.bytes(value)));
+    }
+}

@@ -1,0 +1,212 @@
+package io.qonnect.cli.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.client.view.AppState;
+import io.qonnect.client.view.AppStatus;
+import io.qonnect.client.view.Calls;
+import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.view.View;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.ForeignService;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.decision.Choice;
+import io.qonnect.kb.decision.Citation;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Trigger;
+import io.qonnect.kb.fixture.Bookinfo;
+import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.link.Connectivity;
+import io.qonnect.kb.link.Endpoint;
+import io.qonnect.kb.link.Exposure;
+import io.qonnect.kb.link.Route;
+import io.qonnect.kb.link.ServiceEndpoints;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.report.LinkReport;
+import io.qonnect.kb.report.Report;
+import io.qonnect.kb.topic.Topics;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Calls as get and describe show them. Clusters a and b are in different networks and expose load balancers. */
+class CallsTest {
+    private static final AppKey SHOP = AppKey.parse("shop");
+    private static final Route TO_B = new Route("api", "api", "b", "load balancer");
+    private static final List<Endpoint> SOME = List.of(new Endpoint("192.0.2.7", Map.of("http", 9080)));
+    private static final ComponentSpec API = Bookinfo.component("api", Tier.fog);
+
+    private final View view = new View();
+    private long offset;
+    private long seq;
+
+    @BeforeEach
+    void twoClusters() {
+        declare("a", Exposure.LOAD_BALANCER);
+        declare("b", Exposure.LOAD_BALANCER);
+        put(Topics.DECISIONS, "", Decision.barrier(new Stamp(5, 0), "t", "s", Instant.EPOCH, "lead-1"));
+    }
+
+    private void put(String topic, String key, Object value) {
+        view.accept(new TopicRecord(topic, 0, offset++, 0, key, Json.bytes(value)));
+    }
+
+    private void declare(String cluster, @Nullable Exposure expose) {
+        put(
+                Topics.CLUSTERS,
+                cluster,
+                ClusterRegistration.open(cluster, Tier.fog, null, null, Map.of(), Map.of())
+                        .withConnectivity(new Connectivity(null, null, expose, Map.of())));
+    }
+
+    private static ComponentSpec caller(String url) {
+        ComponentSpec caller = Bookinfo.component("front", Tier.fog);
+        ObjectNode pods = (ObjectNode) caller.manifests().get(2);
+        ((ObjectNode) pods.at("/spec/template/spec/containers/0"))
+                .putArray("args")
+                .add(url);
+        return caller.withManifests(List.of(pods));
+    }
+
+    /** Lets components serve, each in its cluster. */
+    private void serve(AppKey key, Map<String, ComponentSpec> byCluster) {
+        put(
+                Topics.APPLICATIONS,
+                key.toString(),
+                new SpecBuilder().components(List.copyOf(byCluster.values())).wish(key, 1));
+        Stamp stamp = new Stamp(5, ++seq);
+        List<Copy> copies = new ArrayList<>();
+        List<Choice> choices = new ArrayList<>();
+        byCluster.forEach((cluster, component) -> {
+            copies.add(Copy.builder(component.name(), cluster, CopyState.Serving, stamp)
+                    .generation(1)
+                    .size(1, Resources.ZERO)
+                    .reason("")
+                    .build());
+            choices.add(new Choice(component.name(), cluster, null, 0, List.of()));
+            ComponentReport report = new ComponentReport(
+                    key.component(component.name()), stamp, 1, CopyCondition.Available, true, 1, 1, null, null);
+            put(Topics.reports(cluster), "component/" + report.component(), Report.of("i", offset, report));
+        });
+        put(
+                Topics.DECISIONS,
+                key.toString(),
+                Decision.change(stamp, "t", "s", Instant.EPOCH, "lead-1")
+                        .application(key, 1)
+                        .copies(copies)
+                        .choices(choices)
+                        .trigger(new Trigger("WishChanged", "generation 1"))
+                        .cited(new Citation(1, 1, Map.of()))
+                        .build());
+    }
+
+    private void links(
+            String cluster, List<Route> routes, Map<String, ServiceEndpoints> exports, @Nullable String problem) {
+        put(
+                Topics.reports(cluster),
+                Report.LINKS_KEY + Bookinfo.KEY,
+                Report.of("i", offset, new LinkReport(Bookinfo.KEY, routes, exports, problem)));
+    }
+
+    private AppState state(AppKey key) {
+        return AppStatus.of(view, key).state();
+    }
+
+    @Test
+    void showsQuotaUntilCallsArrive() {
+        serve(Bookinfo.KEY, Map.of("a", caller("http://api"), "b", API));
+        links("a", List.of(new Route("api", "api", "b", "load balancer", true, false)), Map.of(), null);
+        links("b", List.of(), Map.of(), "exceeded quota");
+        assertThat(state(Bookinfo.KEY)).isEqualTo(AppState.Disconnected);
+        assertThat(AppStatus.of(view, Bookinfo.KEY).troubles())
+                .singleElement()
+                .asString()
+                .contains("in b", "exceeded quota");
+
+        links("b", List.of(), Map.of("api", new ServiceEndpoints(SOME, List.of())), null);
+        assertThat(state(Bookinfo.KEY)).isEqualTo(AppState.Disconnected);
+        assertThat(Calls.obstacles(view, Bookinfo.KEY))
+                .singleElement()
+                .asString()
+                .contains("has no address");
+
+        links("b", List.of(), Map.of("api", new ServiceEndpoints(SOME, SOME)), null);
+        links("a", List.of(TO_B), Map.of(), null);
+        assertThat(state(Bookinfo.KEY)).isEqualTo(AppState.Serving);
+        assertThat(Calls.obstacles(view, Bookinfo.KEY)).isEmpty();
+    }
+
+    @Test
+    void callThatMayNeverBeMadeChangesNoState() {
+        declare("b", null);
+        serve(Bookinfo.KEY, Map.of("a", caller("--verbose"), "b", API));
+
+        assertThat(state(Bookinfo.KEY)).isEqualTo(AppState.Serving);
+        assertThat(Calls.obstacles(view, Bookinfo.KEY))
+                .singleElement()
+                .asString()
+                .contains("have no way to b");
+    }
+
+    @Test
+    void serviceWithoutItsPodsFailsEvenWithoutDrivers() {
+        declare("a", null);
+        declare("b", null);
+        serve(
+                Bookinfo.KEY,
+                Map.of(
+                        "a",
+                                Bookinfo.component("door", Tier.fog)
+                                        .withManifests(API.manifests().subList(1, 2)),
+                        "b", API.withManifests(API.manifests().subList(2, 3))));
+
+        assertThat(state(Bookinfo.KEY)).isEqualTo(AppState.Disconnected);
+    }
+
+    @Test
+    void showsUnnamedCallToOtherApplicationOnceTheTwoAreApart() {
+        serve(Bookinfo.KEY, Map.of("b", API));
+        serve(SHOP, Map.of("b", caller("http://api.bookinfo.svc")));
+        assertThat(state(SHOP)).isEqualTo(AppState.Serving);
+
+        serve(SHOP, Map.of("a", caller("http://api.bookinfo.svc")));
+        assertThat(state(SHOP)).isEqualTo(AppState.Disconnected);
+        assertThat(Calls.obstacles(view, SHOP))
+                .singleElement()
+                .asString()
+                .contains("Add {application: bookinfo, service: api}");
+    }
+
+    @Test
+    void showsNamedCallInBothApplications() {
+        serve(Bookinfo.KEY, Map.of("b", API));
+        serve(
+                SHOP,
+                Map.of(
+                        "a",
+                        caller("http://api.bookinfo.svc")
+                                .withForeignServices(List.of(new ForeignService(Bookinfo.KEY, "api")))));
+        links("b", List.of(), Map.of("api", new ServiceEndpoints(SOME, SOME)), null);
+        links("a", List.of(TO_B), Map.of(), null);
+
+        assertThat(state(SHOP)).isEqualTo(AppState.Serving);
+        assertThat(CallTable.lines(view, SHOP))
+                .last()
+                .asString()
+                .containsSubsequence("front", "api.bookinfo", "load balancer");
+        assertThat(CallTable.lines(view, Bookinfo.KEY)).last().asString().startsWith("shop/front");
+    }
+}

@@ -1,0 +1,138 @@
+package io.qonnect.cli.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.client.view.DryRunResult;
+import io.qonnect.kb.application.Algorithm;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.decision.Choice;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.kb.score.Rejection;
+import io.qonnect.kb.score.ScoreSheet;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class DryRunResultTest {
+    private static final AppKey SHOP = AppKey.parse("shop");
+
+    @Test
+    void countsMovesStartsEndsAndUnplaced() {
+        Decision before = decision(
+                List.of(copy("db", "edge-1"), copy("old", "edge-1"), copy("web", "fog-1")),
+                List.of(choice("db", "edge-1"), choice("old", "edge-1"), choice("web", "fog-1")),
+                List.of());
+        Decision after = decision(
+                List.of(copy("db", "edge-1"), copy("web", "fog-1"), copy("web", "fog-2")),
+                List.of(choice("db", "edge-1"), choice("new", "fog-2"), choice("web", "fog-2")),
+                List.of(new Pending("db", Map.of("Cordoned", 1), "db fits nowhere now.")));
+
+        DryRunResult outlook = DryRunResult.of(Optional.of(before), after, sheet("web", "new", "db"));
+        assertThat(outlook.places())
+                .containsExactly(
+                        new DryRunResult.Place("web", "fog-1", "fog-2"),
+                        new DryRunResult.Place("new", null, "fog-2"),
+                        new DryRunResult.Place("db", "edge-1", "edge-1"),
+                        new DryRunResult.Place("old", "edge-1", null));
+        assertThat(DryRunPage.text(outlook))
+                .startsWith("Of 4 components of shop, 1 would move, 1 would start, 1 would end.\n")
+                .contains("web         fog-1    fog-2\n", "new         -        fog-2\n", "\nweb goes to fog-2.\n")
+                .endsWith("db goes to edge-1.\ndb fits nowhere now.\n");
+    }
+
+    @Test
+    void leavesOutComponentThatEndedBefore() {
+        Copy old = copy("old", "edge-1");
+        Copy ended = Copy.builder("old", "edge-1", CopyState.Retired, old.stamp())
+                .generation(1)
+                .size(1, Resources.ZERO)
+                .wasAvailable(true)
+                .reason("no wish names it")
+                .build();
+        Decision before = decision(List.of(ended, copy("web", "fog-1")), List.of(choice("web", "fog-1")), List.of());
+
+        assertThat(DryRunResult.of(Optional.of(before), before, sheet("web")).places())
+                .containsExactly(new DryRunResult.Place("web", "fog-1", "fog-1"));
+    }
+
+    @Test
+    void describesNewApplication() {
+        Decision after = decision(
+                List.of(copy("web", "fog-1")),
+                List.of(choice("web", "fog-1")),
+                List.of(new Pending("db", Map.of("InsufficientCapacity", 1), "db fits nowhere now.")));
+
+        ComponentScores web = new ComponentScores("web", List.of(), 0, Map.of(), List.of());
+        ComponentScores db = new ComponentScores(
+                "db",
+                List.of(),
+                0,
+                Map.of("InsufficientCapacity", 1),
+                List.of(new Rejection("fog-1", "InsufficientCapacity", "fog-1 has no room for db.")));
+        ScoreSheet sheet = new ScoreSheet(SHOP, 2, 0, Algorithm.Borda, false, List.of(web, db));
+        assertThat(DryRunPage.text(DryRunResult.of(Optional.empty(), after, sheet)))
+                .startsWith("Of 2 components of shop, 1 would start, 1 would find no place.\n")
+                .endsWith("db fits nowhere now.\n  not fog-1: fog-1 has no room for db.\n");
+        assertThat(DryRunPage.text(DryRunResult.of(Optional.of(after), after, sheet("web"))))
+                .startsWith("Of 1 components of shop, none would move.\n");
+    }
+
+    @Test
+    void showsNumberOfBrokenPreferredLimits() {
+        ComponentScores scores = new ComponentScores(
+                "web",
+                List.of(new Candidate("fog-1", 0.5, 0, List.of()), new Candidate("fog-2", 1, 0, List.of(), 2)),
+                2,
+                Map.of(),
+                List.of());
+        ScoreSheet sheet = new ScoreSheet(SHOP, 2, 0, Algorithm.Borda, false, List.of(scores));
+        Decision decision = decision(List.of(copy("web", "fog-1")), List.of(choice("web", "fog-1")), List.of());
+
+        assertThat(ExplanationPage.text(
+                        DryRunResult.of(Optional.empty(), decision, sheet).explanation()))
+                .contains("CLUSTER   TOTAL   LIMITS BROKEN\n", "* fog-1   0.500   0\n", "fog-2   1.000   2\n");
+    }
+
+    private static Decision decision(List<Copy> copies, List<Choice> choices, List<Pending> pending) {
+        return Decision.change(new Stamp(1, 1), "t", "qonnect", Instant.EPOCH, "lead")
+                .application(SHOP, 1)
+                .copies(copies)
+                .pending(pending)
+                .choices(choices)
+                .build();
+    }
+
+    private static Choice choice(String component, String cluster) {
+        return new Choice(component, cluster, null, 1, List.of(component + " goes to " + cluster + "."));
+    }
+
+    private static ScoreSheet sheet(String... components) {
+        return new ScoreSheet(
+                SHOP,
+                2,
+                0,
+                Algorithm.Borda,
+                false,
+                Stream.of(components)
+                        .map(c -> new ComponentScores(c, List.of(), 0, Map.of(), List.of()))
+                        .toList());
+    }
+
+    private static Copy copy(String component, String cluster) {
+        return Copy.builder(component, cluster, CopyState.Serving, new Stamp(1, 1))
+                .generation(1)
+                .size(1, Resources.ZERO)
+                .wasAvailable(true)
+                .build();
+    }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package io.qonnect.cli.publish;
-
-import org.jspecify.annotations.NullMarked;

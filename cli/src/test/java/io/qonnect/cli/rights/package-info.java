@@ -1,4 +1,0 @@
-@NullMarked
-package io.qonnect.cli.rights;
-
-import org.jspecify.annotations.NullMarked;

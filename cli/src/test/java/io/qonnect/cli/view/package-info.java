@@ -1,4 +1,0 @@
-@NullMarked
-package io.qonnect.cli.view;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,24 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>io.qonnect</groupId><artifactId>qonnect</artifactId><version>0.1.0-SNAPSHOT</version></parent>
+  <artifactId>client</artifactId>
+  <name>QONNECT client: reads a federation and publishes to it</name>
+
+  <dependencies>
+    <dependency><groupId>io.qonnect</groupId><artifactId>kb-topics</artifactId></dependency>
+    <dependency><groupId>io.qonnect</groupId><artifactId>qos</artifactId></dependency>
+    <!-- for the first span of a trace; a client has no metrics -->
+    <dependency><groupId>io.qonnect</groupId><artifactId>telemetry</artifactId><exclusions>
+      <exclusion><groupId>io.micrometer</groupId><artifactId>*</artifactId></exclusion>
+      <exclusion><groupId>io.prometheus</groupId><artifactId>*</artifactId></exclusion>
+    </exclusions></dependency>
+    <dependency><groupId>io.qonnect</groupId><artifactId>planner</artifactId></dependency>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+    <dependency><groupId>io.qonnect</groupId><artifactId>kb-topics</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit6</artifactId><scope>test</scope></dependency>
+  </dependencies>
+
+</project>

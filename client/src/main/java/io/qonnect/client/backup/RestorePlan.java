@@ -1,0 +1,108 @@
+package io.qonnect.client.backup;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.text.Texts;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.application.reading.ApplicationReader;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.record.Json;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Decides which applications of a backup are published, and why the others are not.
+ *
+ * @param published documents by application
+ * @param existing applications that Kafka has, which may be newer than the backup
+ * @param deleted applications that were deleted after the backup, and were not asked for by name
+ * @param refused applications that an older version accepted and this one does not, with the problems
+ * @param rebuilds whether Kafka may have lost its records, so that clusters are registered and waited for
+ */
+public record RestorePlan(
+        Map<AppKey, JsonNode> published,
+        List<AppKey> existing,
+        List<AppKey> deleted,
+        Map<AppKey, List<String>> refused,
+        boolean rebuilds) {
+    /**
+     * Makes the plan.
+     *
+     * @param known the wishes in Kafka, deletes included
+     * @param named the only applications to restore, even if they were deleted; empty = all that Kafka does not know
+     * @throws RequestFailed when a named application is not in the backup
+     */
+    public static RestorePlan of(Backup backup, Map<AppKey, Wish> known, List<AppKey> named) {
+        named.forEach(key -> requireIn(backup, key));
+        Map<AppKey, JsonNode> published = new TreeMap<>();
+        List<AppKey> existing = new ArrayList<>();
+        List<AppKey> deleted = new ArrayList<>();
+        Map<AppKey, List<String>> refused = new TreeMap<>();
+        backup.applications().forEach((key, document) -> {
+            if (!named.isEmpty() && !named.contains(key)) {
+                return;
+            }
+            Wish wish = known.get(key);
+            if (wish != null && !wish.deleted()) {
+                existing.add(key);
+            } else if (wish != null && named.isEmpty()) {
+                deleted.add(key);
+            } else {
+                List<String> problems =
+                        ApplicationReader.read(Json.bytes(document)).sentences();
+                if (problems.isEmpty()) {
+                    published.put(key, document);
+                } else {
+                    refused.put(key, problems);
+                }
+            }
+        });
+        return new RestorePlan(
+                published,
+                existing,
+                deleted,
+                refused,
+                named.isEmpty() || !known.keySet().containsAll(named));
+    }
+
+    private static void requireIn(Backup backup, AppKey key) {
+        if (!backup.applications().containsKey(key)) {
+            String has = backup.applications().isEmpty()
+                    ? "none"
+                    : names(backup.applications().keySet(), ", ");
+            throw RequestFailed.refused("The backup has no application " + Texts.app(key) + "; it has " + has + ".");
+        }
+    }
+
+    /** Returns the number of applications that the plan is about. */
+    public int size() {
+        return published.size() + existing.size() + deleted.size() + refused.size();
+    }
+
+    /** Returns one sentence for each reason why applications are not published. */
+    public List<String> reasons() {
+        List<String> reasons = new ArrayList<>();
+        if (!existing.isEmpty()) {
+            reasons.add("Left alone, as Kafka has them already: " + names(existing, ", ") + ".");
+        }
+        if (!deleted.isEmpty()) {
+            reasons.add("Left deleted, as they were deleted after the backup: " + names(deleted, ", ")
+                    + ". Name them with --app to bring them back.");
+        }
+        refused.forEach((key, problems) -> reasons.add(Texts.app(key) + " is refused: " + String.join(" ", problems)));
+        return reasons;
+    }
+
+    /** Returns the value of {@code --app} that brings back the deleted applications. */
+    public String deletedNames() {
+        return names(deleted, ",");
+    }
+
+    private static String names(Collection<AppKey> keys, String separator) {
+        return keys.stream().map(Texts::app).collect(Collectors.joining(separator));
+    }
+}

@@ -1,0 +1,164 @@
+package io.qonnect.client.doctor;
+
+import io.qonnect.client.doctor.Finding.Area;
+import io.qonnect.client.text.Texts;
+import io.qonnect.client.view.Blockers;
+import io.qonnect.client.view.View;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.event.Event;
+import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyCondition;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/** Checks whether every component serves, and why others do not. */
+final class ApplicationChecks {
+    /** Number of findings that are listed one by one; the others are only counted. */
+    private static final int MAX_LISTED = 5;
+
+    private static final Duration STUCK_AFTER = Duration.ofMinutes(5);
+
+    /** Reasons of the lead's events about the availability of a copy. */
+    private static final Set<String> AVAILABILITY_EVENTS =
+            Set.of(Runbook.COPY_NOT_AVAILABLE.heading(), "CopyServing", "CopyReturned");
+
+    private ApplicationChecks() {}
+
+    static List<Finding> of(Snapshot snapshot) {
+        List<Finding> findings = new ArrayList<>();
+        int serving = 0;
+        List<Finding> waiting = new ArrayList<>();
+        for (Decision decision : snapshot.view().fold().decisions().values()) {
+            String app = Texts.app(Objects.requireNonNull(decision.application()));
+            decision.pending().forEach(p -> waiting.add(pending(app, decision, p, snapshot)));
+            for (Copy copy : decision.copies()) {
+                serving += copy.state() == CopyState.Serving ? 1 : 0;
+                copy(app, decision, copy, snapshot).ifPresent(waiting::add);
+            }
+        }
+        if (waiting.isEmpty()) {
+            findings.add(
+                    Finding.ok(Area.applications, "Copies that serve: " + serving + "; nothing is pending or stuck."));
+        }
+        findings.addAll(waiting.subList(0, Math.min(MAX_LISTED, waiting.size())));
+        if (waiting.size() > MAX_LISTED) {
+            findings.add(Finding.warning(
+                    Area.applications,
+                    (waiting.size() - MAX_LISTED) + " more are pending, failed or stuck.",
+                    "`" + snapshot.commands().of("get components") + "` lists all.",
+                    Runbook.UNSCHEDULABLE));
+        }
+        return findings;
+    }
+
+    private static Finding pending(String app, Decision decision, Pending pending, Snapshot snapshot) {
+        if (Blockers.isAwaited(pending)) {
+            return Finding.warning(
+                    Area.applications,
+                    app + ": " + Texts.plain(pending.message()),
+                    "Bring the cluster back, or wait.",
+                    Runbook.FENCE_AWAITED);
+        }
+        if (Blockers.isKept(pending)) {
+            return Finding.warning(
+                    Area.applications,
+                    app + ": " + Texts.plain(pending.message()),
+                    "Bring its cluster back, or end its drain; else copy what you need, and exclude the cluster or"
+                            + " delete it.",
+                    Runbook.DATA_KEPT);
+        }
+        boolean leftAlone = Blockers.isLeftAlone(pending);
+        return Finding.warning(
+                Area.applications,
+                app + "/" + pending.component() + " " + place(decision, pending) + ": "
+                        + Texts.plain(pending.message()),
+                leftAlone
+                        ? "Publish a corrected wish, or `" + snapshot.commands().of("resume " + app) + "`."
+                        : "`" + snapshot.commands().of("explain " + app + " " + pending.component())
+                                + "`; then make room, or relax a limit.",
+                leftAlone ? Runbook.REPEATEDLY_FAILED : Runbook.UNSCHEDULABLE);
+    }
+
+    private static String place(Decision decision, Pending pending) {
+        return decision.copies().stream()
+                .filter(c -> c.component().equals(pending.component()) && c.state() == CopyState.Serving)
+                .findFirst()
+                .map(c -> "serves in " + c.cluster() + " and can go nowhere else")
+                .orElse("is placed nowhere");
+    }
+
+    private static Optional<Finding> copy(String app, Decision decision, Copy copy, Snapshot snapshot) {
+        View view = snapshot.view();
+        Optional<ComponentReport> report = view.report(
+                        copy.cluster(),
+                        new ComponentKey(Objects.requireNonNull(decision.application()), copy.component()))
+                .filter(r -> !r.stamp().isBelow(copy.stamp()));
+        String where = app + "/" + copy.component() + " in " + copy.cluster();
+        String describe = "`" + snapshot.commands().of("describe app " + app) + "` shows more.";
+        Optional<ComponentReport> refused =
+                report.filter(r -> r.condition() == CopyCondition.Blocked || r.condition() == CopyCondition.Failed);
+        if (refused.isPresent() && copy.state().runs()) {
+            ComponentReport said = refused.get();
+            String message = said.message();
+            return Optional.of(Finding.warning(
+                    Area.applications,
+                    where + " is " + said.condition() + (message == null ? "." : ": " + Texts.plain(message)),
+                    describe,
+                    Runbook.ofComponent(said.reason())
+                            .orElse(
+                                    said.condition() == CopyCondition.Failed
+                                            ? Runbook.COPY_FAILED
+                                            : Runbook.ALREADY_EXISTS)));
+        }
+        Optional<ComponentReport> starting = report.filter(r -> r.condition() == CopyCondition.Progressing);
+        if (copy.state() == CopyState.Serving && starting.isPresent() && wasReported(snapshot, decision, copy)) {
+            String message = starting.get().message();
+            return Optional.of(Finding.warning(
+                    Area.applications,
+                    where + " serves, but has not been Available for a while"
+                            + (message == null ? "." : ": " + Texts.plain(message)),
+                    describe,
+                    Runbook.COPY_NOT_AVAILABLE));
+        }
+        Duration since = Duration.between(decision.at(), snapshot.at());
+        if (copy.state() != CopyState.Serving && since.compareTo(STUCK_AFTER) > 0) {
+            return Optional.of(Finding.warning(
+                    Area.applications,
+                    where + " is " + copy.state() + " for " + Texts.span(since) + ": " + Texts.plain(copy.reason()),
+                    describe,
+                    copy.state() == CopyState.Stranded ? Runbook.COPY_STRANDED : Runbook.COPY_STUCK));
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Whether the lead has reported that a copy is not Available for too long. The lead reports this once, even if the
+     * copy stays in that state after a new wish. During the roll-out of a new wish an earlier report does not count;
+     * afterwards it does again.
+     */
+    private static boolean wasReported(Snapshot snapshot, Decision decision, Copy copy) {
+        String app = String.valueOf(decision.application());
+        Instant rollOut = snapshot.at().minus(STUCK_AFTER);
+        return snapshot.view().events().stream()
+                .filter(e -> app.equals(e.application()))
+                .filter(e -> isOf(copy, e) || (e.reason().equals("SpecAccepted") && e.at().isAfter(rollOut)))
+                .reduce((older, newer) -> newer)
+                .filter(e -> e.reason().equals(Runbook.COPY_NOT_AVAILABLE.heading()))
+                .isPresent();
+    }
+
+    private static boolean isOf(Copy copy, Event event) {
+        return copy.component().equals(event.component())
+                && copy.cluster().equals(event.cluster())
+                && AVAILABILITY_EVENTS.contains(event.reason());
+    }
+}

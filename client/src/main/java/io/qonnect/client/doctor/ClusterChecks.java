@@ -1,0 +1,135 @@
+package io.qonnect.client.doctor;
+
+import io.qonnect.client.doctor.Finding.Area;
+import io.qonnect.client.text.Texts;
+import io.qonnect.client.view.Blockers;
+import io.qonnect.client.view.ClusterStatus;
+import io.qonnect.client.view.View;
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.event.Event;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Checks whether the clusters report, and which state the lead has recorded for them. */
+final class ClusterChecks {
+    /**
+     * Time without a report after which a cluster is late. Agents report about every second in either timing profile.
+     */
+    private static final Duration LATE_AFTER = Duration.ofSeconds(30);
+
+    private ClusterChecks() {}
+
+    static List<Finding> of(Snapshot snapshot) {
+        View view = snapshot.view();
+        List<Finding> findings = new ArrayList<>();
+        Blockers.massFailure(view)
+                .ifPresent(message -> findings.add(Finding.problem(
+                        Area.clusters,
+                        "Copies of lost clusters are not replaced: " + message + ".",
+                        "Look for what the silent clusters share. If they are really gone: `"
+                                + snapshot.commands().of("resume") + "`.",
+                        Runbook.MASS_FAILURE)));
+        List<ClusterStatus> clusters = ClusterStatus.all(view);
+        int well = 0;
+        for (ClusterStatus cluster : clusters) {
+            Optional<Finding> finding = finding(cluster, snapshot);
+            finding.ifPresent(findings::add);
+            well += finding.isEmpty() ? 1 : 0;
+        }
+        if (clusters.isEmpty()) {
+            findings.add(Finding.warning(
+                    Area.clusters,
+                    "No cluster is registered, so nothing can be placed.",
+                    "`" + snapshot.commands().of("join NAME --tier cloud") + "`.",
+                    Runbook.NOT_REGISTERED));
+        } else if (well > 0) {
+            findings.add(Finding.ok(
+                    Area.clusters, "Ready: " + well + " of " + Texts.count(clusters.size(), "cluster") + "."));
+        }
+        return findings;
+    }
+
+    private static Optional<Finding> finding(ClusterStatus cluster, Snapshot snapshot) {
+        if (cluster.lastReport() == null && cluster.state() != ClusterStatus.State.Unregistered) {
+            return Optional.of(Finding.warning(
+                    Area.clusters,
+                    cluster.cluster() + " has joined, but has never reported.",
+                    "Start its agent, as `" + snapshot.commands().of("join") + "` said.",
+                    Runbook.NOT_READY));
+        }
+        Optional<Event> lost = snapshot.view()
+                .lastEventOf(cluster.cluster(), "ClusterLost", "ClusterReturned", "ClusterAppeared")
+                .filter(e -> e.reason().equals("ClusterLost"))
+                .filter(e -> !hasRecovered(cluster, e, snapshot.view()));
+        if (lost.isPresent()) {
+            return Optional.of(Finding.problem(
+                    Area.clusters,
+                    cluster.cluster() + " is lost: " + lost.get().message() + ". " + copies(cluster),
+                    "Bring it or its agent back. Gone for good: `"
+                            + snapshot.commands().of("remove " + cluster.cluster() + " --forget") + "`.",
+                    Runbook.CLUSTER_LOST));
+        }
+        return switch (cluster.state()) {
+            case Ready -> late(cluster, snapshot);
+            case Cordoned, Draining ->
+                Optional.of(Finding.warning(
+                        Area.clusters,
+                        cluster.cluster() + " is "
+                                + (cluster.state() == ClusterStatus.State.Draining ? "drained" : "cordoned")
+                                + ": nothing new is placed there. " + copies(cluster),
+                        "`" + snapshot.commands().of("uncordon " + cluster.cluster()) + "` opens it again.",
+                        null));
+            case Unregistered ->
+                Optional.of(Finding.warning(
+                        Area.clusters,
+                        cluster.cluster() + " reports, and is not registered.",
+                        "`" + snapshot.commands().of("join " + cluster.cluster() + " --tier TIER")
+                                + "`, or stop its agent.",
+                        Runbook.NOT_REGISTERED));
+            case Silent, NotReady ->
+                Optional.of(Finding.problem(
+                        Area.clusters,
+                        cluster.cluster() + " is not ready: " + reason(cluster) + " " + copies(cluster),
+                        "See whether its agent and its API server run.",
+                        Runbook.NOT_READY));
+        };
+    }
+
+    /**
+     * Whether a lost cluster has recovered. There is no event for a cluster that returned while there was no lead. The
+     * report's time is by the broker's clock and the event's by the lead's, hence the margin.
+     */
+    private static boolean hasRecovered(ClusterStatus cluster, Event lost, View view) {
+        ClusterProfile profile = view.profiles().get(cluster.cluster());
+        Instant heard = cluster.lastReport();
+        return profile != null
+                && profile.ready()
+                && heard != null
+                && heard.isAfter(lost.at().plus(LATE_AFTER));
+    }
+
+    private static Optional<Finding> late(ClusterStatus cluster, Snapshot snapshot) {
+        Instant heard = cluster.lastReport();
+        if (heard == null || Duration.between(heard, snapshot.at()).compareTo(LATE_AFTER) <= 0) {
+            return Optional.empty();
+        }
+        return Optional.of(Finding.problem(
+                Area.clusters,
+                cluster.cluster() + " was last heard " + Texts.span(Duration.between(heard, snapshot.at())) + " ago. "
+                        + copies(cluster),
+                "See whether its agent runs, and reaches Kafka.",
+                Runbook.CLUSTER_SUSPECTED));
+    }
+
+    private static String reason(ClusterStatus cluster) {
+        String reason = cluster.reason();
+        return reason == null ? "no reason is given." : Texts.plain(reason.endsWith(".") ? reason : reason + ".");
+    }
+
+    private static String copies(ClusterStatus cluster) {
+        return cluster.copies() == 0 ? "It is to run nothing." : "Copies that it is to run: " + cluster.copies() + ".";
+    }
+}

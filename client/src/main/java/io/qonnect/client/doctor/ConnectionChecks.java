@@ -1,0 +1,212 @@
+package io.qonnect.client.doctor;
+
+import io.qonnect.client.doctor.Finding.Area;
+import io.qonnect.client.text.Texts;
+import io.qonnect.client.view.Calls;
+import io.qonnect.client.view.ClusterStatus;
+import io.qonnect.client.view.View;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.ServedApi;
+import io.qonnect.kb.link.AddressRange;
+import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.LinkKind;
+import io.qonnect.kb.link.Peers;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.report.Heartbeat;
+import io.qonnect.kb.report.NetworkReport;
+import io.qonnect.planner.connectivity.ConnectivityDrivers;
+import io.qonnect.planner.connectivity.driver.ClusterNetwork;
+import io.qonnect.planner.connectivity.driver.Way;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Checks the ways between clusters, by the connections that each agent makes to the others. */
+final class ConnectionChecks {
+    /** Number of failed connections that are shown one by one. */
+    private static final int MAX_SHOWN = 12;
+
+    private final Snapshot snapshot;
+    private final View view;
+    private final List<Finding> findings = new ArrayList<>();
+    private final List<Finding> failed = new ArrayList<>();
+    private final List<Double> times = new ArrayList<>();
+    private final Set<String> unchecked = new TreeSet<>();
+
+    private ConnectionChecks(Snapshot snapshot) {
+        this.snapshot = snapshot;
+        this.view = snapshot.view();
+    }
+
+    static List<Finding> of(Snapshot snapshot) {
+        return new ConnectionChecks(snapshot).check();
+    }
+
+    private List<Finding> check() {
+        // a cluster that does not report has its own finding, and its results are old
+        Set<String> silent = ClusterStatus.all(view).stream()
+                .filter(cluster -> cluster.lastReport() == null || cluster.state() == ClusterStatus.State.NotReady)
+                .map(ClusterStatus::cluster)
+                .collect(Collectors.toSet());
+        List<ClusterNetwork> linked = view.clusters().values().stream()
+                .map(ClusterNetwork::of)
+                .filter(network -> network.driver() != Driver.VALUES && !silent.contains(network.cluster()))
+                .filter(this::checkAgent)
+                .toList();
+        for (ClusterNetwork from : linked) {
+            linked.stream().filter(to -> !to.equals(from)).forEach(to -> checkWay(from, to));
+            checkDefinitions(from, linked);
+        }
+        findings.addAll(failed.subList(0, Math.min(MAX_SHOWN, failed.size())));
+        if (failed.size() > MAX_SHOWN) {
+            findings.add(problem(
+                    (failed.size() - MAX_SHOWN) + " more connections fail.",
+                    "See `" + snapshot.commands().of("describe cluster NAME") + "`."));
+        }
+        view.clusters().values().forEach(this::checkBalancers);
+        view.wishes().keySet().forEach(this::checkCalls);
+        summarize();
+        return findings;
+    }
+
+    /** Returns whether the cluster's agent takes links. */
+    private boolean checkAgent(ClusterNetwork network) {
+        boolean takes =
+                view.heartbeat(network.cluster()).map(Heartbeat::takesLinks).orElse(false);
+        if (!takes) {
+            findings.add(problem(
+                    network.cluster() + " has the driver " + network.driver().id()
+                            + ", but its agent is of a version without drivers.",
+                    "Upgrade the agent."));
+        }
+        return takes;
+    }
+
+    /** Reports the kinds that a cluster's driver writes and the cluster does not serve. */
+    private void checkDefinitions(ClusterNetwork cluster, List<ClusterNetwork> linked) {
+        boolean crosses = linked.stream()
+                .anyMatch(to -> ConnectivityDrivers.way(cluster, to).equals(Optional.of(Way.GATEWAY)));
+        view.servedApi(cluster.cluster())
+                .ifPresent(api -> cluster.driver().kinds().stream()
+                        .filter(kind -> (kind != LinkKind.GATEWAY || crosses) && !serves(api, kind))
+                        .forEach(kind -> kind.definedBy()
+                                .ifPresent(source -> findings.add(problem(
+                                        cluster.cluster() + " has the driver "
+                                                + cluster.driver().id() + ", but does not serve " + kind.kind() + " of "
+                                                + kind.apiVersion() + ".",
+                                        "Install its definition from " + source + ".")))));
+    }
+
+    private static boolean serves(ServedApi api, LinkKind kind) {
+        return api.kinds().getOrDefault(kind.apiVersion(), List.of()).contains(kind.kind())
+                || (kind == LinkKind.SERVICE_EXPORT && serves(api, LinkKind.GKE_SERVICE_EXPORT));
+    }
+
+    private void checkBalancers(ClusterRegistration cluster) {
+        DriverAdvice.openBalancers(cluster)
+                .ifPresent(found -> findings.add(Finding.warning(
+                        Area.connections,
+                        found,
+                        DriverAdvice.limitSources(cluster, snapshot.commands()),
+                        Runbook.OPEN_LOAD_BALANCERS)));
+    }
+
+    private void checkWay(ClusterNetwork from, ClusterNetwork to) {
+        if (from.connectivity().sharesNetworkWith(to.connectivity())
+                && from.cluster().compareTo(to.cluster()) < 0) {
+            checkRanges(from, to);
+        }
+        if (ConnectivityDrivers.way(from, to).isEmpty()) {
+            return; // this matters only to applications that need it
+        }
+        NetworkReport.Connection connection =
+                view.network().connection(from.cluster(), to.cluster()).orElse(null);
+        if (connection == null) {
+            unchecked.add(to.cluster());
+        } else if (connection.millis() != null) {
+            times.add(connection.millis());
+        } else {
+            Peers.Peer peer = connection.peer();
+            failed.add(problem(
+                    from.cluster() + " does not reach " + to.cluster() + " by " + peer.way() + " at " + peer.address()
+                            + " port " + peer.port() + ": " + connection.failure() + ".",
+                    remedy(to, peer)));
+        }
+    }
+
+    private String remedy(ClusterNetwork to, Peers.Peer peer) {
+        if (peer.address().equals(to.gateway())) {
+            return "Check that this gateway is the one of " + to.cluster() + " and passes the port on. To correct it: `"
+                    + snapshot.commands().of("set cluster " + to.cluster() + " gateway=ADDRESS") + "`.";
+        }
+        return peer.way().equals(Way.PODS.text())
+                ? "Check routes, firewalls and network policies between the pods. If they are not in one network: `"
+                        + snapshot.commands().of("set cluster " + to.cluster() + " network= expose=nodes") + "`."
+                : "Open the " + peer.way() + " of " + to.cluster()
+                        + " to the other clusters, in firewalls and network policies.";
+    }
+
+    private void checkRanges(ClusterNetwork one, ClusterNetwork other) {
+        List<AddressRange> others = ranges(other).toList();
+        ranges(one)
+                .flatMap(range ->
+                        others.stream().filter(range::overlaps).map(second -> range.text() + " and " + second.text()))
+                .findFirst()
+                .ifPresent(both -> findings.add(problem(
+                        one.cluster() + " and " + other.cluster() + " declare the network "
+                                + one.connectivity().network() + ", but the addresses of their pods overlap: " + both
+                                + ".",
+                        "Take one out of the network: `"
+                                + snapshot.commands().of("set cluster " + other.cluster() + " network= expose=nodes")
+                                + "`.")));
+    }
+
+    private Stream<AddressRange> ranges(ClusterNetwork network) {
+        return view.network().report(network.cluster()).stream()
+                .flatMap(report -> report.podRanges().stream())
+                .flatMap(range -> AddressRange.parse(range).stream());
+    }
+
+    /** Reports calls without a way as warnings: the components may never make them, or have a way of their own. */
+    private void checkCalls(AppKey application) {
+        Calls.obstacles(view, application).stream()
+                .findFirst()
+                .ifPresent(obstacle -> findings.add(Finding.warning(
+                        Area.connections,
+                        Texts.app(application) + ": " + obstacle,
+                        "See `" + snapshot.commands().of("describe app " + Texts.app(application)) + "`.",
+                        Runbook.NOT_CONNECTED)));
+    }
+
+    private void summarize() {
+        if (!unchecked.isEmpty()) {
+            findings.add(Finding.warning(
+                    Area.connections,
+                    "Connections to " + String.join(", ", unchecked)
+                            + " are not checked: no address of the agent's probe port is known yet.",
+                    "Install the agent's chart with connectivity.driver and connectivity.expose as the cluster declares them.",
+                    Runbook.NOT_CONNECTED));
+        }
+        if (!times.isEmpty()) {
+            findings.add(Finding.ok(
+                    Area.connections,
+                    String.format(
+                            Locale.ROOT,
+                            "Working: %d of %s between clusters, in %.1f to %.1f ms.",
+                            times.size(),
+                            Texts.count(times.size() + failed.size(), "connection"),
+                            Collections.min(times),
+                            Collections.max(times))));
+        }
+    }
+
+    private static Finding problem(String found, String action) {
+        return Finding.problem(Area.connections, found, action, Runbook.NOT_CONNECTED);
+    }
+}

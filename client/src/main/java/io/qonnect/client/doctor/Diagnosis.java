@@ -1,0 +1,45 @@
+package io.qonnect.client.doctor;
+
+import io.qonnect.client.doctor.Finding.Level;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The result of {@code doctor}.
+ *
+ * @param findings findings by area, in the order of the checks
+ */
+public record Diagnosis(List<Finding> findings) {
+    public Diagnosis {
+        findings = List.copyOf(findings);
+    }
+
+    /** Runs all checks. Those that need Kafka are left out when it does not answer. */
+    public static Diagnosis of(Snapshot snapshot) {
+        List<Finding> findings = new ArrayList<>(KafkaChecks.of(snapshot.kafka()));
+        boolean readable = snapshot.kafka().fault() == null;
+        if (readable) {
+            findings.addAll(LogChecks.of(snapshot));
+        }
+        findings.addAll(EtcdChecks.of(snapshot));
+        if (readable) {
+            findings.addAll(LeadChecks.of(snapshot));
+            findings.addAll(ScoringChecks.of(snapshot));
+            findings.addAll(ClusterChecks.of(snapshot));
+            findings.addAll(ConnectionChecks.of(snapshot));
+            findings.addAll(ApplicationChecks.of(snapshot));
+            findings.addAll(VersionChecks.of(snapshot));
+        }
+        return new Diagnosis(findings);
+    }
+
+    /** Returns the number of findings of a level. */
+    public long count(Level level) {
+        return findings.stream().filter(f -> f.level() == level).count();
+    }
+
+    /** Whether there is no problem; there may be warnings. */
+    public boolean healthy() {
+        return count(Level.problem) == 0;
+    }
+}

@@ -1,0 +1,60 @@
+package io.qonnect.client.doctor;
+
+import io.qonnect.client.SuggestedCommands;
+import io.qonnect.client.publish.ConnectivityChange;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.link.Connectivity;
+import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.Exposure;
+import io.qonnect.kb.link.LoadBalancerSettings;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Advice on what a cluster declares of its connections, which {@code join}, {@code set} and {@code doctor} give alike. */
+public final class DriverAdvice {
+    private DriverAdvice() {}
+
+    /** Returns the warning about open load balancers with its remedy; empty = there is nothing to warn of. */
+    public static Optional<String> warning(ClusterRegistration cluster, SuggestedCommands commands) {
+        return openBalancers(cluster).map(found -> "Warning: " + found + " " + limitSources(cluster, commands));
+    }
+
+    /** Says that anybody can reach a cluster's load balancers; empty = it has none, or they are limited or internal. */
+    static Optional<String> openBalancers(ClusterRegistration cluster) {
+        Connectivity declared = cluster.connectivityOrNone();
+        LoadBalancerSettings settings = declared.loadBalancerOrNone();
+        boolean limited = settings.limitsSources() || isInternal(settings);
+        return declared.effectiveDriver() != Driver.SERVICE || declared.expose() != Exposure.LOAD_BALANCER || limited
+                ? Optional.empty()
+                : Optional.of("The load balancers of " + cluster.name() + " are open: anybody can reach the Services"
+                        + " that other clusters call there, in most clouds from the Internet.");
+    }
+
+    /** Clouds ask for an internal address by that word, either as a value or in a key whose value is true. */
+    private static boolean isInternal(LoadBalancerSettings settings) {
+        Stream<String> words = settings.annotations().entrySet().stream()
+                .map(annotation -> annotation.getValue().equals("true") ? annotation.getKey() : annotation.getValue());
+        return Stream.concat(words, Stream.ofNullable(settings.className()))
+                .anyMatch(word -> word.toLowerCase(Locale.ROOT).contains("internal"));
+    }
+
+    static String limitSources(ClusterRegistration cluster, SuggestedCommands commands) {
+        return "Admit only the other clusters: `"
+                + commands.of("set cluster " + cluster.name() + " " + ConnectivityChange.SOURCE_RANGES + "=CIDR,CIDR")
+                + "`.";
+    }
+
+    /** Says which definitions a driver needs that Kubernetes and Istio do not bring; empty = none. */
+    public static Optional<String> definitions(Connectivity declared) {
+        Driver driver = declared.effectiveDriver();
+        List<String> needed = driver.kinds().stream()
+                .flatMap(kind -> kind.definedBy().map(source -> kind.kind() + " from " + source).stream())
+                .toList();
+        return needed.isEmpty()
+                ? Optional.empty()
+                : Optional.of("The driver " + driver.id() + " needs the definition of " + String.join(" and ", needed)
+                        + " in the cluster; see docs/drivers.md.");
+    }
+}

@@ -1,0 +1,99 @@
+package io.qonnect.client.doctor;
+
+import io.qonnect.client.doctor.Finding.Area;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** Checks whether etcd answers, has room, and numbers new terms above those in the log. */
+final class EtcdChecks {
+    private static final double FULL_SHARE = 0.8;
+    private static final double MIB = 1024 * 1024;
+
+    private EtcdChecks() {}
+
+    static List<Finding> of(Snapshot snapshot) {
+        List<Finding> findings = new ArrayList<>();
+        snapshot.etcd().forEach(member -> answers(member, snapshot, findings));
+        snapshot.etcd().stream()
+                .filter(member -> member.fault() == null)
+                .findFirst()
+                .ifPresent(member -> epochs(member, snapshot, findings));
+        return findings;
+    }
+
+    private static void answers(Snapshot.Etcd member, Snapshot snapshot, List<Finding> findings) {
+        if (member.fault() != null) {
+            boolean others = snapshot.etcd().stream().anyMatch(m -> m.fault() == null);
+            String found = "etcd at " + member.endpoint() + " does not answer: " + member.fault() + ".";
+            findings.add(
+                    others
+                            ? Finding.warning(
+                                    Area.etcd, found, "Bring it back before another one fails.", Runbook.TERM_ENDED)
+                            : Finding.problem(
+                                    Area.etcd,
+                                    found,
+                                    "Start it. Until then nobody can lead anew; the member clusters keep running what"
+                                            + " they have.",
+                                    Runbook.TERM_ENDED));
+            return;
+        }
+        alarms(member, findings);
+        if (member.alarms().isEmpty()) {
+            findings.add(size(member));
+        }
+    }
+
+    private static void alarms(Snapshot.Etcd member, List<Finding> findings) {
+        for (String alarm : member.alarms()) {
+            boolean space = alarm.equals("NOSPACE");
+            findings.add(Finding.problem(
+                    Area.etcd,
+                    "etcd at " + member.endpoint() + " has the alarm " + alarm
+                            + (space ? ": its database is full, and no lead can campaign." : "."),
+                    space
+                            ? "Compact and defragment it, or raise --quota-backend-bytes; then `etcdctl alarm disarm`."
+                            : "See etcd's own documentation of that alarm before anything else.",
+                    space ? Runbook.NOSPACE : null));
+        }
+    }
+
+    private static Finding size(Snapshot.Etcd member) {
+        if (member.version().isEmpty()) {
+            return Finding.ok(Area.etcd, "etcd at " + member.endpoint() + "; only root may read its size.");
+        }
+        String size = String.format(Locale.ROOT, "%.1f MiB", member.usedBytes() / MIB);
+        String found = "etcd " + member.version() + " at " + member.endpoint() + ", " + size;
+        if (member.quotaBytes() > 0 && member.usedBytes() > FULL_SHARE * member.quotaBytes()) {
+            return Finding.warning(
+                    Area.etcd,
+                    found + String.format(Locale.ROOT, " of %.1f MiB that it may use.", member.quotaBytes() / MIB),
+                    "Compact and defragment it, or raise --quota-backend-bytes, before it refuses to write.",
+                    Runbook.NOSPACE);
+        }
+        return Finding.ok(Area.etcd, found + ".");
+    }
+
+    /**
+     * Compares the epoch of the present or next term with the highest one in the log. An epoch is the base plus the
+     * revision at which the lease's key was created.
+     */
+    private static void epochs(Snapshot.Etcd member, Snapshot snapshot, List<Finding> findings) {
+        long highest = snapshot.view().fold().epoch();
+        Snapshot.Holder holder = member.lead();
+        long epoch = member.base() + (holder == null ? member.revision() + 1 : holder.revision());
+        boolean behind = holder == null ? epoch <= highest : epoch < highest;
+        if (behind) {
+            String systemId = snapshot.view().fold().systemId().orElse("SYSTEM-ID");
+            findings.add(Finding.problem(
+                    Area.etcd,
+                    "etcd numbers terms too low: the " + (holder == null ? "next" : "present") + " one is " + epoch
+                            + ", and the log of decisions has " + highest
+                            + " already. It is new, or was restored to an older state.",
+                    "See that this is the etcd you mean and that nobody uses the old one; then `"
+                            + snapshot.commands().of("adopt-etcd " + systemId + " --etcd " + member.endpoint())
+                            + "`.",
+                    Runbook.EPOCH_FLOOR));
+        }
+    }
+}

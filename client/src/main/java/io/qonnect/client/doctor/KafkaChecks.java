@@ -1,0 +1,85 @@
+package io.qonnect.client.doctor;
+
+import io.qonnect.client.doctor.Finding.Area;
+import io.qonnect.kb.topic.TopicCheck;
+import io.qonnect.kb.topic.TopicFinding;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Checks whether Kafka answers, and whether topics and brokers are configured as the topic catalogue requires. */
+final class KafkaChecks {
+
+    private static final int MAX_LISTED = 3;
+
+    private KafkaChecks() {}
+
+    static List<Finding> of(Snapshot.Kafka kafka) {
+        if (kafka.refused()) {
+            return List.of(Finding.problem(
+                    Area.kafka,
+                    "Kafka at " + kafka.bootstrap() + " does not let the command line in: " + kafka.fault() + ".",
+                    "Give valid client settings with --kafka-config. Leads, Streams and agents have settings of their"
+                            + " own; their logs say whether Kafka accepts them.",
+                    Runbook.NOT_LET_IN));
+        }
+        if (kafka.fault() != null) {
+            return List.of(Finding.problem(
+                    Area.kafka,
+                    "No broker answers at " + kafka.bootstrap() + ": " + kafka.fault() + ".",
+                    "Start the brokers, or name others with --bootstrap-servers. The member clusters keep running what"
+                            + " they have; nothing is decided meanwhile.",
+                    Runbook.NO_BROKER));
+        }
+        if (kafka.topics() == 0) {
+            return List.of(Finding.problem(
+                    Area.kafka,
+                    "There is no topic of QONNECT at " + kafka.bootstrap() + ".",
+                    "See that this is the Kafka you mean, and that this user may see its topics. Leads and Streams"
+                            + " instances create them when they start.",
+                    Runbook.KAFKA_SET_UP));
+        }
+        List<Finding> findings = new ArrayList<>();
+        grouped(kafka.findings()).forEach((what, where) -> findings.add(finding(what, where)));
+        if (kafka.findings().stream().noneMatch(f -> f.severity() == TopicFinding.Severity.Problem)) {
+            findings.add(0, Finding.ok(Area.kafka, kafka.topics() + " topics at " + kafka.bootstrap() + "."));
+        }
+        return findings;
+    }
+
+    /** Groups equal findings, each with all topics or brokers that it applies to. */
+    private static Map<TopicFinding, List<String>> grouped(List<TopicFinding> findings) {
+        Map<TopicFinding, List<String>> groups = new LinkedHashMap<>();
+        for (TopicFinding f : findings) {
+            groups.computeIfAbsent(
+                            new TopicFinding(f.severity(), "", f.setting(), f.found(), f.wanted()),
+                            k -> new ArrayList<>())
+                    .add(f.where());
+        }
+        return groups;
+    }
+
+    private static Finding finding(TopicFinding what, List<String> where) {
+        String places = where.size() <= MAX_LISTED
+                ? String.join(", ", where)
+                : String.join(", ", where.subList(0, MAX_LISTED)) + " and " + (where.size() - MAX_LISTED) + " more";
+        boolean missing = what.setting().equals("existence");
+        String found = missing
+                ? "Missing: " + places + "."
+                : places + ": " + what.setting() + " is " + what.found() + "; it must be " + what.wanted() + ".";
+        if (what.severity() == TopicFinding.Severity.Warning) {
+            return Finding.warning(Area.kafka, found, "Set it before anything depends on it.", Runbook.KAFKA_SET_UP);
+        }
+        return Finding.problem(Area.kafka, found, remedy(what, where), Runbook.KAFKA_SET_UP);
+    }
+
+    private static String remedy(TopicFinding what, List<String> where) {
+        if (what.setting().equals("existence")) {
+            return "Restart a Streams instance: it creates what is missing; first find out who deleted it.";
+        }
+        return where.get(0).startsWith(TopicCheck.BROKER)
+                ? "Set it in the configuration of the brokers, and restart them one after the other."
+                : "kafka-configs.sh --alter sets it; a count of partitions cannot be taken back, so ask first.";
+    }
+}

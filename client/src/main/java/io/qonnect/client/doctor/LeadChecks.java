@@ -1,0 +1,94 @@
+package io.qonnect.client.doctor;
+
+import io.qonnect.client.doctor.Finding.Area;
+import io.qonnect.client.text.Texts;
+import io.qonnect.client.view.Terms.Term;
+import io.qonnect.kb.event.Event;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Checks whether there is a lead, and whether leads change too often. */
+final class LeadChecks {
+    /** Number of terms within {@link #RECENTLY} that is more than a single incident. */
+    private static final int MANY_TERMS = 4;
+
+    private static final Duration RECENTLY = Duration.ofMinutes(10);
+
+    /** Age up to which an {@code epoch-floor} event counts. A lead that must not lead repeats it every few seconds. */
+    private static final Duration REPEATED_WITHIN = Duration.ofMinutes(1);
+
+    private LeadChecks() {}
+
+    static List<Finding> of(Snapshot snapshot) {
+        List<Finding> findings = new ArrayList<>();
+        Optional<Snapshot.Etcd> member =
+                snapshot.etcd().stream().filter(m -> m.fault() == null).findFirst();
+        List<Term> terms = snapshot.view().terms();
+        Optional<Term> newest = terms.isEmpty() ? Optional.empty() : Optional.of(terms.get(terms.size() - 1));
+        excludedLead(snapshot, findings);
+        member.ifPresent(m -> lease(m, newest, snapshot, findings));
+        frequentTerms(terms, snapshot, findings);
+        if (findings.isEmpty() && newest.isPresent()) {
+            Term term = newest.get();
+            findings.add(Finding.ok(
+                    Area.lead,
+                    term.lead() + (member.isPresent() ? " leads, epoch " : " led last, epoch ") + term.epoch()
+                            + ", since " + ago(term, snapshot) + "; " + Texts.count(term.decisions(), "decision")
+                            + " in its term."));
+        }
+        return findings;
+    }
+
+    private static void lease(Snapshot.Etcd member, Optional<Term> newest, Snapshot snapshot, List<Finding> findings) {
+        Snapshot.Holder holder = member.lead();
+        if (holder == null) {
+            findings.add(Finding.problem(
+                    Area.lead,
+                    "Nobody leads: no lead holds the lease in etcd at " + member.endpoint() + ".",
+                    "Look again in some seconds. If it stays so, see whether a lead runs, and what it says: "
+                            + snapshot.log("lead-1") + ".",
+                    Runbook.TERM_ENDED));
+            return;
+        }
+        long epoch = member.epoch();
+        if (newest.isEmpty() || newest.get().epoch() < epoch) {
+            findings.add(Finding.warning(
+                    Area.lead,
+                    holder.name() + " holds the lease of epoch " + epoch + ", and has not begun its term.",
+                    "Look again in some seconds. If it stays so, see what it says: " + snapshot.log(holder.name())
+                            + ".",
+                    Runbook.TERM_ENDED));
+        }
+    }
+
+    /** Finds a lead that must not lead. It repeats its event as long as this lasts. */
+    private static void excludedLead(Snapshot snapshot, List<Finding> findings) {
+        Optional<Event> last = snapshot.view().lastEvent("epoch-floor", "LeaderChanged");
+        last.filter(e -> e.reason().equals("epoch-floor"))
+                .filter(e -> Duration.between(e.at(), snapshot.at()).compareTo(REPEATED_WITHIN) <= 0)
+                .ifPresent(e -> findings.add(Finding.problem(
+                        Area.lead,
+                        "A lead is blocked: " + e.message() + ".",
+                        "There are two possible causes; the runbook tells how to distinguish and resolve them.",
+                        Runbook.EPOCH_FLOOR)));
+    }
+
+    private static void frequentTerms(List<Term> terms, Snapshot snapshot, List<Finding> findings) {
+        long recent = terms.stream()
+                .filter(t -> t.since().isAfter(snapshot.at().minus(RECENTLY)))
+                .count();
+        if (recent >= MANY_TERMS) {
+            findings.add(Finding.warning(
+                    Area.lead,
+                    recent + " terms began within " + Texts.span(RECENTLY) + ".",
+                    "`" + snapshot.commands().of("events") + "` says why each of them ended; look at Kafka and etcd.",
+                    Runbook.TERM_ENDED));
+        }
+    }
+
+    private static String ago(Term term, Snapshot snapshot) {
+        return Texts.span(Duration.between(term.since(), snapshot.at()));
+    }
+}

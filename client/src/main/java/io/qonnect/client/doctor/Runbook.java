@@ -1,0 +1,84 @@
+package io.qonnect.client.doctor;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import io.qonnect.kb.decision.Pending;
+import java.util.EnumSet;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The entries of docs/runbook.md that findings refer to. */
+public enum Runbook {
+    AGENT_FAULT("AgentFault"),
+    ALREADY_EXISTS("AlreadyExists"),
+    CLUSTER_LOST("ClusterLost"),
+    CLUSTER_SUSPECTED("ClusterSuspected"),
+    COPY_FAILED("CopyFailed"),
+    COPY_NOT_AVAILABLE("CopyNotAvailable"),
+    COPY_STRANDED("CopyStranded"),
+    COPY_STUCK("A copy does not go on"),
+    EPOCH_FLOOR("epoch-floor"),
+    FENCE_AWAITED(Pending.FENCE_AWAITED),
+    INBOX_BEHIND("InboxBehind"),
+    INVENTORY_UNREADABLE("InventoryUnreadable"),
+    KAFKA_SET_UP("Kafka is not set up as it must be"),
+    KIND_NOT_SERVED("KindNotServed"),
+    LOG_BEHIND("LogBehind"),
+    LOG_CUT("LogCut"),
+    LOG_TRIM_FAILED("LogTrimFailed"),
+    MASS_FAILURE("MassFailure"),
+    NAMESPACE_NOT_ALLOWED("NamespaceNotAllowed"),
+    NOSPACE("NOSPACE"),
+    NOTHING_SCORED("Nothing is scored"),
+    NOT_CONNECTED("Clusters do not reach each other"),
+    NOT_LET_IN("Kafka does not let a client in"),
+    NOT_READY("NotReady"),
+    NOT_REGISTERED("NotRegistered"),
+    NO_BROKER("No broker answers"),
+    OPEN_LOAD_BALANCERS("Load balancers are open to anybody"),
+    RECORD_UNREADABLE("RecordUnreadable"),
+    REPEATEDLY_FAILED(Pending.REPEATEDLY_FAILED),
+    DATA_KEPT(Pending.DATA_KEPT),
+    SPEC_REFUSED("SpecRefused"),
+    TERMINATING("Terminating"),
+    TERM_ENDED("TermEnded"),
+    UNSCHEDULABLE("Unschedulable"),
+    VERSIONS_DIFFER("Versions differ");
+
+    /** Entries whose heading is a reason in an agent's report on a component. */
+    private static final Set<Runbook> OF_COMPONENTS = EnumSet.of(
+            AGENT_FAULT, ALREADY_EXISTS, INVENTORY_UNREADABLE, KIND_NOT_SERVED, NAMESPACE_NOT_ALLOWED, TERMINATING);
+
+    private final String heading;
+
+    Runbook(String heading) {
+        this.heading = heading;
+    }
+
+    /** Returns the entry for a reason in an agent's report; empty = it has no entry. */
+    static Optional<Runbook> ofComponent(@Nullable String reason) {
+        return OF_COMPONENTS.stream().filter(e -> e.heading.equals(reason)).findFirst();
+    }
+
+    /** The heading in the runbook. */
+    @JsonValue
+    public String heading() {
+        return heading;
+    }
+
+    /** The anchor of the heading, as Markdown renderers create it. */
+    public String anchor() {
+        return anchor(heading);
+    }
+
+    /** Returns the anchor of a heading. */
+    static String anchor(String heading) {
+        return heading.toLowerCase(Locale.ROOT).replace(' ', '-').replaceAll("[^a-z0-9_-]", "");
+    }
+
+    @Override
+    public String toString() {
+        return heading;
+    }
+}

@@ -1,0 +1,163 @@
+package io.qonnect.client.doctor;
+
+import io.qonnect.client.doctor.Finding.Area;
+import io.qonnect.client.text.Texts;
+import io.qonnect.client.view.View;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.record.DeadLetter;
+import io.qonnect.kb.topic.Topics;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Checks whether Streams is running, every wish has a score sheet, and which specs were refused. */
+final class ScoringChecks {
+    /**
+     * Delay after which Streams counts as behind. It normally takes about a second, and longer after instances were
+     * started or stopped.
+     */
+    private static final Duration BEHIND_AFTER = Duration.ofSeconds(30);
+
+    private ScoringChecks() {}
+
+    static List<Finding> of(Snapshot snapshot) {
+        View view = snapshot.view();
+        List<Finding> findings = new ArrayList<>();
+        snapshot.kafka().groups().forEach(group -> group(snapshot, group).ifPresent(findings::add));
+        unscored(snapshot, findings);
+        if (view.unreadable() > 0) {
+            findings.add(Finding.warning(
+                    Area.scoring,
+                    Texts.count(view.unreadable(), "record")
+                            + " from other parts of QONNECT could not be parsed, and has no effect.",
+                    "Bring all parts to one version.",
+                    Runbook.RECORD_UNREADABLE));
+        }
+        inbox(snapshot, findings);
+        refused(snapshot, findings);
+        return findings;
+    }
+
+    /**
+     * Checks whether a Streams application keeps up. A score for every known wish is not enough: new wishes may not
+     * have been read.
+     */
+    private static Optional<Finding> group(Snapshot snapshot, Snapshot.Group group) {
+        boolean scores = group.id().equals(Topics.SCORE_GROUP);
+        if (group.fault() != null) {
+            return Optional.of(Finding.warning(
+                    Area.scoring,
+                    "Cannot check whether Streams "
+                            + (scores ? "accepts and scores wishes" : "follows the reports of clusters")
+                            + ". Kafka's answer about the consumer group " + group.id() + ": "
+                            + Texts.plain(group.fault()) + ".",
+                    "Give this user the rights that `" + snapshot.commands().of("acls operator") + "` prints.",
+                    Runbook.NOTHING_SCORED));
+        }
+        Instant since = group.since();
+        Duration waits = since == null ? Duration.ZERO : Duration.between(since, snapshot.at());
+        if (!group.members().isEmpty() && waits.compareTo(BEHIND_AFTER) <= 0) {
+            return Optional.empty();
+        }
+        String who = group.members().isEmpty() ? "No instance of Streams" : "Streams is behind: it no longer";
+        String what = scores ? " takes in wishes and scores them" : " follows the reports of clusters";
+        String backlog = since == null
+                ? "Nothing waits for it yet."
+                : (group.wishes() > 0
+                                ? "Neither accepted nor refused: " + Texts.count(group.wishes(), "wish", "wishes")
+                                        + ". "
+                                : "")
+                        + "The oldest record that waits is of " + since.truncatedTo(ChronoUnit.SECONDS) + ", "
+                        + Texts.span(waits) + " ago.";
+        return Optional.of(Finding.problem(
+                Area.scoring,
+                who + what + " (consumer group " + group.id() + "). " + backlog,
+                "See whether a Streams instance runs, and what it says: " + snapshot.log("streams-1")
+                        + ". What runs in the clusters goes on meanwhile.",
+                Runbook.NOTHING_SCORED));
+    }
+
+    private static void unscored(Snapshot snapshot, List<Finding> findings) {
+        View view = snapshot.view();
+        List<Wish> wanted =
+                view.wishes().values().stream().filter(w -> !w.deleted()).toList();
+        List<AppKey> unscored = wanted.stream()
+                .filter(w -> view.sheet(w.application())
+                        .filter(s -> s.generation() >= w.generation())
+                        .isEmpty())
+                .map(Wish::application)
+                .toList();
+        if (unscored.isEmpty() && !findings.isEmpty()) {
+            return; // Streams has a problem, so the next wish may not be scored
+        }
+        if (unscored.isEmpty()) {
+            findings.add(Finding.ok(
+                    Area.scoring, Texts.count(wanted.size(), "application") + ", each scored at its newest wish."));
+        } else {
+            findings.add(Finding.problem(
+                    Area.scoring,
+                    "Without a score of the newest wish: " + unscored.size() + " of "
+                            + Texts.count(wanted.size(), "application") + ", such as " + Texts.app(unscored.get(0))
+                            + ".",
+                    "Look again in some seconds. If it stays so, see whether a Streams instance runs, and what it says: "
+                            + snapshot.log("streams-1") + ".",
+                    Runbook.NOTHING_SCORED));
+        }
+    }
+
+    /**
+     * Finds an inbox that was recreated or lost its end. Generations are offsets of the inbox, so that its end must be
+     * above every generation.
+     */
+    private static void inbox(Snapshot snapshot, List<Finding> findings) {
+        long end = snapshot.kafka().specsEnd();
+        long newest = snapshot.view().wishes().values().stream()
+                .mapToLong(Wish::generation)
+                .max()
+                .orElse(-1);
+        if (end >= 0 && end <= newest) {
+            findings.add(Finding.problem(
+                    Area.scoring,
+                    "The inbox of specs ends at offset " + end + ", but generation " + newest
+                            + " was accepted from it: it was made anew, or lost its end, and changes of known"
+                            + " applications are passed over.",
+                    "Fill it up to where it was; the runbook says how. Find out who may delete topics.",
+                    Runbook.INBOX_BEHIND));
+        }
+    }
+
+    private static void refused(Snapshot snapshot, List<Finding> findings) {
+        List<DeadLetter> letters = snapshot.view().refusedSpecs();
+        if (letters.isEmpty()) {
+            return;
+        }
+        DeadLetter newest = letters.get(letters.size() - 1);
+        String key = newest.key();
+        AppKey application = application(key);
+        // the newest events of the whole federation may soon be about other applications
+        String look = application == null
+                ? snapshot.commands().of("events")
+                : snapshot.commands().of("events " + application);
+        findings.add(Finding.warning(
+                Area.scoring,
+                Texts.count(letters.size(), "record") + " of specs refused; the newest "
+                        + (key == null ? "" : "(key \"" + Texts.plain(key) + "\") ") + "at offset " + newest.offset()
+                        + ": " + newest.code() + ".",
+                "`" + look + "` says why. Accepted wishes stay in force.",
+                Runbook.SPEC_REFUSED));
+    }
+
+    /** Returns the application that a key names; null = the key is not a valid name. */
+    private static @Nullable AppKey application(@Nullable String key) {
+        try {
+            return key == null ? null : AppKey.parse(key);
+        } catch (IllegalArgumentException noName) {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package io.qonnect.client.etcd;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.doctor.Snapshot;
+import io.qonnect.kb.access.etcd.LeaseKeys;
+import io.qonnect.kb.record.Json;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** Inspects members of etcd without changing anything. */
+public final class EtcdInspector {
+    private EtcdInspector() {}
+
+    /**
+     * Inspects one member.
+     *
+     * @param systemId the installation whose lease and base epoch are read
+     */
+    public static Snapshot.Etcd at(EtcdGateway gateway, String systemId) {
+        String endpoint = gateway.endpoint();
+        try {
+            JsonNode leader = gateway.range(LeaseKeys.leader(systemId));
+            long base = gateway.get(LeaseKeys.base(systemId))
+                    .map(EtcdInspector::number)
+                    .orElse(0L);
+            JsonNode entry = leader.at("/kvs/0");
+            JsonNode status = ifAllowed(gateway::status, MissingNode.getInstance());
+            return new Snapshot.Etcd(
+                    endpoint,
+                    null,
+                    status.path("version").asText(),
+                    leader.at("/header/revision").asLong(),
+                    status.path("dbSize").asLong(),
+                    status.path("dbSizeQuota").asLong(),
+                    alarms(ifAllowed(gateway::alarms, MissingNode.getInstance())),
+                    base,
+                    entry.isMissingNode()
+                            ? null
+                            : new Snapshot.Holder(
+                                    holderName(EtcdGateway.text(entry)),
+                                    entry.path("create_revision").asLong()),
+                    ifAllowed(() -> gateway.children(LeaseKeys.standbys(systemId)), Map.of()));
+        } catch (RequestFailed e) {
+            return Snapshot.Etcd.silent(endpoint, reason(e, endpoint));
+        }
+    }
+
+    /** Returns the name in the value of the leader key, which is a JSON object. */
+    static String holderName(String value) {
+        return Json.tryRead(value.getBytes(StandardCharsets.UTF_8), JsonNode.class)
+                .map(holder -> holder.path("name").asText(value))
+                .orElse(value);
+    }
+
+    /** With authentication, etcd may report the status of a member only to root, and limit a user to single keys. */
+    private static <T> T ifAllowed(Supplier<T> asked, T otherwise) {
+        try {
+            return asked.get();
+        } catch (RequestFailed refused) {
+            return otherwise;
+        }
+    }
+
+    private static List<String> alarms(JsonNode answer) {
+        List<String> alarms = new ArrayList<>();
+        answer.path("alarms").forEach(a -> alarms.add(a.path("alarm").asText("UNKNOWN")));
+        return alarms.stream().distinct().sorted().toList();
+    }
+
+    private static long number(String text) {
+        try {
+            return Long.parseLong(text.strip());
+        } catch (NumberFormatException e) {
+            return 0;
+        }
+    }
+
+    private static String reason(RequestFailed e, String endpoint) {
+        String text = e.sentences().get(0);
+        String head = "etcd at " + endpoint + " ";
+        String rest = text.startsWith(head) ? text.substring(head.length()) : text;
+        return rest.replace(" Check --etcd.", "")
+                .replaceFirst("^does not answer: ", "")
+                .replaceFirst("\\.$", "");
+    }
+}

@@ -1,0 +1,226 @@
+package io.qonnect.client.kafka;
+
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.view.TopicRecord;
+import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.record.RecordHeaders;
+import io.qonnect.kb.topic.kafka.FromStart;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.PartitionInfo;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+
+/**
+ * Reads topics from their beginning to their present end, and then further records as they come. Partitions are
+ * assigned manually: there is no consumer group and nothing is committed. Not thread safe.
+ */
+public final class Follower implements AutoCloseable {
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    /** Interval between searches for new topics, such as those of a cluster that has just joined. */
+    private static final Duration TOPIC_SEARCH_INTERVAL = Duration.ofSeconds(2);
+
+    /** Short timeout for topic searches while following, since the callers have time limits of their own. */
+    private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(1);
+
+    private final org.apache.kafka.clients.consumer.Consumer<byte[], byte[]> consumer;
+    private final Predicate<String> wanted;
+    private final Consumer<TopicRecord> sink;
+    private final KafkaAccess kafka;
+    private final Map<String, Long> startOffsets = new HashMap<>();
+    private Set<TopicPartition> assigned = Set.of();
+    private Consumer<String> lossListener = topic -> {};
+    private boolean recordsLost;
+    private boolean readingForbidden;
+    private long searchedNanos;
+
+    /**
+     * @param wanted selects topics by name; matching topics that are created later are included
+     * @param sink receives every record; those of a partition in order
+     */
+    public Follower(KafkaAccess kafka, Predicate<String> wanted, Consumer<TopicRecord> sink) {
+        this(kafka, wanted, sink, open(kafka));
+    }
+
+    Follower(
+            KafkaAccess kafka,
+            Predicate<String> wanted,
+            Consumer<TopicRecord> sink,
+            org.apache.kafka.clients.consumer.Consumer<byte[], byte[]> consumer) {
+        this.kafka = kafka;
+        this.wanted = wanted;
+        this.sink = sink;
+        this.consumer = consumer;
+    }
+
+    private static KafkaConsumer<byte[], byte[]> open(KafkaAccess kafka) {
+        Map<String, Object> config = new HashMap<>();
+        config.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
+        config.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none"); // a gap must be noticed, see poll()
+        config.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
+        config.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, 100);
+        config.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, 5000);
+        config.put(ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, (int) TIMEOUT.toMillis());
+        try {
+            return new KafkaConsumer<>(kafka.client(config), new ByteArrayDeserializer(), new ByteArrayDeserializer());
+        } catch (KafkaException e) {
+            throw ConnectionErrors.wrong(kafka.bootstrapServers(), e);
+        }
+    }
+
+    /** Skips the records of a topic before an offset. Must be called before reading. */
+    public void skipTo(String topic, long offset) {
+        startOffsets.put(topic, offset);
+    }
+
+    /**
+     * Sets a listener for topics that lost records before they were read, as after a laptop slept. Must be called
+     * before reading.
+     *
+     * @param listener receives the topic's name; its next record is the first one that the topic still has
+     */
+    public void onRecordsLost(Consumer<String> listener) {
+        lossListener = listener;
+    }
+
+    /** Reads up to the ends that the topics have at the time of the call. */
+    public void toEnd() {
+        do {
+            recordsLost = false;
+            toEndOnce();
+        } while (recordsLost);
+    }
+
+    private void toEndOnce() {
+        try {
+            assign(TIMEOUT);
+            Map<TopicPartition, Long> ends = consumer.endOffsets(assigned);
+            Set<TopicPartition> open = new HashSet<>(assigned);
+            open.removeIf(p -> consumer.position(p) >= ends.getOrDefault(p, 0L));
+            long heard = System.nanoTime();
+            while (!open.isEmpty()) {
+                if (deliver(Duration.ofMillis(100))) {
+                    heard = System.nanoTime();
+                } else if (System.nanoTime() - heard > TIMEOUT.toNanos()) {
+                    throw silent(); // poll() itself does not fail when no broker answers
+                }
+                open.removeIf(p -> consumer.position(p) >= ends.getOrDefault(p, 0L));
+            }
+        } catch (TimeoutException e) {
+            throw silent();
+        } catch (AuthenticationException | AuthorizationException e) {
+            throw ConnectionErrors.refused(kafka.bootstrapServers(), e);
+        }
+    }
+
+    /**
+     * Waits for new records up to a time limit and delivers the first batch. Goes on when brokers return after an
+     * outage.
+     */
+    public void more(Duration atMost) {
+        if (System.nanoTime() - searchedNanos > TOPIC_SEARCH_INTERVAL.toNanos()) {
+            try {
+                assign(SHORT_TIMEOUT);
+            } catch (TimeoutException nobodyAnswers) {
+                searchedNanos = System.nanoTime();
+            }
+        }
+        if (assigned.isEmpty()) {
+            throw RequestFailed.notAccepted(
+                    "The Kafka at " + kafka.bootstrapServers() + " has no topic of QONNECT yet, so there is"
+                            + " nothing to wait for. The first cluster that joins makes them, and so does a lead.");
+        }
+        deliver(atMost);
+        if (recordsLost) {
+            toEnd(); // the topic is read again from its beginning; do not return in the middle of it
+        }
+    }
+
+    /** Returns whether the last read failed because the user may only write. */
+    public boolean isReadingForbidden() {
+        return readingForbidden;
+    }
+
+    private RequestFailed silent() {
+        return RequestFailed.notAccepted(
+                "No Kafka broker answers at " + kafka.bootstrapServers() + " within " + TIMEOUT.toSeconds()
+                        + " s; nothing was done. Check that it runs, or name another with --bootstrap-servers.");
+    }
+
+    private void assign(Duration atMost) {
+        Set<TopicPartition> all = new HashSet<>();
+        Map<String, List<PartitionInfo>> topics = consumer.listTopics(atMost);
+        readingForbidden = ReadRights.areMissing(consumer, topics.keySet());
+        if (readingForbidden) {
+            throw ReadRights.refusal();
+        }
+        topics.forEach((topic, partitions) -> {
+            if (wanted.test(topic)) {
+                partitions.forEach(p -> all.add(new TopicPartition(topic, p.partition())));
+            }
+        });
+        if (!all.equals(assigned)) {
+            Set<TopicPartition> added = new HashSet<>(all);
+            added.removeAll(assigned);
+            consumer.assign(all);
+            FromStart.read(consumer, added);
+            added.stream()
+                    .filter(p -> startOffsets.containsKey(p.topic()))
+                    .forEach(p -> consumer.seek(p, startOffsets.getOrDefault(p.topic(), 0L)));
+            assigned = all;
+        }
+        searchedNanos = System.nanoTime();
+    }
+
+    /** Polls once and returns whether there were records. */
+    private boolean deliver(Duration atMost) {
+        List<TopicRecord> entries = new ArrayList<>();
+        for (ConsumerRecord<byte[], byte[]> r : poll(atMost)) {
+            String key = r.key() == null ? null : new String(r.key(), StandardCharsets.UTF_8);
+            entries.add(new TopicRecord(
+                    r.topic(),
+                    r.partition(),
+                    r.offset(),
+                    r.timestamp(),
+                    key,
+                    r.value(),
+                    RecordHeaders.version(r.headers()).orElse(null)));
+        }
+        entries.forEach(sink);
+        return !entries.isEmpty();
+    }
+
+    private ConsumerRecords<byte[], byte[]> poll(Duration atMost) {
+        try {
+            return consumer.poll(atMost);
+        } catch (OffsetOutOfRangeException e) {
+            FromStart.read(consumer, e.partitions());
+            e.partitions().forEach(p -> lossListener.accept(p.topic()));
+            recordsLost = true;
+            return ConsumerRecords.empty();
+        }
+    }
+
+    @Override
+    public void close() {
+        consumer.close(org.apache.kafka.clients.consumer.CloseOptions.timeout(Duration.ZERO));
+    }
+}

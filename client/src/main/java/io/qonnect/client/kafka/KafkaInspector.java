@@ -1,0 +1,134 @@
+package io.qonnect.client.kafka;
+
+import io.qonnect.client.doctor.Snapshot;
+import io.qonnect.kb.access.kafka.AccessRefusal;
+import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.topic.TopicFinding;
+import io.qonnect.kb.topic.TopicSpec;
+import io.qonnect.kb.topic.Topics;
+import io.qonnect.kb.topic.kafka.TopicAdmin;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
+
+/** Inspects brokers and topics without changing anything. */
+public final class KafkaInspector {
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    private static final int SHORT_TIMEOUT_MILLIS = 2_000;
+
+    private KafkaInspector() {}
+
+    /** Returns the result for a Kafka that does not answer. */
+    public static Snapshot.Kafka silent(String bootstrap, String fault) {
+        return new Snapshot.Kafka(bootstrap, fault, false, 0, List.of(), -1, null, List.of());
+    }
+
+    /**
+     * Finds out why a Kafka gave no answer although something listens at its address. It may have refused the client.
+     * Uses a short timeout.
+     */
+    public static Snapshot.Kafka afterSilence(KafkaAccess kafka) {
+        Map<String, Object> config = Map.of(
+                AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
+                SHORT_TIMEOUT_MILLIS,
+                AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG,
+                SHORT_TIMEOUT_MILLIS);
+        try (Admin admin = Admin.create(kafka.client(config))) {
+            get(admin.listTopics().names());
+        } catch (KafkaException | IllegalStateException e) {
+            Optional<String> refusal = AccessRefusal.of(e);
+            if (refusal.isPresent()) {
+                return new Snapshot.Kafka(
+                        kafka.bootstrapServers(), refusal.get(), true, 0, List.of(), -1, null, List.of());
+            }
+        }
+        return silent(kafka.bootstrapServers(), "it accepts connections and does not answer in time");
+    }
+
+    /**
+     * Compares all topics with the topic catalogue.
+     *
+     * @param clusters the clusters whose topics are included
+     */
+    public static Snapshot.Kafka at(KafkaAccess kafka, Collection<String> clusters) {
+        String bootstrap = kafka.bootstrapServers();
+        Map<String, Object> config = Map.of(
+                AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
+                (int) TIMEOUT.toMillis(),
+                AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG,
+                (int) TIMEOUT.toMillis() / 2);
+        List<TopicSpec> specs = new ArrayList<>(Topics.shared());
+        clusters.forEach(cluster -> specs.addAll(Topics.ofCluster(cluster)));
+        try (Admin admin = Admin.create(kafka.client(config))) {
+            Set<String> wanted = specs.stream().map(TopicSpec::name).collect(Collectors.toSet());
+            Set<String> there = get(admin.listTopics().names());
+            long topics = there.stream().filter(wanted::contains).count();
+            List<TopicFinding> findings = topics == 0 ? List.of() : new TopicAdmin(admin, TIMEOUT).check(specs);
+            return new Snapshot.Kafka(
+                    bootstrap,
+                    null,
+                    false,
+                    (int) topics,
+                    findings,
+                    there.contains(Topics.SPECS) ? offset(admin, Topics.SPECS, OffsetSpec.latest()) : -1,
+                    there.contains(Topics.DECISIONS) ? extent(admin) : null,
+                    topics == 0 ? List.of() : new GroupInspector(admin, kafka).all());
+        } catch (KafkaException | IllegalStateException e) {
+            return silent(bootstrap, reason(e));
+        }
+    }
+
+    private static Snapshot.Extent extent(Admin admin) {
+        return new Snapshot.Extent(
+                offset(admin, Topics.DECISIONS, OffsetSpec.earliest()),
+                offset(admin, Topics.DECISIONS, OffsetSpec.latest()));
+    }
+
+    private static long offset(Admin admin, String topic, OffsetSpec where) {
+        TopicPartition log = new TopicPartition(topic, 0);
+        return get(admin.listOffsets(Map.of(log, where)).partitionResult(log)).offset();
+    }
+
+    static <T> T get(KafkaFuture<T> future) {
+        try {
+            return future.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            throw fault(e);
+        } catch (TimeoutException e) {
+            throw new IllegalStateException("no answer within " + TIMEOUT.toSeconds() + " s", e);
+        } catch (InterruptedException e) {
+            throw interrupted(e);
+        }
+    }
+
+    static IllegalStateException fault(ExecutionException e) {
+        return new IllegalStateException(reason(e.getCause() == null ? e : e.getCause()), e);
+    }
+
+    static IllegalStateException interrupted(InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return new IllegalStateException("interrupted", e);
+    }
+
+    private static String reason(Throwable e) {
+        String message = e.getMessage();
+        String first = message == null ? "" : message.lines().findFirst().orElse("");
+        String text = first.isEmpty() ? e.getClass().getSimpleName() : first;
+        return text.endsWith(".") ? text.substring(0, text.length() - 1) : text;
+    }
+}

@@ -1,0 +1,47 @@
+package io.qonnect.client.kafka;
+
+import io.qonnect.client.RequestFailed;
+import io.qonnect.kb.access.kafka.AccessRefusal;
+import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.topic.TopicSpec;
+import io.qonnect.kb.topic.kafka.TopicAdmin;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.common.KafkaException;
+
+/** Creates the topics that a command needs. */
+public final class TopicMaker {
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+    private TopicMaker() {}
+
+    /** Creates the missing topics and returns the number of partitions of each topic. */
+    public static Map<String, Integer> ensure(KafkaAccess kafka, List<TopicSpec> topics) {
+        Map<String, Object> config = Map.of(
+                AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
+                (int) TIMEOUT.toMillis(),
+                AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG,
+                10_000);
+        try (Admin admin = open(kafka, config)) {
+            TopicAdmin maker = new TopicAdmin(admin, TIMEOUT);
+            maker.ensure(topics);
+            return maker.partitions(topics.stream().map(TopicSpec::name).collect(Collectors.toSet()));
+        } catch (IllegalStateException e) {
+            String why = "Topics could not be created at " + kafka.bootstrapServers() + ": " + e.getMessage()
+                    + ". Running the same again is safe.";
+            throw AccessRefusal.of(e).isPresent() ? RequestFailed.notAccepted(why) : RequestFailed.unknown(why);
+        }
+    }
+
+    private static Admin open(KafkaAccess kafka, Map<String, Object> config) {
+        try {
+            return Admin.create(kafka.client(config));
+        } catch (KafkaException e) {
+            throw ConnectionErrors.wrong(kafka.bootstrapServers(), e);
+        }
+    }
+}

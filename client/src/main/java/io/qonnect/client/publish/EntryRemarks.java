@@ -1,0 +1,31 @@
+package io.qonnect.client.publish;
+
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.EntryObjects;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Tells users about entries that would lose their address in a move. */
+public final class EntryRemarks {
+    private EntryRemarks() {}
+
+    /** Returns one remark for each component that has an entry, may move, and does not say what the entry does then. */
+    public static List<String> of(ApplicationSpec spec) {
+        return spec.components().stream()
+                .filter(component -> component.entry() == null
+                        && component.affinity().clusterNames().size() != 1
+                        && component.manifests().stream().anyMatch(EntryObjects::isEntry))
+                .map(EntryRemarks::remark)
+                .toList();
+    }
+
+    private static String remark(ComponentSpec component) {
+        String objects = component.manifests().stream()
+                .filter(EntryObjects::isEntry)
+                .map(EntryObjects::title)
+                .collect(Collectors.joining(", "));
+        return "When " + component.name() + " moves, users lose the address of its entry (" + objects
+                + "). Give the component `entry: Stays` to keep the address, or `entry: Follows` to move its DNS name.";
+    }
+}

@@ -1,0 +1,93 @@
+package io.qonnect.client.publish;
+
+import io.qonnect.client.publish.rendering.Chart;
+import io.qonnect.client.publish.rendering.Kustomization;
+import io.qonnect.client.publish.rendering.Rendering;
+import io.qonnect.kb.kubernetes.SecretValues;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.reader.LocatedValue;
+import io.qonnect.kb.reader.OlderYaml;
+import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.reader.StrictReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Manifests for one application by file name, with the remarks and problems from reading them. */
+public final class ManifestBundle {
+    final Map<String, byte[]> files = new LinkedHashMap<>();
+    final FileSizes sizes = new FileSizes();
+    final List<String> remarks = new ArrayList<>();
+    final List<Problem> problems = new ArrayList<>();
+
+    /**
+     * Adds a source. Charts and Kustomizations are rendered first.
+     *
+     * @param release namespace and name of the release that a chart is rendered as
+     * @param charts gives the chart at a path its values and its target
+     */
+    public void add(Source source, AppKey release, Function<Path, Chart> charts) {
+        switch (source.form()) {
+            case Chart -> add(charts.apply(source.path()).render(release));
+            case Kustomization -> add(Kustomization.render(source.path()));
+            case Folder, Applications -> addFolder(source.path());
+            case File -> add(source.path());
+        }
+    }
+
+    private void add(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            add(in, file.toString());
+        } catch (IOException e) {
+            problems.add(SpecFile.unreadable(file, e));
+        }
+    }
+
+    /** Adds the content of a stream. */
+    public void add(InputStream in, String name) throws IOException {
+        add(name, sizes.read(in, name));
+    }
+
+    /** Adds the manifests in a folder. Subfolders are left out, as kubectl does. */
+    private void addFolder(Path folder) {
+        for (Path file : Source.files(folder)) {
+            if (Source.hasNoObject(file)) {
+                remarks.add(file + " is left out, as it has neither a kind nor an apiVersion.");
+            } else {
+                add(file);
+            }
+        }
+    }
+
+    private void add(Rendering rendering) {
+        remarks.addAll(rendering.remarks());
+        rendering.files().forEach((name, text) -> add(name, text.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private void add(String name, byte[] text) {
+        if (Source.isApplication(text)) {
+            problems.add(ProblemReport.ofApplication(name));
+        } else if (Source.isKustomization(text)) {
+            problems.add(ProblemReport.ofKustomization(name));
+        } else {
+            files.put(name, text);
+            remarks.addAll(OlderYaml.remarks(text, name));
+        }
+    }
+
+    /** Returns the values of the Secrets among the manifests that can be read. */
+    public SecretValues secrets() {
+        return SecretValues.of(files.values().stream()
+                .flatMap(text -> StrictReader.readFile(text).value().orElse(List.of()).stream())
+                .flatMap(ManifestObjects::flat)
+                .map(LocatedValue::value)
+                .toList());
+    }
+}

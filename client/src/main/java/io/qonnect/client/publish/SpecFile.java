@@ -1,0 +1,167 @@
+package io.qonnect.client.publish;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.application.Application;
+import io.qonnect.kb.application.reading.ApplicationReader;
+import io.qonnect.kb.application.reading.ManifestFiles;
+import io.qonnect.kb.application.reading.PaperFiles;
+import io.qonnect.kb.reader.InspectedDocument;
+import io.qonnect.kb.reader.OlderYaml;
+import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.record.Json;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.text.Normalizer;
+import java.text.Normalizer.Form;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Reads an application from files: a document, and the manifests that its components name under {@code manifestFiles},
+ * which are inlined. File names are relative to the document.
+ */
+public final class SpecFile {
+    /** Name of the application document in a folder. */
+    public static final String DOCUMENT = "application.yaml";
+
+    private SpecFile() {}
+
+    /**
+     * An application that is ready to be published.
+     *
+     * @param application the parsed application
+     * @param document the JSON document to publish
+     * @param remarks warnings about valid input that may not be intended
+     */
+    public record Published(Application application, JsonNode document, List<String> remarks) {
+        public Published {
+            remarks = List.copyOf(remarks);
+        }
+
+        /**
+         * Returns the application with {@code adopt} set: it takes over existing objects that QONNECT did not create.
+         */
+        public Published adopting() {
+            ObjectNode adopting = (document.has("spec")
+                            ? document
+                            : WishToApplication.document(application.key(), application.spec()))
+                    .deepCopy();
+            adopting.withObject("/spec").put("adopt", true);
+            Application read = ApplicationReader.read(Json.bytes(adopting)).orElseThrow();
+            return new Published(read, adopting, remarks);
+        }
+
+        /** Returns the value of the record. */
+        public byte[] bytes() {
+            return Json.bytes(document);
+        }
+    }
+
+    private static Problem missing(String file, String found, String fix) {
+        return new Problem("NO_FILE", "", 0, 0, found, "it must be a readable file", fix, file);
+    }
+
+    /** Reads a file, or the {@value #DOCUMENT} of a folder. */
+    public static ReadResult<Published> read(Path given) {
+        Path file = Files.isDirectory(given) ? given.resolve(DOCUMENT) : given;
+        Path parent = file.toAbsolutePath().getParent();
+        try (InputStream in = Files.newInputStream(file)) {
+            return read(in, parent == null ? file.toAbsolutePath() : parent, file.toString());
+        } catch (IOException e) {
+            return ReadResult.refused(List.of(unreadable(file, e)));
+        }
+    }
+
+    /** Says why a file cannot be read, and what to do. */
+    static Problem unreadable(Path file, IOException cause) {
+        String name = file.toString();
+        if (name.matches("(https?|oci):/.*")) {
+            String address = name.replaceFirst(":/+", "://");
+            String fetch = name.startsWith("oci") ? "helm pull " : "curl -fsSLO ";
+            return missing(address, "is on the web", "Fetch it first: " + fetch + address);
+        }
+        String found = cause instanceof NoSuchFileException ? "is not there" : "cannot be read";
+        return missing(name, found, "Check its name and rights");
+    }
+
+    /** Reads an application from a stream. File names in it are relative to the directory. */
+    public static ReadResult<Published> read(InputStream in, Path directory, String shown) throws IOException {
+        FileSizes sizes = new FileSizes();
+        byte[] bytes = sizes.read(in, shown);
+        if (Source.isKustomization(bytes)) {
+            return ReadResult.refused(List.of(ProblemReport.ofKustomization(shown)));
+        }
+        Collection<String> remarks = new LinkedHashSet<>(OlderYaml.remarks(bytes, shown));
+        Function<String, Optional<byte[]>> files = name -> {
+            Optional<byte[]> content = content(directory, name, sizes);
+            content.ifPresent(c -> remarks.addAll(OlderYaml.remarks(c, name)));
+            return content;
+        };
+        InspectedDocument written = PaperFiles.inline(withoutStatus(StrictReader.inspect(bytes)), files);
+        return judge(ManifestFiles.inline(written, files), p -> p.file() == null ? p.in(shown) : p, sizes, remarks);
+    }
+
+    /**
+     * Parses an application after the content of its files was inlined.
+     *
+     * @param shown adapts the location of a problem for the user
+     */
+    static ReadResult<Published> judge(
+            InspectedDocument inlined, UnaryOperator<Problem> shown, FileSizes sizes, Collection<String> remarks) {
+        ReadResult<Application> application = ApplicationReader.read(inlined);
+        return application.isOk()
+                ? application.then(a -> ReadResult.ok(
+                        new Published(a, inlined.document().orElseThrow().value(), List.copyOf(remarks))))
+                : refused(application.problems(), shown, sizes);
+    }
+
+    static ReadResult<Published> refused(List<Problem> problems, UnaryOperator<Problem> shown, FileSizes sizes) {
+        return ReadResult.refused(
+                problems.stream().map(shown).map(sizes::corrected).toList());
+    }
+
+    /** Removes the {@code status} that {@code get app -o yaml} adds to the wish. */
+    private static InspectedDocument withoutStatus(InspectedDocument written) {
+        return written.document()
+                .filter(document -> document.value().has("status"))
+                .map(document -> new InspectedDocument(document.without("status"), written.problems()))
+                .orElse(written);
+    }
+
+    /**
+     * Returns the content of a file. Tries both Unicode normal forms of the name: macOS may store {@code ü} as two
+     * characters, while keyboards produce one.
+     */
+    private static Optional<byte[]> content(Path directory, String name, FileSizes sizes) {
+        return Stream.of(name, Normalizer.normalize(name, Form.NFD), Normalizer.normalize(name, Form.NFC))
+                .distinct()
+                .flatMap(written -> contentOf(directory, written, name, sizes).stream())
+                .findFirst();
+    }
+
+    private static Optional<byte[]> contentOf(Path directory, String written, String name, FileSizes sizes) {
+        try {
+            Path file = directory.resolve(written).normalize();
+            if (!file.startsWith(directory.normalize())) {
+                return Optional.empty();
+            }
+            try (InputStream in = Files.newInputStream(file)) {
+                return Optional.of(sizes.read(in, name));
+            }
+        } catch (IOException | InvalidPathException e) {
+            return Optional.empty(); // reported by the caller, which knows where the name occurs
+        }
+    }
+}

@@ -1,0 +1,133 @@
+package io.qonnect.client.publish;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ClusterAffinity;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Constraint;
+import io.qonnect.kb.application.Edge;
+import io.qonnect.kb.application.EntryField;
+import io.qonnect.kb.application.EntrySplit;
+import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.application.QosSpec;
+import io.qonnect.kb.application.reading.ApplicationReader;
+import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.record.Json;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Converts an accepted wish to an Application document. Reading the document gives the same wish, with bit-identical
+ * weights.
+ */
+public final class WishToApplication {
+    private WishToApplication() {}
+
+    /** Returns the application with its own weights. */
+    public static ObjectNode document(AppKey key, ApplicationSpec spec) {
+        return document(key, spec, spec.qos().weights());
+    }
+
+    /** Returns the application with other weights. */
+    public static ObjectNode document(AppKey key, ApplicationSpec spec, Map<Objective, Double> weights) {
+        ObjectNode document = head(key);
+        ObjectNode body = document.putObject("spec");
+        ArrayNode components = body.putArray("components");
+        spec.components().stream().filter(c -> !EntrySplit.isSplitOff(c)).forEach(c -> {
+            ObjectNode at = components.addObject();
+            component(at, c);
+            EntryField.write(at, spec, c);
+        });
+        qos(body.putObject("qos"), spec.qos(), weights);
+        ObjectNode failover =
+                body.putObject("failover").put("fencing", spec.fencing().name());
+        failover.putObject("cluster").put("tolerationSeconds", spec.tolerationSeconds());
+        body.putObject("rescheduling")
+                .put("minImprovementPercent", spec.minImprovementPercent())
+                .put("cooldown", spec.cooldownSeconds() + "s");
+        return document;
+    }
+
+    /** Returns a document with only the API version, kind and metadata. */
+    public static ObjectNode head(AppKey key) {
+        ObjectNode document = Json.mapper().createObjectNode();
+        document.put("apiVersion", ApplicationReader.API_VERSION).put("kind", ApplicationReader.KIND);
+        ObjectNode metadata = document.putObject("metadata").put("name", key.name());
+        if (!key.namespace().equals(key.name())) {
+            metadata.put("namespace", key.namespace());
+        }
+        return document;
+    }
+
+    /** Writes a component. Replicas and requests are not written, since they are part of the workloads. */
+    private static void component(ObjectNode at, ComponentSpec component) {
+        at.put("name", component.name());
+        if (!component.tiers().isEmpty()) {
+            texts(at, "tier", component.tiers().stream().map(Tier::name).toList());
+        }
+        if (!component.connectivity().isEmpty() || !component.foreignServices().isEmpty()) {
+            ArrayNode edges = at.putArray("connectivity");
+            component.connectivity().forEach(e -> edge(edges.addObject(), e));
+            component
+                    .foreignServices()
+                    .forEach(service -> edges.addObject()
+                            .put("application", service.application().toString())
+                            .put("service", service.service()));
+        }
+        if (!component.affinity().equals(ClusterAffinity.ANY)) {
+            affinity(at.putObject("placement").putObject("clusterAffinity"), component.affinity());
+        }
+        if (component.startDeadlineSeconds() != null) {
+            at.put("startDeadline", component.startDeadlineSeconds() + "s");
+        }
+        if (component.adopt()) {
+            at.put("adopt", true);
+        }
+        ArrayNode manifests = at.putArray("manifests");
+        component.manifests().forEach(manifests::add);
+    }
+
+    private static void edge(ObjectNode at, Edge edge) {
+        at.put("target", edge.target()).put("service", edge.service()).put("port", edge.port());
+        Edge.Limit limit = edge.maxLatency();
+        if (limit != null) {
+            at.put("maxLatency", limit.text()).put("enforcement", limit.preferred() ? "Preferred" : "Required");
+        }
+    }
+
+    private static void affinity(ObjectNode at, ClusterAffinity affinity) {
+        texts(at, "clusterNames", affinity.clusterNames());
+        if (!affinity.matchLabels().isEmpty()) {
+            ObjectNode labels = at.putObject("labelSelector").putObject("matchLabels");
+            affinity.matchLabels().forEach(labels::put);
+        }
+        texts(at, "exclude", affinity.exclude());
+    }
+
+    private static void texts(ObjectNode at, String field, List<String> texts) {
+        if (!texts.isEmpty()) {
+            ArrayNode list = at.putArray(field);
+            texts.forEach(list::add);
+        }
+    }
+
+    private static void qos(ObjectNode at, QosSpec qos, Map<Objective, Double> weights) {
+        ObjectNode all = at.putObject("weights");
+        weights.forEach((objective, weight) -> all.put(objective.name(), weight));
+        at.put("algorithm", qos.algorithm().name());
+        if (!qos.constraints().isEmpty()) {
+            ArrayNode constraints = at.putArray("constraints");
+            qos.constraints().forEach(c -> constraint(constraints.addObject(), c));
+        }
+        at.put("whenUnknown", qos.whenUnknown().name());
+    }
+
+    private static void constraint(ObjectNode at, Constraint constraint) {
+        at.put("metric", constraint.metric())
+                .put("op", constraint.op().name())
+                .put("value", constraint.text())
+                .put("enforcement", constraint.preferred() ? "Preferred" : "Required");
+    }
+}

@@ -1,0 +1,5 @@
+/** Converts files to the record that is published, and an accepted wish back to a document. */
+@NullMarked
+package io.qonnect.client.publish;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,137 @@
+package io.qonnect.client.publish.rendering;
+
+import io.qonnect.client.view.View;
+import io.qonnect.kb.application.reading.AllowedKind;
+import io.qonnect.kb.cluster.ServedApi;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The cluster that a chart is rendered for. A chart is rendered once and may move to any member, so the target has the
+ * oldest version among the members, and the kinds that all of them serve.
+ *
+ * @param common what the chart is rendered with
+ * @param widest the newest version, and the kinds that any member serves; used only to warn of a difference
+ * @param remarks what the user should know of how the target was found
+ */
+public record ChartTarget(Capabilities common, Capabilities widest, List<String> remarks) {
+    private static final Pattern VERSION =
+            Pattern.compile("v?(\\d{1,4})\\.(\\d{1,4})(?:\\.(\\d{1,4}))?(?:[-+][-+.0-9A-Za-z]{1,60})?");
+
+    /** The form of an entry. Reports come from other machines, and Helm splits its flag at commas and quotes. */
+    private static final Pattern ENTRY = Pattern.compile("[-./0-9A-Za-z]{1,400}");
+
+    /**
+     * Returns the target for the members that an application may run in.
+     *
+     * @param view has the members and their reports; empty = they are not known
+     * @param tiers the tiers of the application; empty = all
+     * @param clusters the clusters that it is bound to; empty = all
+     */
+    public static ChartTarget of(View view, List<String> tiers, List<String> clusters) {
+        List<ServedApi> served = new ArrayList<>();
+        List<String> silent = new ArrayList<>();
+        view.clusters().values().stream()
+                .filter(member -> !member.forgotten())
+                .filter(member ->
+                        tiers.isEmpty() || tiers.contains(member.tier().name()))
+                .filter(member -> clusters.isEmpty() || clusters.contains(member.name()))
+                .forEach(member ->
+                        view.servedApi(member.name()).ifPresentOrElse(served::add, () -> silent.add(member.name())));
+        List<String> remarks = silent.isEmpty()
+                ? List.of()
+                : List.of("The chart is rendered without regard to " + String.join(", ", silent)
+                        + ", where no agent has reported the kinds that it serves. Start or upgrade the agents there.");
+        return of(served, remarks);
+    }
+
+    /**
+     * Returns the target when the members are not asked: the kinds of Kubernetes that QONNECT accepts.
+     *
+     * @param remarks why they are not asked, if the user should know
+     */
+    public static ChartTarget withoutMembers(List<String> remarks) {
+        return of(List.<ServedApi>of(), remarks);
+    }
+
+    private static ChartTarget of(List<ServedApi> members, List<String> remarks) {
+        Set<String> any = new HashSet<>();
+        members.forEach(member -> any.addAll(entries(member)));
+        Set<String> all = new HashSet<>(any);
+        members.forEach(member -> all.retainAll(entries(member)));
+        if (members.isEmpty()) {
+            all.addAll(accepted());
+            any.addAll(all);
+        }
+        List<String> versions = members.stream()
+                .map(ServedApi::version)
+                .filter(ChartTarget::isVersion)
+                .sorted(Comparator.comparingLong(ChartTarget::rank).thenComparing(Comparator.naturalOrder()))
+                .toList();
+        return new ChartTarget(
+                new Capabilities(versions.isEmpty() ? null : versions.get(0), all),
+                new Capabilities(versions.isEmpty() ? null : versions.get(versions.size() - 1), any),
+                remarks);
+    }
+
+    /**
+     * Returns this target with what the user has given in place of what the members report.
+     *
+     * @param kubeVersion null = not given
+     * @param apiVersions empty = not given; the kinds that QONNECT accepts are added
+     */
+    public ChartTarget overriddenBy(@Nullable String kubeVersion, List<String> apiVersions) {
+        Set<String> given = new HashSet<>(accepted());
+        for (String entry : apiVersions) {
+            given.add(entry);
+            given.add(entry.replaceFirst("/[A-Z][^/]*$", "")); // a cluster that serves a kind serves its API version
+        }
+        UnaryOperator<Capabilities> override = reported -> new Capabilities(
+                kubeVersion == null ? reported.kubeVersion() : kubeVersion,
+                apiVersions.isEmpty() ? reported.apiVersions() : given);
+        return new ChartTarget(override.apply(common), override.apply(widest), remarks);
+    }
+
+    /** Whether a text is a version of Kubernetes, such as {@code 1.33} or {@code v1.33.4+k3s1}. */
+    public static boolean isVersion(String text) {
+        return VERSION.matcher(text).matches();
+    }
+
+    /** Whether a text may be an API version, with or without a kind. */
+    public static boolean isEntry(String text) {
+        return ENTRY.matcher(text).matches();
+    }
+
+    private static long rank(String version) {
+        Matcher parts = VERSION.matcher(version);
+        long rank = 0;
+        for (int part = 1; parts.matches() && part <= 3; part++) {
+            rank = rank * 10_000 + (parts.group(part) == null ? 0 : Integer.parseInt(parts.group(part)));
+        }
+        return rank;
+    }
+
+    private static Set<String> entries(ServedApi served) {
+        Set<String> entries = new HashSet<>(served.kinds().keySet());
+        served.kinds().forEach((apiVersion, kinds) -> kinds.forEach(kind -> entries.add(apiVersion + "/" + kind)));
+        entries.removeIf(entry -> !isEntry(entry));
+        return entries;
+    }
+
+    /** Returns the accepted kinds that every cluster serves. Those of operators, such as Camel K, may be missing. */
+    private static Set<String> accepted() {
+        return AllowedKind.all().stream()
+                .filter(kind -> !kind.group().contains(".") || kind.group().endsWith(".k8s.io"))
+                .flatMap(kind -> Stream.of(kind.apiVersion(), kind.apiVersion() + "/" + kind.kind()))
+                .collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,80 @@
+package io.qonnect.client.publish.rendering;
+
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.text.Texts;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * A program that the user must have installed and on the path. It is started without a shell, so arguments need no
+ * quoting.
+ *
+ * @param name name of the executable
+ * @param guide address of the installation guide
+ */
+record InstalledProgram(String name, String guide) {
+    /**
+     * The output of a run.
+     *
+     * @param output the text on standard output
+     * @param remarks the lines on standard error
+     */
+    record Printed(String output, List<String> remarks) {}
+
+    /**
+     * Runs the program and waits until it ends.
+     *
+     * @param input the program's input, as messages name it
+     */
+    Printed run(String input, List<String> arguments) {
+        List<String> command = new ArrayList<>(List.of(name));
+        command.addAll(arguments);
+        Process process;
+        try {
+            process = new ProcessBuilder(command).start();
+        } catch (IOException e) {
+            String reason = String.valueOf(e.getMessage()).replaceFirst(".*error=\\d+, ", "");
+            throw RequestFailed.notAccepted(
+                    name + " renders " + input + ", and cannot be started: " + reason + ". Install it: " + guide);
+        }
+        try {
+            process.getOutputStream().close();
+            CompletableFuture<String> said = CompletableFuture.supplyAsync(() -> text(process.getErrorStream()));
+            String output = text(process.getInputStream());
+            List<String> remarks = said.join()
+                    .lines()
+                    .filter(line -> !line.isBlank())
+                    .map(Texts::plain)
+                    .toList();
+            if (process.waitFor() != 0) {
+                List<String> sentences = new ArrayList<>(List.of(name + " cannot render " + input + ":"));
+                sentences.addAll(remarks);
+                throw RequestFailed.refused(sentences);
+            }
+            return new Printed(output, remarks);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw RequestFailed.notAccepted("Stopped while " + name + " rendered " + input + ".");
+        } finally {
+            process.destroy();
+        }
+    }
+
+    private static String text(InputStream in) {
+        try (in) {
+            ByteArrayOutputStream all = new ByteArrayOutputStream();
+            in.transferTo(all);
+            return all.toString(StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

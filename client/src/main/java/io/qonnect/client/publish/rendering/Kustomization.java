@@ -1,0 +1,24 @@
+package io.qonnect.client.publish.rendering;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/** Renders a Kustomization with {@code kubectl kustomize}. */
+public final class Kustomization {
+    private static final InstalledProgram KUBECTL =
+            new InstalledProgram("kubectl", "https://kubernetes.io/docs/tasks/tools/");
+
+    private Kustomization() {}
+
+    public static Rendering render(Path folder) {
+        return render(KUBECTL, folder);
+    }
+
+    static Rendering render(InstalledProgram kubectl, Path folder) {
+        InstalledProgram.Printed printed = kubectl.run(
+                "the Kustomization " + folder,
+                List.of("kustomize", "--", folder.toAbsolutePath().toString()));
+        return new Rendering(Map.of(folder + ", rendered", printed.output()), printed.remarks());
+    }
+}

@@ -1,0 +1,148 @@
+package io.qonnect.client.rights;
+
+import io.qonnect.kb.topic.Topics;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The least privileges of each role at a Kafka with an authorizer. */
+public final class KafkaRights {
+    /** The roles. */
+    public enum Role {
+        lead,
+        streams,
+        /** Leads and Streams as one user, as the chart runs them. */
+        control,
+        /** The agent of a member cluster. */
+        agent,
+        /** A user of the whole command line. */
+        operator,
+        /** A user who only publishes applications and follows their state. */
+        publisher,
+        /** A user who publishes applications and reads nothing, so that the Secrets of others stay hidden. */
+        submitter
+    }
+
+    /**
+     * The operations that are allowed on a resource.
+     *
+     * @param why the reason, printed as a comment
+     * @param resource {@code topic}, {@code group} or {@code cluster}
+     * @param name name of the resource; empty for the cluster
+     * @param prefix whether the name is a prefix
+     * @param operations operations as {@code kafka-acls.sh} spells them
+     */
+    public record Right(String why, String resource, String name, boolean prefix, List<String> operations) {
+        public Right {
+            operations = List.copyOf(operations);
+        }
+
+        String command(String principal) {
+            return "# " + why + "\nkafka-acls.sh $KAFKA --add --allow-principal '"
+                    + principal.replace("'", "'\\''") + "'"
+                    + operations.stream().map(o -> " --operation " + o).collect(Collectors.joining()) + " --" + resource
+                    + (name.isEmpty() ? "" : " " + name) + (prefix ? " --resource-pattern-type prefixed" : "") + "\n";
+        }
+    }
+
+    /** Prefix of all topics of QONNECT. */
+    private static final String ALL = "qonnect.";
+
+    private static final String COMMANDS = "qonnect.commands.";
+    private static final String REPORTS = "qonnect.reports.";
+
+    private static final String[] READ_AND_MAKE = {"Read", "Create", "DescribeConfigs"};
+
+    private static final Right BROKERS =
+            new Right("Whether the brokers are set as they must be.", "cluster", "", false, List.of("DescribeConfigs"));
+
+    private KafkaRights() {}
+
+    /**
+     * Returns the rights of a role.
+     *
+     * @param cluster the agent's cluster; ignored for other roles
+     */
+    public static List<Right> of(Role role, String cluster) {
+        return switch (role) {
+            case lead -> lead();
+            case streams -> streams();
+            case control ->
+                Stream.concat(lead().stream(), streams().stream()).distinct().toList();
+            case agent ->
+                List.of(
+                        topic("What its cluster must run.", Topics.commands(cluster), "Read"),
+                        topic("What it says of its cluster.", Topics.reports(cluster), "Write"));
+            case operator ->
+                List.of(
+                        topics("Everything is shown, and checked by doctor.", ALL, "Read", "DescribeConfigs"),
+                        BROKERS,
+                        group("Whether Streams works off what comes.", Topics.ASSESS_GROUP, "Describe"),
+                        group("Whether Streams works off what comes.", Topics.SCORE_GROUP, "Describe"),
+                        topics("`join` makes the topics of a cluster, and on a new Kafka all others.", ALL, "Create"),
+                        topic("Wishes.", Topics.SPECS, "Write"),
+                        topic("Members, and what is declared of them.", Topics.CLUSTERS, "Write"),
+                        topic("Orders to the lead.", Topics.ORDERS, "Write"));
+            case publisher ->
+                List.of(
+                        topics("What becomes of an application.", ALL, "Read"),
+                        topic("Wishes.", Topics.SPECS, "Write"));
+            case submitter -> List.of(topic("Wishes.", Topics.SPECS, "Write"));
+        };
+    }
+
+    private static List<Right> lead() {
+        return List.of(
+                topics(
+                        "Everything is read; topics that are missing are made, and the others checked.",
+                        ALL,
+                        READ_AND_MAKE),
+                BROKERS,
+                topic("The log, which it alone writes and trims.", Topics.DECISIONS, "Write", "Delete"),
+                topics("What clusters must run.", COMMANDS, "Write"),
+                topic("Where everything is.", Topics.PLACEMENTS, "Write"),
+                topic("That more candidates are wanted.", Topics.RESCORE, "Write"),
+                topic("What people read.", Topics.EVENTS, "Write"),
+                group("The lag of Streams, for metrics.", Topics.ASSESS_GROUP, "Describe"),
+                group("The lag of Streams, for metrics.", Topics.SCORE_GROUP, "Describe"));
+    }
+
+    private static List<Right> streams() {
+        List<Right> rights = new ArrayList<>();
+        rights.add(topics("Its inputs; topics that are missing are made, and the others checked.", ALL, READ_AND_MAKE));
+        rights.add(BROKERS);
+        for (String topic : List.of(
+                Topics.APPLICATIONS,
+                Topics.CLUSTER_PROFILES,
+                Topics.SCORE_SHEETS,
+                Topics.EVENTS,
+                Topics.deadLetters(Topics.SPECS),
+                Topics.deadLetters(Topics.CLUSTERS))) {
+            rights.add(topic("What it finds.", topic, "Write"));
+        }
+        rights.add(topics("Dead letters of reports, whose topics begin like those of reports.", REPORTS, "Write"));
+        for (String application : List.of(Topics.ASSESS_GROUP, Topics.SCORE_GROUP)) {
+            rights.add(topics("What it remembers.", application + "-", "All"));
+            rights.add(group("Its instances share the work.", application, "Read"));
+        }
+        return rights;
+    }
+
+    private static Right topic(String why, String name, String... operations) {
+        return new Right(why, "topic", name, false, List.of(operations));
+    }
+
+    private static Right group(String why, String name, String... operations) {
+        return new Right(why, "group", name, false, List.of(operations));
+    }
+
+    private static Right topics(String why, String prefix, String... operations) {
+        return new Right(why, "topic", prefix, true, List.of(operations));
+    }
+
+    /** Returns commands for {@code kafka-acls.sh} that grant a role its rights. */
+    public static String script(Role role, String cluster, String principal) {
+        return of(role, cluster).stream().map(right -> right.command(principal)).collect(Collectors.joining());
+    }
+}

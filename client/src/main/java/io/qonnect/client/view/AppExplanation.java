@@ -1,0 +1,113 @@
+package io.qonnect.client.view;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.Conversion;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.decision.Choice;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Kept;
+import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.qos.explain.Explanation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Explains where the components of an application run: the sentences of the decision, and the terms of the newest score
+ * sheet.
+ *
+ * @param application {@code ns/name}
+ * @param generation the generation that the sheet scores; -1 = there is no sheet yet
+ * @param components the explanation of each component
+ * @param converted how the wish was converted from another format; null = it was not converted
+ */
+public record AppExplanation(
+        AppKey application,
+        long generation,
+        List<ComponentExplanation> components,
+        @Nullable Conversion converted) {
+    public AppExplanation {
+        components = List.copyOf(components);
+    }
+
+    /**
+     * Explains where one component runs.
+     *
+     * @param component name of the component
+     * @param cluster the cluster of the last placement; empty = none
+     * @param why the reasons, the most important first
+     * @param scores all terms of the sheet; null = the sheet has none
+     * @param now present problems, from the reports of the clusters; empty = none are known
+     */
+    public record ComponentExplanation(
+            String component,
+            String cluster,
+            List<String> why,
+            @Nullable ComponentScores scores,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> now) {}
+
+    /** Explains all components, or only the one with the given name. */
+    public static AppExplanation of(View view, AppKey application, Optional<String> only) {
+        Optional<Decision> decision = view.fold().decision(application);
+        Optional<ScoreSheet> sheet = view.sheet(application);
+        List<ComponentExplanation> all = ComponentStatus.of(view, application).stream()
+                .filter(c -> only.isEmpty() || only.get().equals(c.component()))
+                .map(c -> of(c.component(), decision, sheet, now(c)))
+                .toList();
+        Conversion converted = Optional.ofNullable(view.wishes().get(application))
+                .flatMap(Wish::wanted)
+                .map(ApplicationSpec::converted)
+                .orElse(null);
+        return new AppExplanation(application, sheet.map(ScoreSheet::generation).orElse(-1L), all, converted);
+    }
+
+    /** Explains a decision that may be hypothetical, with the sheet that it is based on. */
+    static AppExplanation of(Decision decision, ScoreSheet sheet) {
+        List<ComponentExplanation> all = sheet.components().stream()
+                .map(scores -> of(scores.component(), Optional.of(decision), Optional.of(sheet), List.of()))
+                .toList();
+        return new AppExplanation(sheet.application(), sheet.generation(), all, null);
+    }
+
+    private static List<String> now(ComponentStatus component) {
+        return component.copies().stream()
+                .filter(c -> !c.trouble().isEmpty())
+                .map(c -> component.component() + " in " + c.cluster() + " now: " + c.trouble())
+                .toList();
+    }
+
+    private static ComponentExplanation of(
+            String name, Optional<Decision> decision, Optional<ScoreSheet> sheet, List<String> now) {
+        Optional<ComponentScores> scores = sheet.flatMap(s -> s.component(name));
+        Optional<Choice> choice = decision.stream()
+                .flatMap(d -> d.choices().stream())
+                .filter(c -> c.component().equals(name))
+                .findFirst();
+        Optional<Pending> pending = decision.stream()
+                .flatMap(d -> d.pending().stream())
+                .filter(p -> p.component().equals(name))
+                .findFirst();
+        List<String> why = new ArrayList<>(choice.map(Choice::why).orElse(List.of()));
+        if (why.isEmpty() && choice.isPresent()) {
+            scores.ifPresent(s -> why.addAll(Explanation.of(s, choice.get().cluster())));
+        }
+        // replaces the counts of the sheet, since the lead knows more, such as which clusters are full now
+        pending.ifPresent(p -> why.add(p.message()));
+        decision.stream()
+                .flatMap(d -> d.kept().stream())
+                .filter(k -> k.component().equals(name))
+                .forEach(k -> why.add(left(k)));
+        return new ComponentExplanation(name, choice.map(Choice::cluster).orElse(""), why, scores.orElse(null), now);
+    }
+
+    /** Describes data that a component left behind. */
+    public static String left(Kept kept) {
+        return kept.component() + " left data in " + kept.cluster() + ", in its claims " + kept.claims()
+                + ": they stay until it is deleted.";
+    }
+}

@@ -1,0 +1,29 @@
+package io.qonnect.client.view;
+
+/** The state of an application or a component. */
+public enum AppState {
+    /** Every component serves the newest wish, and no change is in progress. */
+    Serving,
+    /** The wish is accepted, and the lead has not decided on it yet. */
+    Accepted,
+    /** The first copy of a component is being started. */
+    Placing,
+    /** A component changes its cluster or its spec. It keeps serving meanwhile, unless it is exclusive. */
+    Moving,
+    /** A component serves, but its move or roll-out makes no progress, or some of its pods fail; a reason is shown. */
+    Stalled,
+    /** The cluster of a component is lost, and a replacement is being started. */
+    FailingOver,
+    /** No cluster can take a component now. */
+    Pending,
+    /** A component is placed but cannot serve: its agent reports a failure. */
+    NotAvailable,
+    /** The components serve, but calls that the application is known to make do not arrive. */
+    Disconnected,
+    /** Old copies remain to be removed. */
+    Retiring,
+    /** The application is deleted, and copies of it remain. */
+    Deleting,
+    /** The application is deleted, and no copy remains. */
+    Deleted
+}

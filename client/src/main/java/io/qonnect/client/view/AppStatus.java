@@ -1,0 +1,118 @@
+package io.qonnect.client.view;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.name.AppKey;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The status of an application.
+ *
+ * @param application {@code ns/name}
+ * @param generation generation of the newest accepted wish
+ * @param state the summary
+ * @param components number of components in the wish
+ * @param serving number of components that serve or have finished their work; those that are NotAvailable do not count
+ * @param clusters the cluster that is to serve each component
+ * @param weights weights of the objectives
+ * @param algorithm the ranking method; null when deleted
+ * @param decidedAt time of the last decision, by the lead's clock; null = never
+ * @param stamp stamp of the last decision; null = none
+ * @param troubles present problems of its components and calls; empty = none are known
+ */
+public record AppStatus(
+        AppKey application,
+        long generation,
+        AppState state,
+        int components,
+        int serving,
+        Map<String, String> clusters,
+        Map<Objective, Double> weights,
+        @Nullable String algorithm,
+        @Nullable Instant decidedAt,
+        @Nullable String stamp,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> troubles) {
+    /** States by urgency. The state of an application is the most urgent one of its components. */
+    private static final List<AppState> URGENCY = List.of(
+            AppState.FailingOver,
+            AppState.Pending,
+            AppState.NotAvailable,
+            AppState.Stalled,
+            AppState.Accepted,
+            AppState.Placing,
+            AppState.Moving,
+            AppState.Deleting,
+            AppState.Retiring,
+            AppState.Serving);
+
+    /** Returns every application that is wanted or still has a copy. */
+    public static List<AppStatus> all(View view) {
+        Set<AppKey> keys = new TreeSet<>(view.fold().decisions().keySet());
+        view.wishes().values().stream().filter(w -> !w.deleted()).forEach(w -> keys.add(w.application()));
+        return keys.stream().map(key -> of(view, key)).toList();
+    }
+
+    /** Returns the status of one application; Deleted if it is unknown. */
+    public static AppStatus of(View view, AppKey application) {
+        List<ComponentStatus> components = ComponentStatus.of(view, application);
+        Optional<Wish> wish = Optional.ofNullable(view.wishes().get(application));
+        Optional<ApplicationSpec> spec = wish.flatMap(Wish::wanted);
+        var decision = view.fold().decision(application);
+        Map<String, String> clusters = components.stream()
+                .filter(c -> c.cluster() != null)
+                .collect(Collectors.toMap(
+                        ComponentStatus::component, c -> String.valueOf(c.cluster()), (a, b) -> a, LinkedHashMap::new));
+        AppState state = state(components, spec.isPresent());
+        boolean serves = state == AppState.Serving || state == AppState.Retiring;
+        List<String> failures = serves ? Calls.failures(view, application) : List.of();
+        return new AppStatus(
+                application,
+                wish.map(Wish::generation).orElse(-1L),
+                failures.isEmpty() ? state : AppState.Disconnected,
+                spec.map(s -> s.components().size()).orElse(0),
+                (int) components.stream().filter(ComponentStatus::serves).count(),
+                clusters,
+                spec.map(s -> s.qos().weights()).orElse(Map.of()),
+                spec.map(s -> s.qos().algorithm().name()).orElse(null),
+                decision.map(d -> d.at()).orElse(null),
+                decision.map(d -> d.stamp().text()).orElse(null),
+                Stream.concat(
+                                components.stream()
+                                        .flatMap(c -> c.troubles().stream().map(t -> c.component() + " " + t)),
+                                failures.stream())
+                        .toList());
+    }
+
+    private static AppState state(List<ComponentStatus> components, boolean wanted) {
+        List<AppState> states = components.stream().map(ComponentStatus::state).toList();
+        if (!wanted) {
+            return components.isEmpty() ? AppState.Deleted : AppState.Deleting;
+        }
+        return URGENCY.stream().filter(states::contains).findFirst().orElse(AppState.Accepted);
+    }
+
+    /** Returns the weights as text, such as {@code energy 1} or {@code cost 0.5 energy 0.5}. */
+    public String wish() {
+        List<String> parts = new ArrayList<>();
+        weights.forEach((objective, weight) -> {
+            if (weight > 0) {
+                String text = String.format(Locale.ROOT, "%.2f", weight).replaceFirst("\\.?0+$", "");
+                parts.add(objective.name() + " " + text);
+            }
+        });
+        return parts.isEmpty() ? "-" : String.join(" ", parts);
+    }
+}

@@ -1,0 +1,63 @@
+package io.qonnect.client.view;
+
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.event.Event;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Conditions that keep the lead from placing components: mass-failure stops, and the reasons for Pending. */
+public final class Blockers {
+    private Blockers() {}
+
+    /**
+     * Returns the message of the active mass-failure stop; empty when there is none. Each new lead reports an active
+     * stop again.
+     */
+    public static Optional<String> massFailure(View view) {
+        List<Event> events = view.events().stream()
+                .filter(e -> e.reason().startsWith("MassFailure") || e.reason().equals("LeaderChanged"))
+                .toList();
+        return events.isEmpty() || !events.get(events.size() - 1).reason().equals("MassFailure")
+                ? Optional.empty()
+                : Optional.of(events.get(events.size() - 1).message());
+    }
+
+    /** Whether a component failed repeatedly and is not tried again automatically. */
+    public static boolean isLeftAlone(Pending pending) {
+        return pending.has(Pending.REPEATEDLY_FAILED);
+    }
+
+    /** Whether a component waits until its old copy has certainly stopped. */
+    public static boolean isAwaited(Pending pending) {
+        return pending.has(Pending.FENCE_AWAITED);
+    }
+
+    /**
+     * Whether a component is kept in its cluster because of its data or results, although it should move or cannot run.
+     */
+    public static boolean isKept(Pending pending) {
+        return pending.has(Pending.DATA_KEPT);
+    }
+
+    /**
+     * Returns the failures of components: those that are not tried again automatically, and those in single clusters.
+     */
+    public static List<String> failed(Decision decision) {
+        List<String> said = new ArrayList<>();
+        Set<String> leftAlone = new TreeSet<>();
+        decision.pending().stream().filter(Blockers::isLeftAlone).forEach(p -> {
+            said.add(p.message());
+            leftAlone.add(p.component());
+        });
+        decision.failures().forEach((component, places) -> {
+            if (!leftAlone.contains(component)) {
+                places.forEach((cluster, reason) -> said.add(component + " in " + cluster + ": " + reason));
+            }
+        });
+        return said;
+    }
+}

@@ -1,0 +1,168 @@
+package io.qonnect.client.view;
+
+import io.qonnect.client.text.Texts;
+import io.qonnect.client.view.Calls.Call;
+import io.qonnect.client.view.NetworkPolicies.Direction;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.decision.Choice;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.Route;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.report.LinkReport;
+import io.qonnect.planner.connectivity.CallGraph;
+import io.qonnect.planner.connectivity.ConnectivityDrivers;
+import io.qonnect.planner.connectivity.WayCheck;
+import io.qonnect.planner.connectivity.driver.ClusterNetwork;
+import io.qonnect.planner.connectivity.driver.ProvidedService;
+import io.qonnect.planner.connectivity.driver.Way;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** An application with its newest wish and decision, which finds out whether calls to its Services arrive. */
+record CalledApplication(View view, AppKey key, Decision decision, ApplicationSpec spec, CallGraph graph) {
+
+    /** Returns an application; empty = it is deleted, or not decided yet. */
+    static Optional<CalledApplication> of(View view, AppKey key) {
+        Optional<ApplicationSpec> spec =
+                Optional.ofNullable(view.wishes().get(key)).flatMap(Wish::wanted);
+        return view.fold()
+                .decision(key)
+                .flatMap(decision ->
+                        spec.map(wanted -> new CalledApplication(view, key, decision, wanted, new CallGraph(wanted))));
+    }
+
+    /** Returns the copies that serve or start. */
+    List<Copy> working() {
+        return decision.copies().stream()
+                .filter(copy -> copy.state() == CopyState.Serving || copy.state() == CopyState.Preparing)
+                .toList();
+    }
+
+    boolean hasDriver(String cluster) {
+        return network(cluster).driver() != Driver.VALUES;
+    }
+
+    /** Whether a component only passes calls on to the pods of others, which nothing but a link can do. */
+    boolean leads(ComponentSpec component, ProvidedService service) {
+        return component.entry() != null || graph.lists(component.name(), service);
+    }
+
+    /** Returns the calls that a copy of this or another application makes to the pods of one component. */
+    Call call(CalledApplication calling, Copy caller, ProvidedService service, ComponentSpec provider) {
+        String from = caller.cluster();
+        String chosen = decision.choices().stream()
+                .filter(choice -> choice.component().equals(provider.name()))
+                .map(Choice::cluster)
+                .findFirst()
+                .orElse(null);
+        WayCheck ways = ways(from, provider);
+        Route route = ways.routes(from, service.name()).stream()
+                .filter(one -> one.component().equals(provider.name()))
+                .findFirst()
+                .orElse(null);
+        boolean foreign = !calling.key.equals(key);
+        String name = service.name() + (foreign ? "." + key.namespace() : "");
+        String to = route == null ? chosen : route.cluster();
+        String way = route != null ? route.way() : from.equals(chosen) ? Route.LOCAL : null;
+        if (chosen == null || chosen.equals(from)) {
+            return new Call(caller.component(), from, name, to, way, null, false);
+        }
+        ComponentSpec own = calling.spec.component(caller.component()).orElseThrow();
+        // without any driver, the clusters may be connected in a way that QONNECT does not know
+        boolean made = caller.state() == CopyState.Serving
+                && (foreign || graph.isKnownToCall(own.name(), service))
+                && (hasDriver(from) || hasDriver(chosen) || (!foreign && leads(own, service)));
+        Optional<String> noWay = ways.whyNoWay(service, from, chosen);
+        Optional<String> dropped = dropped(provider, chosen, calling, own, from, service);
+        String obstacle = noWay.map(why -> "have no way to " + chosen + ": " + why)
+                .or(() -> dropped)
+                .or(() -> shadowed(service, from))
+                .orElseGet(() -> notCarried(ways, service, from, chosen, provider));
+        boolean arrives = route == null
+                ? decision.copy(provider.name(), from) != null
+                : !(dropped.isPresent() && route.cluster().equals(chosen))
+                        && ways.whyNotCarrying(service, from, route, 1).isEmpty();
+        return new Call(caller.component(), from, name, to, way, obstacle, made && obstacle != null && !arrives);
+    }
+
+    private Optional<String> dropped(
+            ComponentSpec provider,
+            String to,
+            CalledApplication calling,
+            ComponentSpec caller,
+            String from,
+            ProvidedService service) {
+        // implementations of cluster sets may apply the selectors of a policy across clusters
+        return ConnectivityDrivers.way(network(from), network(to), service)
+                .filter(way -> way != Way.CLUSTER_SET)
+                .flatMap(way -> isolating(provider, to, Direction.Ingress)
+                        .or(() -> calling.isolating(caller, from, Direction.Egress)))
+                .map(policy ->
+                        "are dropped by " + policy + ", which admits only pods of that cluster: add an ipBlock to it");
+    }
+
+    /** Says that a cluster set cannot add remote pods to local ones: the name leads to the one or to the other. */
+    private Optional<String> shadowed(ProvidedService service, String from) {
+        Set<String> providers = graph.providers(service);
+        boolean local = decision.choices().stream()
+                .anyMatch(choice -> providers.contains(choice.component())
+                        && choice.cluster().equals(from));
+        return local && network(from).driver() == Driver.MCS
+                ? Optional.of("reach only the pods in " + from + ": with the driver mcs, call " + service.name() + "."
+                        + service.namespace() + ".svc.clusterset.local to reach all")
+                : Optional.empty();
+    }
+
+    /** Says what is wrong with a declared way. Pods that are not ready show in the state of their component. */
+    private @Nullable String notCarried(
+            WayCheck ways, ProvidedService service, String from, String to, ComponentSpec provider) {
+        Optional<String> problem = ways.problem(from).or(() -> ways.problem(to));
+        if (problem.isPresent()) {
+            return "are not linked: " + Texts.plain(problem.get());
+        }
+        int serving = (int) decision.copiesOf(provider.name()).stream()
+                .filter(copy -> copy.state() == CopyState.Serving)
+                .count();
+        boolean judged = ways.findsEndpoints(from)
+                ? serving > 0
+                : !ways.endpoints(to, service.name()).pods().isEmpty();
+        return ways.whyNotCarrying(service, from, to, serving)
+                .filter(why -> judged)
+                .map(why -> "do not arrive in " + to + ": " + Texts.plain(why))
+                .orElse(null);
+    }
+
+    /** Returns the reports of a caller's cluster and of the clusters of a provider. */
+    private WayCheck ways(String from, ComponentSpec provider) {
+        Set<String> clusters = new TreeSet<>(Set.of(from));
+        decision.copiesOf(provider.name()).forEach(copy -> clusters.add(copy.cluster()));
+        Map<String, LinkReport> reports = new TreeMap<>();
+        for (String cluster : clusters) {
+            Optional.ofNullable(view.network().links(cluster).get(key))
+                    .ifPresent(report -> reports.put(cluster, report));
+        }
+        return new WayCheck(reports, this::network);
+    }
+
+    private Optional<String> isolating(ComponentSpec component, String cluster, Direction direction) {
+        List<ComponentSpec> neighbours = spec.components().stream()
+                .filter(one -> one.name().equals(component.name()) || decision.copy(one.name(), cluster) != null)
+                .toList();
+        return NetworkPolicies.isolating(component, neighbours, direction)
+                .map(name -> "NetworkPolicy " + Texts.plain(name) + " in " + cluster);
+    }
+
+    private ClusterNetwork network(String cluster) {
+        return ClusterNetwork.unknown(cluster).with(view.clusters().get(cluster));
+    }
+}

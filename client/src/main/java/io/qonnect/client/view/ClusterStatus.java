@@ -1,0 +1,135 @@
+package io.qonnect.client.view;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.qonnect.kb.cluster.Capacity;
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.Fact;
+import io.qonnect.kb.cluster.FactState;
+import io.qonnect.kb.cluster.Tier;
+import io.qonnect.qos.objective.Amounts;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The status of a cluster.
+ *
+ * @param cluster name of the cluster
+ * @param tier cloud, fog or edge
+ * @param state the summary
+ * @param reason why it is not Ready; null when it is
+ * @param region null = not known
+ * @param gatewayAddress null = none
+ * @param copies number of copies that it must run
+ * @param capacity capacity of its nodes
+ * @param facts values by metric
+ * @param labels labels for {@code clusterAffinity}
+ * @param lastReport time of the agent's last report; null = never
+ */
+public record ClusterStatus(
+        String cluster,
+        Tier tier,
+        State state,
+        @Nullable String reason,
+        @Nullable String region,
+        @Nullable String gatewayAddress,
+        int copies,
+        Capacity capacity,
+        Map<String, Fact> facts,
+        Map<String, String> labels,
+        @Nullable Instant lastReport) {
+    /** The state of a cluster. */
+    public enum State {
+        Ready,
+        Cordoned,
+        /** The cluster's copies are moved to other clusters. */
+        Draining,
+        NotReady,
+        /** The cluster is registered and has never reported. */
+        Silent,
+        /** The cluster reports and is not registered. */
+        Unregistered
+    }
+
+    /** Returns every cluster that is registered or reports. A removed cluster is listed until its agent stops. */
+    public static List<ClusterStatus> all(View view) {
+        Set<String> names = new TreeSet<>(view.clusters().keySet());
+        view.profiles().values().stream()
+                .filter(p -> p.registered() || p.ready())
+                .forEach(p -> names.add(p.cluster()));
+        return names.stream().map(name -> of(view, name)).toList();
+    }
+
+    private static ClusterStatus of(View view, String name) {
+        ClusterRegistration registration = view.clusters().get(name);
+        ClusterProfile profile = view.profiles().get(name);
+        Instant heard = view.lastReport(name).map(Instant::ofEpochMilli).orElse(null);
+        int copies = (int) view.fold().decisions().values().stream()
+                .flatMap(d -> d.copies().stream())
+                .filter(c -> c.cluster().equals(name) && c.state().runs())
+                .count();
+        if (profile == null) {
+            return new ClusterStatus(
+                    name,
+                    registration == null ? Tier.UNKNOWN : registration.tier(),
+                    State.Silent,
+                    "Its agent has reported nothing yet.",
+                    registration == null ? null : registration.region(),
+                    registration == null ? null : registration.gatewayAddress(),
+                    copies,
+                    Capacity.NONE,
+                    Map.of(),
+                    registration == null ? Map.of() : registration.labels(),
+                    heard);
+        }
+        return new ClusterStatus(
+                name,
+                profile.tier(),
+                state(profile, registration),
+                profile.notReadyReason(),
+                profile.region(),
+                profile.gatewayAddress(),
+                copies,
+                profile.capacity(),
+                profile.facts(),
+                profile.labels(),
+                heard);
+    }
+
+    private static State state(ClusterProfile profile, @Nullable ClusterRegistration registration) {
+        if (!profile.registered()) {
+            return State.Unregistered;
+        }
+        if (!profile.ready()) {
+            return profile.incarnation().isEmpty() ? State.Silent : State.NotReady;
+        }
+        if (registration != null && registration.draining()) {
+            return State.Draining;
+        }
+        return profile.cordoned() ? State.Cordoned : State.Ready;
+    }
+
+    public ClusterStatus withoutLastReport() {
+        return new ClusterStatus(
+                cluster, tier, state, reason, region, gatewayAddress, copies, capacity, facts, labels, null);
+    }
+
+    /** Formats a fact for tables, such as {@code 2.40 W}, {@code 2.40 W (stale)} or {@code unknown}. */
+    @JsonIgnore
+    public String fact(String metric) {
+        Fact fact = facts.get(metric);
+        Double value = fact == null ? null : fact.value();
+        if (fact == null || value == null || fact.state() == FactState.Unknown) {
+            return "unknown";
+        }
+        String text = Amounts.text(value, fact.unit());
+        return fact.state() == FactState.Stale
+                ? text + " (" + FactState.Stale.name().toLowerCase(Locale.ROOT) + ")"
+                : text;
+    }
+}

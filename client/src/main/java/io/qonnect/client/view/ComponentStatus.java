@@ -1,0 +1,294 @@
+package io.qonnect.client.view;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.qonnect.client.text.Texts;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyCondition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The status of a component.
+ *
+ * @param application {@code ns/name}
+ * @param component name of the component
+ * @param state the summary
+ * @param cluster the cluster where it serves; null = none
+ * @param generation generation of the newest wish
+ * @param copies its copies, ordered by cluster
+ * @param pending why no cluster can take it; null when one can
+ */
+public record ComponentStatus(
+        AppKey application,
+        String component,
+        AppState state,
+        @Nullable String cluster,
+        long generation,
+        List<CopyStatus> copies,
+        @Nullable String pending) {
+    public ComponentStatus {
+        copies = List.copyOf(copies);
+    }
+
+    /**
+     * The status of a copy.
+     *
+     * @param cluster the copy's cluster
+     * @param state the state that the lead decided
+     * @param seen the agent's condition for the copy at its stamp or a higher one; null = not reported yet
+     * @param ready ready and wanted pods, such as {@code 1/1}; {@code -} when nothing is reported
+     * @param generation generation of the wish that it runs
+     * @param stamp {@code epoch.seq}
+     * @param replicas wanted replicas
+     * @param reason reason of its state, and the agent's message
+     * @param code the agent's code for the problem, such as {@code Terminating}; null = no problem
+     * @param message the agent's message about the problem; null = no problem
+     * @param missing number of pods that are not ready and keep the copy from being Available; completed Jobs do not
+     *     count
+     */
+    public record CopyStatus(
+            String cluster,
+            CopyState state,
+            @Nullable CopyCondition seen,
+            String ready,
+            long generation,
+            String stamp,
+            int replicas,
+            String reason,
+            @Nullable String code,
+            @Nullable String message,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) int missing) {
+        /** Whether the agent reports that the copy cannot become available by itself. */
+        public boolean failed() {
+            return isFailed(seen);
+        }
+
+        /** Whether the copy has ready pods, as far as is known. */
+        boolean hasReadyPods() {
+            return !failed() && (missing == 0 || !ready.startsWith("0/"));
+        }
+
+        /** Whether a finalizer blocks the removal of an object, which does not end without help. */
+        public boolean blockedByFinalizer() {
+            return TERMINATING.equals(code);
+        }
+
+        /** Returns the ready pods, such as {@code 0/1 ready}, and the agent's reason if more are wanted. */
+        public String progress() {
+            String why = why();
+            return ready + " ready" + (why.isEmpty() ? "" : "; " + why);
+        }
+
+        /** Returns the present problem; empty = none is known. */
+        public String trouble() {
+            if (state == CopyState.Stranded) {
+                return ""; // the last report from a lost cluster may be outdated
+            }
+            String why = why();
+            return why.isEmpty() && missing > 0 && state == CopyState.Serving ? ready + " ready" : why;
+        }
+
+        /** Whether the reason for Pending already contains the agent's message. */
+        boolean isCoveredBy(@Nullable String pending) {
+            return pending != null && message != null && Texts.plain(pending).contains(Texts.plain(message));
+        }
+
+        private String why() {
+            if (failed()) {
+                return seen + ": " + Texts.plain(message == null ? reason : message);
+            }
+            return message == null ? "" : Texts.plain(message);
+        }
+    }
+
+    /** The agents' code for an object that is deleted and blocked by a finalizer. */
+    private static final String TERMINATING = "Terminating";
+
+    /** Whether the component has finished its work, or its serving copy has ready pods as far as is known. */
+    boolean serves() {
+        return finished()
+                || (cluster != null
+                        && copies.stream()
+                                .filter(c -> c.state() == CopyState.Serving)
+                                .anyMatch(CopyStatus::hasReadyPods));
+    }
+
+    /** Returns the present problems, such as {@code in fog-1: 0/1 ready}. */
+    List<String> troubles() {
+        List<String> troubles = new ArrayList<>();
+        copies.stream()
+                .filter(c -> !c.trouble().isEmpty() && !c.isCoveredBy(pending))
+                .forEach(c -> troubles.add("in " + c.cluster() + ": " + c.trouble()));
+        if (pending != null) {
+            troubles.add("is Pending: " + Texts.plain(pending));
+        }
+        return troubles;
+    }
+
+    /** Whether the component serves with fewer pods than wanted. */
+    public boolean servesPoorly() {
+        return serves() && copies.stream().anyMatch(c -> c.state() == CopyState.Serving && c.missing() > 0);
+    }
+
+    /** Whether the component has finished its work, so that no copy of it runs or has to run. */
+    boolean finished() {
+        return cluster == null && (state == AppState.Serving || state == AppState.Retiring);
+    }
+
+    /** Returns the components of an application that are wanted or still have a copy. */
+    public static List<ComponentStatus> of(View view, AppKey application) {
+        Optional<Wish> wish = Optional.ofNullable(view.wishes().get(application));
+        Optional<Decision> decision = view.fold().decision(application);
+        Set<String> names = new TreeSet<>();
+        List<String> wanted = wish.flatMap(Wish::wanted).stream()
+                .flatMap(spec -> spec.components().stream())
+                .map(ComponentSpec::name)
+                .toList();
+        names.addAll(wanted);
+        decision.ifPresent(d -> d.copies().forEach(c -> names.add(c.component())));
+        List<String> order = new ArrayList<>(wanted);
+        names.stream().filter(n -> !wanted.contains(n)).forEach(order::add);
+        long generation = wish.map(Wish::generation)
+                .orElse(decision.map(Decision::generation).orElse(0L));
+        return order.stream()
+                .map(name -> of(view, application, name, wanted.contains(name), generation, decision))
+                .toList();
+    }
+
+    private static ComponentStatus of(
+            View view, AppKey application, String name, boolean wanted, long generation, Optional<Decision> decision) {
+        List<Copy> copies = decision.map(Decision::copies).orElse(List.of()).stream()
+                .filter(c -> c.component().equals(name))
+                .toList();
+        List<CopyStatus> seen =
+                copies.stream().map(c -> copy(view, application, c)).toList();
+        String pending = decision.map(Decision::pending).orElse(List.of()).stream()
+                .filter(p -> p.component().equals(name))
+                .map(Pending::message)
+                .findFirst()
+                .orElse(null);
+        String cluster = copies.stream()
+                .filter(c -> c.state() == CopyState.Serving)
+                .map(Copy::cluster)
+                .findFirst()
+                .orElse(null);
+        boolean done = decision.map(Decision::choices).orElse(List.of()).stream()
+                .anyMatch(c -> c.component().equals(name) && c.done() != null);
+        // a finished component needs no copy; a Stranded one is not replaced
+        boolean over =
+                wanted && done && copies.stream().noneMatch(c -> c.state().runs() && c.state() != CopyState.Stranded);
+        AppState finished = has(seen, CopyState.Retired) ? AppState.Retiring : AppState.Serving;
+        boolean decided = decision.filter(d -> d.generation() >= generation).isPresent();
+        // an old entry passes calls on for minutes after its move is over
+        List<CopyStatus> working = copies.stream()
+                .filter(c -> c.state() != CopyState.Draining || !c.unannounced())
+                .map(c -> copy(view, application, c))
+                .toList();
+        AppState state = over ? finished : state(wanted, generation, wanted ? working : seen, pending);
+        if (state == AppState.Serving && working.size() < seen.size()) {
+            state = AppState.Retiring;
+        }
+        if (state == AppState.Accepted && decided) {
+            state = AppState.Moving; // exclusive: it stops in the old cluster before it starts in the new one
+        }
+        return new ComponentStatus(application, name, state, cluster, generation, seen, pending);
+    }
+
+    private static AppState state(boolean wanted, long generation, List<CopyStatus> copies, @Nullable String pending) {
+        if (!wanted) {
+            return copies.isEmpty() ? AppState.Deleted : AppState.Deleting;
+        }
+        if (has(copies, CopyState.Stranded)) {
+            return pending == null ? AppState.FailingOver : AppState.Pending;
+        }
+        if (pending != null) {
+            return AppState.Pending;
+        }
+        if (!has(copies, CopyState.Serving)) {
+            return copies.stream().anyMatch(c -> c.state().runs()) ? AppState.Placing : AppState.Accepted;
+        }
+        List<CopyStatus> serving =
+                copies.stream().filter(c -> c.state() == CopyState.Serving).toList();
+        // a broken copy whose successor starts well is on its way
+        CopyState newest = has(copies, CopyState.Preparing) ? CopyState.Preparing : CopyState.Serving;
+        AppState changing = copies.stream().anyMatch(c -> c.state() == newest && Obstacles.stalls(c))
+                ? AppState.Stalled
+                : AppState.Moving;
+        if (has(copies, CopyState.Preparing)
+                || has(copies, CopyState.Draining)
+                || serving.stream().anyMatch(c -> c.generation() < generation)) {
+            return changing;
+        }
+        if (serving.stream().anyMatch(c -> !c.hasReadyPods())) {
+            return AppState.NotAvailable;
+        }
+        if (serving.stream().anyMatch(c -> c.seen() != CopyCondition.Available)) {
+            return changing;
+        }
+        return has(copies, CopyState.Retired) ? AppState.Retiring : AppState.Serving;
+    }
+
+    private static boolean has(List<CopyStatus> copies, CopyState state) {
+        return copies.stream().anyMatch(c -> c.state() == state);
+    }
+
+    private static boolean isFailed(@Nullable CopyCondition seen) {
+        return seen == CopyCondition.Failed || seen == CopyCondition.Blocked;
+    }
+
+    private static boolean isBlank(@Nullable String text) {
+        return text == null || text.isBlank();
+    }
+
+    /** Returns the status of a copy. */
+    static CopyStatus copy(View view, AppKey application, Copy copy) {
+        Optional<ComponentReport> report = view.report(copy.cluster(), application.component(copy.component()))
+                .filter(r -> !r.stamp().isBelow(copy.stamp()));
+        CopyCondition seen = report.map(ComponentReport::condition).orElse(null);
+        // for a failed copy, the reason of the decision would be misleading
+        boolean alone = copy.reason().isBlank() || isFailed(seen);
+        String message = report.map(r -> isBlank(r.message()) ? r.reason() : r.message())
+                .filter(m -> !m.isBlank())
+                .or(() -> report.flatMap(r -> awaitedJobs(copy, r)))
+                .orElse(null);
+        String reason = Optional.ofNullable(message)
+                .map(m -> alone ? m : copy.reason() + ": " + m)
+                .orElse(copy.reason());
+        return new CopyStatus(
+                copy.cluster(),
+                copy.state(),
+                seen,
+                report.map(r -> r.readyReplicas() + "/" + r.wantedReplicas()).orElse("-"),
+                copy.generation(),
+                copy.stamp().text(),
+                copy.replicas(),
+                reason,
+                report.map(ComponentReport::reason).orElse(null),
+                message,
+                report.filter(r -> r.condition() != CopyCondition.Available)
+                        .map(r -> Math.max(0, r.wantedReplicas() - r.readyReplicas()))
+                        .orElse(0));
+    }
+
+    /** Returns the Jobs for which an old copy stays. */
+    private static Optional<String> awaitedJobs(Copy copy, ComponentReport report) {
+        List<String> jobs = report.workOrNone().runs().stream()
+                .map(run -> "Job " + run.name() + (run.stuck() ? ", which cannot start," : ""))
+                .toList();
+        return copy.state() != CopyState.Draining || jobs.isEmpty()
+                ? Optional.empty()
+                : Optional.of("it stays until " + String.join(" and ", jobs) + (jobs.size() == 1 ? " has" : " have")
+                        + " finished");
+    }
+}

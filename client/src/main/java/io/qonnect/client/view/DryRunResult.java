@@ -1,0 +1,101 @@
+package io.qonnect.client.view;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.change.Deletion;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.planner.connectivity.CallRemarks;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of a dry run: what a wish would change if it were published now.
+ *
+ * @param application {@code ns/name}
+ * @param places the place of each component in the order of the wish, followed by components that would be removed
+ * @param explanation the reasons
+ * @param deletions the objects that the wish no longer lists, claims first
+ * @param endedCalls the calls that would no longer be linked, a sentence for each Service
+ */
+public record DryRunResult(
+        AppKey application,
+        List<Place> places,
+        AppExplanation explanation,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Deletion> deletions,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> endedCalls) {
+
+    public DryRunResult {
+        places = List.copyOf(places);
+        deletions = List.copyOf(deletions);
+        endedCalls = List.copyOf(endedCalls);
+    }
+
+    /** Returns the result with what the wanted version ends of the one in force. */
+    public DryRunResult replacing(ApplicationSpec inForce, ApplicationSpec wanted) {
+        return new DryRunResult(
+                application, places, explanation, Deletion.of(inForce, wanted), CallRemarks.ended(inForce, wanted));
+    }
+
+    /**
+     * The present and the future cluster of a component.
+     *
+     * @param component name of the component
+     * @param now the present cluster; null = none
+     * @param then the future cluster; null = none
+     */
+    public record Place(
+            String component,
+            @Nullable String now,
+            @Nullable String then) {}
+
+    /**
+     * Creates the result from the decision that the lead would make.
+     *
+     * @param before the present decision; empty = the application is new
+     * @param sheet the score sheet of the wish
+     */
+    public static DryRunResult of(Optional<Decision> before, Decision after, ScoreSheet sheet) {
+        List<String> wanted =
+                sheet.components().stream().map(ComponentScores::component).toList();
+        TreeSet<String> ending = new TreeSet<>();
+        before.ifPresent(d -> d.copies().stream()
+                .filter(copy -> copy.state() != CopyState.Retired)
+                .forEach(copy -> ending.add(copy.component())));
+        wanted.forEach(ending::remove);
+        List<Place> places = new ArrayList<>();
+        wanted.forEach(name -> places.add(new Place(name, now(before, name), then(after, name))));
+        ending.forEach(name -> places.add(new Place(name, now(before, name), null)));
+        return new DryRunResult(sheet.application(), places, AppExplanation.of(after, sheet), List.of(), List.of());
+    }
+
+    private static @Nullable String now(Optional<Decision> decision, String component) {
+        return decision.stream()
+                .flatMap(d -> d.copies().stream())
+                .filter(copy -> copy.component().equals(component) && copy.state() != CopyState.Retired)
+                .min((a, b) -> Boolean.compare(b.state() == CopyState.Serving, a.state() == CopyState.Serving))
+                .map(Copy::cluster)
+                .orElse(null);
+    }
+
+    /**
+     * Returns the future cluster. The choice names it even when the old copy has to end before the new one may start. A
+     * component that finds no place stays in its cluster.
+     */
+    private static @Nullable String then(Decision decision, String component) {
+        boolean pending = decision.pending().stream().map(Pending::component).anyMatch(component::equals);
+        return decision.choices().stream()
+                .filter(choice -> !pending && choice.component().equals(component))
+                .map(choice -> choice.cluster())
+                .findFirst()
+                .orElseGet(() -> now(Optional.of(decision), component));
+    }
+}

@@ -1,0 +1,121 @@
+package io.qonnect.client.view;
+
+import io.qonnect.kb.decision.Choice;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Trigger;
+import io.qonnect.kb.name.AppKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the moves of components from the effective decisions in the log. */
+public final class Moves {
+    private final Map<AppKey, Route> routes = new HashMap<>();
+
+    /** The moves of one application. */
+    private static final class Route {
+        private final List<Move> moves = new ArrayList<>();
+        private final Map<String, String> places = new HashMap<>();
+
+        /** Index of each component's last move, while its new copy has not served yet. */
+        private final Map<String, Integer> open = new HashMap<>();
+    }
+
+    /**
+     * A component was placed on a cluster.
+     *
+     * @param component name of the component
+     * @param at time of the decision, by the lead's clock
+     * @param from the previous cluster; null = none
+     * @param to the new cluster
+     * @param why what triggered the decision, and why this cluster was chosen
+     * @param arrived when the new copy was first known to serve; null = not yet, or never
+     */
+    public record Move(
+            String component,
+            Instant at,
+            @Nullable String from,
+            String to,
+            String why,
+            @Nullable Instant arrived) {
+        /** Returns the time until the new copy served; empty = it does not serve yet, or never did. */
+        public Optional<Duration> took() {
+            return Optional.ofNullable(arrived).map(a -> Duration.between(at, a));
+        }
+
+        private Move arrivedAt(Instant when) {
+            return new Move(component, at, from, to, why, when);
+        }
+    }
+
+    /** Adds an effective decision. */
+    void take(Decision decision) {
+        AppKey application = decision.application();
+        if (application == null) {
+            return;
+        }
+        if (decision.deleted()) {
+            routes.remove(application);
+            return;
+        }
+        Route route = routes.computeIfAbsent(application, a -> new Route());
+        for (Choice choice : decision.choices()) {
+            String component = choice.component();
+            String known = route.places.put(component, choice.cluster());
+            String from = known == null ? before(decision, choice) : known;
+            if (!choice.cluster().equals(from)) {
+                route.open.put(component, route.moves.size());
+                String why = why(decision.trigger(), choice);
+                route.moves.add(new Move(component, decision.at(), from, choice.cluster(), why, null));
+            }
+        }
+        route.open.values().removeIf(i -> arrives(decision, route.moves, i));
+    }
+
+    /**
+     * Returns the cluster of a component before the first decision that mentions it. The log is trimmed: a copy with an
+     * older stamp was placed by a decision that is no longer in the log, so that this is not a move.
+     */
+    private static @Nullable String before(Decision decision, Choice choice) {
+        boolean old = decision.copies().stream()
+                .anyMatch(c -> c.component().equals(choice.component())
+                        && c.cluster().equals(choice.cluster())
+                        && c.stamp().isBelow(decision.stamp()));
+        return old ? choice.cluster() : choice.previous();
+    }
+
+    private static boolean arrives(Decision decision, List<Move> moves, int index) {
+        Move move = moves.get(index);
+        if (serves(decision, move)) {
+            moves.set(index, move.arrivedAt(decision.at()));
+            return true;
+        }
+        return false;
+    }
+
+    private static String why(@Nullable Trigger trigger, Choice choice) {
+        String head = choice.component() + " -> " + choice.cluster() + ": ";
+        String first = choice.why().isEmpty() ? "" : choice.why().get(0);
+        String reason = first.startsWith(head) ? first.substring(head.length()) : first;
+        return trigger == null ? reason : trigger.type() + ": " + reason;
+    }
+
+    private static boolean serves(Decision decision, Move move) {
+        return decision.copies().stream()
+                .anyMatch(c -> c.component().equals(move.component())
+                        && c.cluster().equals(move.to())
+                        && c.state() == CopyState.Serving);
+    }
+
+    /** Returns the moves of an application, oldest first. A delete clears them. */
+    List<Move> of(AppKey application) {
+        Route route = routes.get(application);
+        return route == null ? List.of() : List.copyOf(route.moves);
+    }
+}

@@ -1,0 +1,54 @@
+package io.qonnect.client.view;
+
+import io.qonnect.client.text.Texts;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.report.LinkReport;
+import io.qonnect.kb.report.NetworkReport;
+import io.qonnect.kb.report.Report;
+import java.util.Collections;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The agents' reports of links and of the ways between clusters. Not thread safe. */
+public final class NetworkView {
+    private final Map<String, Map<AppKey, LinkReport>> links = new TreeMap<>();
+    private final Map<String, NetworkReport> networks = new TreeMap<>();
+
+    /** Takes a record of a cluster's reports; null = a tombstone. */
+    void accept(String cluster, @Nullable String key, @Nullable Report report) {
+        Map<AppKey, LinkReport> own = links.computeIfAbsent(cluster, none -> new TreeMap<>());
+        if (report == null) {
+            own.keySet().removeIf(application -> (Report.LINKS_KEY + application).equals(key));
+            return;
+        }
+        Optional.ofNullable(report.links()).ifPresent(body -> own.put(body.application(), body));
+        Optional.ofNullable(report.network()).ifPresent(body -> networks.put(cluster, body));
+    }
+
+    /** Returns the last report of each application's links in a cluster. */
+    public Map<AppKey, LinkReport> links(String cluster) {
+        return Collections.unmodifiableMap(links.getOrDefault(cluster, Map.of()));
+    }
+
+    public Optional<NetworkReport> report(String cluster) {
+        return Optional.ofNullable(networks.get(cluster));
+    }
+
+    /** Returns the result of the last connection from one cluster's agent to another's. */
+    public Optional<NetworkReport.Connection> connection(String from, String to) {
+        return report(from).stream()
+                .flatMap(report -> report.connections().stream())
+                .filter(connection -> connection.peer().cluster().equals(to))
+                .findFirst();
+    }
+
+    /** Returns the time of a connection, or why it failed. */
+    public static String result(NetworkReport.Connection connection) {
+        return connection.millis() == null
+                ? Texts.plain(String.valueOf(connection.failure()))
+                : String.format(Locale.ROOT, "%.1f ms", connection.millis());
+    }
+}

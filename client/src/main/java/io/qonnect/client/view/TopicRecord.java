@@ -1,0 +1,27 @@
+package io.qonnect.client.view;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A Kafka record.
+ *
+ * @param timestamp time at which the broker appended it, in ms since 1970
+ * @param key key as text; null = none
+ * @param value null = a tombstone
+ */
+@SuppressWarnings("ArrayRecordComponent") // bytes as Kafka hands them out; never compared
+public record TopicRecord(
+        String topic,
+        int partition,
+        long offset,
+        long timestamp,
+        @Nullable String key,
+        byte @Nullable [] value,
+        @Nullable String version) {
+
+    /** Creates a record whose writer did not say its version. */
+    public TopicRecord(
+            String topic, int partition, long offset, long timestamp, @Nullable String key, byte @Nullable [] value) {
+        this(topic, partition, offset, timestamp, key, value, null);
+    }
+}

@@ -1,0 +1,88 @@
+package io.qonnect.client.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.view.View;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.reading.ApplicationReader;
+import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.record.Json;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+class BackupTest {
+    /** The federation whose topics the first release left. */
+    private static View released() throws IOException {
+        View view = new View();
+        for (String line : Files.readAllLines(Path.of("../cli/src/test/released/7b448fcf/topics.jsonl"))) {
+            JsonNode record = Json.mapper().readTree(line);
+            String value = record.path("payload").textValue();
+            view.accept(new TopicRecord(
+                    record.get("topic").asText(),
+                    0,
+                    record.get("offset").asLong(),
+                    0,
+                    record.path("key").textValue(),
+                    value == null ? null : value.getBytes(StandardCharsets.UTF_8)));
+        }
+        return view;
+    }
+
+    @Test
+    void restoresTheSameClustersAndApplications() throws IOException {
+        View view = released();
+        Backup read = Backup.parse(Backup.of(view).text());
+
+        assertThat(read.clusters())
+                .isNotEmpty()
+                .containsExactlyElementsOf(view.clusters().values());
+        assertThat(read.applications())
+                .hasSize(4)
+                .allSatisfy((key, document) -> assertThat(
+                                effect(ApplicationReader.read(StrictReader.inspect(Json.bytes(document)))
+                                        .orElseThrow()
+                                        .spec()))
+                        .isEqualTo(effect(Objects.requireNonNull(view.wishes().get(key))
+                                .wanted()
+                                .orElseThrow())));
+    }
+
+    /** Returns a spec without the notes about its conversion from the paper's form, which a backup omits. */
+    private static JsonNode effect(ApplicationSpec spec) {
+        return Json.mapper().<ObjectNode>valueToTree(spec).without("converted");
+    }
+
+    @Test
+    void readsWindowsLineEnds() throws IOException {
+        String text = Backup.of(released()).text();
+        assertThat(Backup.parse("\uFEFF" + text.replace("\n", "\r\n"))).isEqualTo(Backup.parse(text));
+    }
+
+    @Test
+    void refusesDamagedBackup() throws IOException {
+        String text = Backup.of(released()).text();
+        assertThatThrownBy(() -> Backup.parse("")).hasMessageContaining("is no backup");
+        assertThatThrownBy(() -> Backup.parse("kind: Application")).hasMessageContaining("is no backup");
+        assertThatThrownBy(() ->
+                        Backup.parse(text.substring(0, text.stripTrailing().lastIndexOf('\n'))))
+                .hasMessageContaining("incomplete");
+        assertThatThrownBy(() -> Backup.parse(text.substring(0, text.length() - 9)))
+                .hasMessageContaining("It is no JSON.");
+    }
+
+    @Test
+    void waitsForEveryAgentAndALead() throws IOException {
+        assertThat(RestoreConditions.open(new View(), List.of("edge-1")))
+                .containsExactly("waiting for Streams and the agents of edge-1", "waiting for a lead");
+        assertThat(RestoreConditions.open(released(), List.of("fog-energy"))).isEmpty();
+    }
+}

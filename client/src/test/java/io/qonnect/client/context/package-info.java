@@ -1,0 +1,4 @@
+@NullMarked
+package io.qonnect.client.context;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,228 @@
+package io.qonnect.client.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.client.publish.ClusterChange;
+import io.qonnect.kb.application.ClusterAffinity;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.ServedApi;
+import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.fixture.Bookinfo;
+import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.link.Connectivity;
+import io.qonnect.kb.link.Peers;
+import io.qonnect.kb.link.ServiceEndpoints;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.report.Heartbeat;
+import io.qonnect.kb.report.NetworkReport;
+import io.qonnect.kb.report.Report;
+import io.qonnect.kb.topic.Topics;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ConnectionChecksTest {
+    private static final String FOG = "fog-cost";
+    private static final String EDGE = "edge-cost";
+    private static final String ENTRY = " [Clusters do not reach each other]";
+    private final Fixture fixture = Fixture.healthy();
+
+    @BeforeEach
+    void twoClustersInOneNetwork() {
+        declare(FOG, "flat");
+        declare(EDGE, "flat");
+        report(FOG, "10.1.0.0/24", EDGE, null);
+        report(EDGE, "10.2.0.0/24", FOG, null);
+    }
+
+    private void declare(String cluster, String network) {
+        fixture.put(
+                Topics.CLUSTERS,
+                cluster,
+                ClusterRegistration.open(cluster, Tier.fog, null, null, Map.of(), Map.of())
+                        .withConnectivity(new Connectivity(null, network, null, Map.of())));
+        fixture.put(
+                Topics.reports(cluster),
+                Report.HEARTBEAT_KEY,
+                Report.of("i", 2, new Heartbeat(1000, true, false, null, null, true, null)));
+    }
+
+    private void report(String cluster, String pods, String to, @Nullable String failure) {
+        Peers.Peer peer = new Peers.Peer(to, "pod addresses", "10.2.0.9", 7946);
+        List<NetworkReport.Connection> connections =
+                List.of(new NetworkReport.Connection(peer, failure == null ? 1.5 : null, 0, failure));
+        fixture.put(
+                Topics.reports(cluster),
+                Report.NETWORK_KEY,
+                Report.of("i", 3, new NetworkReport(ServiceEndpoints.NONE, List.of(pods), connections)));
+    }
+
+    @Test
+    void countsWorkingConnections() {
+        assertThat(fixture.complaints()).isEmpty();
+        assertThat(fixture.diagnosis().findings())
+                .extracting(Finding::found)
+                .contains("Working: 2 of 2 connections between clusters, in 1.5 to 1.5 ms.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "load-balancer.class, '', true",
+        "load-balancer.source-ranges, 0.0.0.0/0, true",
+        "load-balancer.annotation.example.com/scheme, internet-facing, true",
+        "load-balancer.annotation.example.com/internal, false, true",
+        "load-balancer.annotation.example.com/internal, true, false",
+        "load-balancer.annotation.example.com/type, Internal, false",
+        "load-balancer.source-ranges, 203.0.113.0/24, false"
+    })
+    void warnsOfLoadBalancersThatAnybodyCanReach(String field, String value, boolean warned) {
+        fixture.put(
+                Topics.CLUSTERS,
+                FOG,
+                ClusterChange.apply(
+                        ClusterRegistration.open(FOG, Tier.fog, null, null, Map.of(), Map.of()),
+                        Map.of("network", "flat", "expose", "load-balancer", field, value)));
+
+        assertThat(fixture.complaints())
+                .hasSize(warned ? 1 : 0)
+                .allMatch(complaint ->
+                        complaint.startsWith("warning connections: The load balancers of fog-cost are open"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "istio-multicluster, apps/v1, ServiceExport of multicluster.x-k8s.io/v1alpha1",
+        "istio, apps/v1, Gateway of gateway.networking.k8s.io/v1",
+        "mcs, net.gke.io/v1, ''"
+    })
+    void namesTheDefinitionsThatADriverLacks(String driver, String served, String missing) {
+        for (String cluster : List.of(FOG, EDGE)) {
+            ClusterRegistration open =
+                    ClusterRegistration.open(cluster, Tier.fog, null, "192.0.2.1", Map.of(), Map.of());
+            fixture.put(
+                    Topics.CLUSTERS,
+                    cluster,
+                    ClusterChange.apply(open, Map.of("connectivity", driver, "network", cluster)));
+        }
+        ServedApi api = new ServedApi("v1.33.0", Map.of(served, List.of("ServiceExport")));
+        fixture.put(
+                Topics.reports(FOG),
+                Report.HEARTBEAT_KEY,
+                Report.of("i", 4, new Heartbeat(1000, true, false, null, null, true, null), api));
+
+        assertThat(fixture.complaints())
+                .hasSize(missing.isEmpty() ? 0 : 1)
+                .allMatch(complaint ->
+                        complaint.contains("fog-cost has the driver " + driver + ", but does not serve " + missing));
+    }
+
+    @Test
+    void namesClosedPort() {
+        report(FOG, "10.1.0.0/24", EDGE, "no answer within 2 s");
+
+        assertThat(fixture.complaints())
+                .containsExactly(
+                        "problem connections: fog-cost does not reach edge-cost by pod addresses at 10.2.0.9 port 7946: no answer within 2 s."
+                                + ENTRY);
+    }
+
+    @Test
+    void namesOverlappingPodNetworks() {
+        report(EDGE, "10.0.0.0/14", FOG, null);
+
+        assertThat(fixture.complaints()).singleElement().asString().contains("overlap: 10.0.0.0/14 and 10.1.0.0/24.");
+    }
+
+    @Test
+    void comparesIpv6Ranges() {
+        report(FOG, "fd00:10:1::/64", EDGE, null);
+        report(EDGE, "fd00:10:2::/64", FOG, null);
+        assertThat(fixture.complaints()).isEmpty();
+
+        report(EDGE, "fd00:10::/32", FOG, null);
+        assertThat(fixture.complaints()).singleElement().asString().contains("overlap");
+    }
+
+    @Test
+    void namesAgentWithoutDrivers() {
+        fixture.put(Topics.reports(EDGE), Report.HEARTBEAT_KEY, Report.of("old", 1, new Heartbeat(1000, true, false)));
+
+        assertThat(fixture.complaints())
+                .singleElement()
+                .asString()
+                .contains("edge-cost has the driver service, but its agent is of a version without");
+    }
+
+    @Test
+    void namesCallsWithoutWay() {
+        declare(EDGE, "island");
+        placeDetailsInFogAndRatingsInEdge(Bookinfo.unconnected());
+
+        assertThat(fixture.complaints())
+                .contains(
+                        "warning connections: bookinfo: Calls from fog-cost to ratings have no way to edge-cost: the two are not in one network, and edge-cost declares no expose."
+                                + ENTRY);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    ratings | {"podSelector": {}}                                                      | edge-cost
+                    ratings | {"podSelector": {}, "ingress": [{"from": [{"podSelector": {}}]}]}        | edge-cost
+                    ratings | {"podSelector": {"matchLabels": {"app": "ratings"}}}                     | edge-cost
+                    details | {"podSelector": {}, "policyTypes": ["Egress"]}                           | fog-cost
+                    ratings | {"podSelector": {"matchLabels": {"app": "other"}}}                       |
+                    ratings | {"podSelector": {}, "ingress": [{}]}                                     |
+                    ratings | {"podSelector": {}, "ingress": [{"from": [{"ipBlock": {"cidr": "x"}}]}]} |
+                    ratings | {"podSelector": {}, "policyTypes": ["Egress"]}                           |
+                    details | {"podSelector": {}}                                                      |
+                    """)
+    void namesNetworkPolicyThatDropsCalls(String owner, String spec, @Nullable String dropsIn) throws IOException {
+        ObjectNode policy = Json.mapper().createObjectNode().put("kind", "NetworkPolicy");
+        policy.putObject("metadata").put("name", "closed");
+        policy.set("spec", Json.mapper().readTree(spec));
+        placeDetailsInFogAndRatingsInEdge(Bookinfo.unconnected().stream()
+                .map(one -> one.name().equals(owner) ? with(one, policy) : one)
+                .toList());
+
+        assertThat(fixture.complaints().stream().filter(line -> line.contains("connections")))
+                .containsExactlyElementsOf(Stream.ofNullable(dropsIn)
+                        .map(cluster ->
+                                "warning connections: bookinfo: Calls from fog-cost to ratings are dropped by NetworkPolicy closed in "
+                                        + cluster + ", which admits only pods of that cluster: add an ipBlock to it."
+                                        + ENTRY)
+                        .toList());
+    }
+
+    private static ComponentSpec with(ComponentSpec component, JsonNode object) {
+        List<JsonNode> manifests = new ArrayList<>(component.manifests());
+        manifests.add(object);
+        return new ComponentSpec(
+                component.name(), component.tiers(), 1, Bookinfo.REQUEST, ClusterAffinity.ANY, List.of(), manifests);
+    }
+
+    private void placeDetailsInFogAndRatingsInEdge(List<ComponentSpec> components) {
+        fixture.put(
+                Topics.APPLICATIONS,
+                Bookinfo.KEY.toString(),
+                new SpecBuilder().components(components).wish(Bookinfo.KEY, 3));
+        ObjectNode decision = Json.mapper().valueToTree(Bookinfo.decision(Fixture.copy("details", CopyState.Serving)));
+        decision.put("seq", 2).put("generation", 3).put("term", "t5");
+        decision.withArray("choices")
+                .addObject()
+                .put("component", "ratings")
+                .put("cluster", EDGE)
+                .putArray("why");
+        fixture.put(Topics.DECISIONS, Bookinfo.KEY.toString(), decision);
+    }
+}

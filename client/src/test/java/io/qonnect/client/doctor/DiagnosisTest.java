@@ -1,0 +1,417 @@
+package io.qonnect.client.doctor;
+
+import static io.qonnect.client.doctor.Fixture.copy;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.record.DeadLetter;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.topic.TopicCheck;
+import io.qonnect.kb.topic.TopicFinding;
+import io.qonnect.kb.topic.TopicFinding.Severity;
+import io.qonnect.kb.topic.Topics;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class DiagnosisTest {
+    private final Fixture fixture = Fixture.healthy();
+
+    @Test
+    void describesHealthyFederation() {
+        assertThat(fixture.diagnosis().findings())
+                .allMatch(finding -> finding.level() == Finding.Level.ok)
+                .extracting(finding -> finding.area() + ": " + finding.found())
+                .containsExactly(
+                        "kafka: 31 topics at kafka:9092.",
+                        "log: The log of decisions: 32 records, up to 5.1.",
+                        "etcd: etcd 3.6.16 at http://etcd-1, 1.0 MiB.",
+                        "lead: lead-1 leads, epoch 5, since 1.0 s; 1 decision in its term.",
+                        "scoring: 1 application, each scored at its newest wish.",
+                        "clusters: Ready: 9 of 9 clusters.",
+                        "applications: Copies that serve: 1; nothing is pending or stuck.");
+        assertThat(fixture.diagnosis().healthy()).isTrue();
+    }
+
+    @Test
+    void skipsChecksThatNeedKafkaWhenItIsSilent() {
+        fixture.kafkaIsSilent("nothing listens there");
+        assertThat(fixture.diagnosis().findings())
+                .extracting(Finding::area)
+                .containsExactly(Finding.Area.kafka, Finding.Area.etcd);
+        assertThat(fixture.complaints())
+                .containsExactly(
+                        "problem kafka: No broker answers at kafka:9092: nothing listens there. [No broker answers]");
+    }
+
+    @Test
+    void distinguishesRefusalFromSilence() {
+        fixture.kafkaRefuses("Kafka refuses the credentials");
+        assertThat(fixture.complaints())
+                .containsExactly(
+                        "problem kafka: Kafka at kafka:9092 does not let the command line in: Kafka refuses the"
+                                + " credentials. [Kafka does not let a client in]");
+    }
+
+    @Test
+    void groupsTopicsWithTheSameProblem() {
+        for (String topic : List.of("a", "b", "c", "d")) {
+            fixture.topicIs(new TopicFinding(Severity.Warning, "topic " + topic, "replication.factor", "1", "3"));
+        }
+        fixture.topicIs(new TopicFinding(Severity.Problem, "topic a", "cleanup.policy", "delete", "compact"));
+        fixture.topicIs(new TopicFinding(Severity.Problem, "topic e", "existence", "false", "true"));
+        assertThat(fixture.complaints())
+                .containsExactly(
+                        "warning kafka: topic a, topic b, topic c and 1 more: replication.factor is 1; it must be 3."
+                                + " [Kafka is not set up as it must be]",
+                        "problem kafka: topic a: cleanup.policy is delete; it must be compact."
+                                + " [Kafka is not set up as it must be]",
+                        "problem kafka: Missing: topic e. [Kafka is not set up as it must be]");
+    }
+
+    @Test
+    void advisesRestartForBrokerSettings() {
+        TopicCheck.broker("1", Map.of()).forEach(fixture::topicIs);
+        assertThat(advice())
+                .containsExactly("Set it in the configuration of the brokers, and restart them one after the other.");
+    }
+
+    @Test
+    void findsLogThatLostItsEnd() {
+        fixture.report(new Stamp(7, 9), CopyCondition.Available, null);
+        assertThat(fixture.complaints())
+                .containsExactly("problem log: The log of decisions ends at 5.1, but the agent of fog-cost for"
+                        + " bookinfo/bookinfo/details cites 7.9: the log lost its end, or was replaced. [LogBehind]");
+    }
+
+    @Test
+    void findsTwoInstallationsOnOneKafka() {
+        fixture.barrier(9, "another");
+        assertThat(fixture.complaints())
+                .containsExactly("problem log: 1 barrier in the log of another installation than \"s\": two groups"
+                        + " of leads write to one Kafka. [epoch-floor]");
+    }
+
+    @Test
+    void reportsFailedTrimmingUntilItWorks() {
+        fixture.event("LogTrimFailed", null, "the log of decisions was not trimmed: no right");
+        assertThat(fixture.complaints())
+                .containsExactly("warning log: The log of decisions grows: the log of decisions was not trimmed: no"
+                        + " right. [LogTrimFailed]");
+        fixture.event("LogTrimmed", null, "the log of decisions was trimmed and begins at 4");
+        assertThat(fixture.complaints()).isEmpty();
+    }
+
+    @Test
+    void reportsDeletedRecordsUntilTheLogIsTrimmed() {
+        fixture.event("LogCut", null, "it begins at 4");
+        assertThat(fixture.complaints())
+                .containsExactly("problem log: Records of the log of decisions were deleted: it begins at 4. [LogCut]");
+        fixture.event("LogTrimmed", null, "the log of decisions was trimmed and begins at 9");
+        assertThat(fixture.complaints()).isEmpty();
+    }
+
+    @Test
+    void findsFullEtcd() {
+        fixture.etcdIs(Fixture.member(List.of("NOSPACE"), 0, new Snapshot.Holder("lead-1", Fixture.EPOCH)));
+        assertThat(fixture.complaints())
+                .containsExactly("problem etcd: etcd at http://etcd-1 has the alarm NOSPACE: its database is full, and"
+                        + " no lead can campaign. [NOSPACE]");
+    }
+
+    @Test
+    void warnsWhenOneOfSeveralEtcdMembersIsSilent() {
+        Snapshot.Etcd well = Fixture.member(List.of(), 0, new Snapshot.Holder("lead-1", Fixture.EPOCH));
+        fixture.etcdIs(well, Snapshot.Etcd.silent("http://etcd-2", "Connection refused"));
+        assertThat(fixture.complaints())
+                .containsExactly(
+                        "warning etcd: etcd at http://etcd-2 does not answer: Connection refused. [TermEnded]");
+        fixture.etcdIs(Snapshot.Etcd.silent("http://etcd-2", "Connection refused"));
+        assertThat(fixture.complaints())
+                .containsExactly(
+                        "problem etcd: etcd at http://etcd-2 does not answer: Connection refused. [TermEnded]");
+    }
+
+    @Test
+    void findsEtcdWithTooLowEpochs() {
+        fixture.etcdIs(new Snapshot.Etcd("http://etcd-1", null, "3.6.16", 3, 1, 0, List.of(), 0, null, Map.of()));
+        assertThat(fixture.complaints())
+                .containsExactly(
+                        "problem etcd: etcd numbers terms too low: the next one is 4, and the log of decisions has 5"
+                                + " already. It is new, or was restored to an older state. [epoch-floor]",
+                        "problem lead: Nobody leads: no lead holds the lease in etcd at http://etcd-1. [TermEnded]");
+        fixture.etcdIs(new Snapshot.Etcd("http://etcd-1", null, "3.6.16", 3, 1, 0, List.of(), 5, null, Map.of()));
+        assertThat(fixture.complaints()).hasSize(1);
+    }
+
+    /** Some versions of etcd with authentication report their status only to root. */
+    @Test
+    void acceptsEtcdThatHidesItsSize() {
+        fixture.etcdIs(new Snapshot.Etcd("http://etcd-1", null, "", 40, 0, 0, List.of(), 0, null, Map.of()));
+        assertThat(fixture.complaints()).noneMatch(complaint -> complaint.contains(" etcd: "));
+    }
+
+    @Test
+    void warnsAboutLeaseWithoutTerm() {
+        fixture.etcdIs(Fixture.member(List.of(), 0, new Snapshot.Holder("lead-2", 8)));
+        assertThat(fixture.complaints())
+                .containsExactly(
+                        "warning lead: lead-2 holds the lease of epoch 8, and has not begun its term. [TermEnded]");
+    }
+
+    @Test
+    void reportsBlockedLeadUntilOneLeads() {
+        fixture.event("epoch-floor", null, "lead-2 does not lead: its epoch is 3");
+        assertThat(fixture.complaints())
+                .containsExactly(
+                        "problem lead: A lead is blocked: lead-2 does not lead: its epoch is 3. [epoch-floor]");
+        fixture.event("LeaderChanged", null, "lead-2 leads, epoch 6");
+        assertThat(fixture.complaints()).isEmpty();
+    }
+
+    /** The excluded lead was stopped; the present lead writes no event about that. */
+    @Test
+    void ignoresOldEventOfBlockedLead() {
+        fixture.event(Fixture.AT.minusSeconds(90), "epoch-floor", null, "lead-2 does not lead: its epoch is 3");
+        assertThat(fixture.complaints()).isEmpty();
+    }
+
+    @Test
+    void warnsAboutFrequentTerms() {
+        for (long epoch = 6; epoch < 9; epoch++) {
+            fixture.barrier(epoch, "s");
+        }
+        fixture.etcdIs(Fixture.member(List.of(), 0, new Snapshot.Holder("lead-1", 8)));
+        assertThat(fixture.complaints()).containsExactly("warning lead: 4 terms began within 10 min. [TermEnded]");
+        fixture.secondsLater(3600);
+        assertThat(fixture.complaints()).noneMatch(c -> c.contains("terms began"));
+    }
+
+    @Test
+    void findsInboxThatLostItsEnd() {
+        fixture.inboxEndsAt(3);
+        assertThat(fixture.complaints())
+                .containsExactly("problem scoring: The inbox of specs ends at offset 3, but generation 3 was accepted"
+                        + " from it: it was made anew, or lost its end, and changes of known applications are passed"
+                        + " over. [InboxBehind]");
+    }
+
+    @Test
+    void findsUnscoredWish() {
+        fixture.wish(4);
+        assertThat(fixture.complaints())
+                .containsExactly("problem scoring: Without a score of the newest wish: 1 of 1 application, such as"
+                        + " bookinfo. [Nothing is scored]");
+    }
+
+    /** All known wishes are scored, but a new one would not be. */
+    @Test
+    void findsMissingStreamsInstances() {
+        fixture.groupsAre(
+                new Snapshot.Group(Topics.SCORE_GROUP, null, List.of(), 2, 9, Fixture.AT.minusSeconds(59)),
+                new Snapshot.Group(Topics.ASSESS_GROUP, null, List.of(), 0, 0, null));
+        assertThat(fixture.complaints())
+                .containsExactly(
+                        "problem scoring: No instance of Streams takes in wishes and scores them (consumer group"
+                                + " qonnect-score). Neither accepted nor refused: 2 wishes. The oldest record that waits is of"
+                                + " 2026-01-02T03:03:06Z, 60.0 s ago. [Nothing is scored]",
+                        "problem scoring: No instance of Streams follows the reports of clusters (consumer group"
+                                + " qonnect-assess). Nothing waits for it yet. [Nothing is scored]");
+        assertThat(fixture.diagnosis().findings())
+                .noneMatch(f -> f.area() == Finding.Area.scoring && f.level() == Finding.Level.ok);
+    }
+
+    @Test
+    void findsHangingStreamsInstance() {
+        fixture.groupsAre(
+                new Snapshot.Group(Topics.ASSESS_GROUP, null, List.of("member"), 0, 40, Fixture.AT.minusSeconds(20)));
+        assertThat(fixture.complaints()).isEmpty();
+        fixture.secondsLater(60);
+        assertThat(fixture.complaints())
+                .contains(
+                        "problem scoring: Streams is behind: it no longer follows the reports of clusters (consumer group"
+                                + " qonnect-assess). The oldest record that waits is of 2026-01-02T03:03:45Z, 81.0 s ago."
+                                + " [Nothing is scored]");
+    }
+
+    @Test
+    void warnsWhenGroupsCannotBeInspected() {
+        fixture.groupsAre(
+                new Snapshot.Group(Topics.SCORE_GROUP, "Not authorized to access group", List.of(), 0, 0, null));
+        assertThat(fixture.complaints())
+                .containsExactly(
+                        "warning scoring: Cannot check whether Streams accepts and scores wishes. Kafka's answer about"
+                                + " the consumer group qonnect-score: Not authorized to access group."
+                                + " [Nothing is scored]");
+        assertThat(advice()).containsExactly("Give this user the rights that `./qonnect acls operator` prints.");
+    }
+
+    @Test
+    void suggestsLogsCommandOnlyForOwnProcesses() {
+        fixture.wish(4);
+        assertThat(advice()).singleElement().asString().endsWith(" what it says: `./qonnect logs streams-1`.");
+        fixture.partsWereStartedByOthers();
+        assertThat(advice()).singleElement().asString().endsWith(" what it says: the log of streams-1, where it runs.");
+    }
+
+    private List<String> advice() {
+        return fixture.diagnosis().findings().stream()
+                .filter(f -> f.level() != Finding.Level.ok)
+                .map(Finding::action)
+                .toList();
+    }
+
+    @Test
+    void warnsAboutRefusedAndUnreadableRecords() {
+        fixture.put(
+                Topics.deadLetters(Topics.SPECS),
+                "x",
+                new DeadLetter(Topics.SPECS, 0, 12, "UNKNOWN_FIELD", List.of("no"), "k\u0007", 3, "00", "AAAA"));
+        fixture.put(Topics.SCORE_SHEETS, "x", "not a sheet");
+        assertThat(fixture.complaints())
+                .containsExactly(
+                        "warning scoring: 1 record from other parts of QONNECT could not be parsed, and has no effect."
+                                + " [RecordUnreadable]",
+                        "warning scoring: 1 record of specs refused; the newest (key \"k\\u0007\") at offset 12:"
+                                + " UNKNOWN_FIELD. [SpecRefused]");
+    }
+
+    /** The agent is started after the cluster has joined; until then nothing can be lost. */
+    @Test
+    void clusterWithoutFirstReportIsNotLost() {
+        fixture.put(Topics.CLUSTERS, "new", ClusterRegistration.open("new", Tier.fog, null, null, Map.of(), Map.of()));
+        fixture.event("ClusterLost", "new", "new was never heard and counts as Lost");
+        assertThat(fixture.complaints())
+                .containsExactly("warning clusters: new has joined, but has never reported. [NotReady]");
+    }
+
+    @Test
+    void reportsLostClusterAndMassFailureUntilOver() {
+        fixture.event("ClusterLost", "fog-cost", "fog-cost was silent for 6 s");
+        fixture.event("MassFailure", null, "5 of 9 clusters fell silent at once");
+        assertThat(fixture.complaints())
+                .containsExactly(
+                        "problem clusters: Copies of lost clusters are not replaced: 5 of 9 clusters fell silent at"
+                                + " once. [MassFailure]",
+                        "problem clusters: fog-cost is lost: fog-cost was silent for 6 s. Copies that it is to run: 1."
+                                + " [ClusterLost]");
+        fixture.event("LeaderChanged", null, "lead-2 leads");
+        fixture.event("MassFailure", null, "5 of 9 clusters are silent at once");
+        assertThat(fixture.complaints()).anyMatch(f -> f.contains("5 of 9 clusters are silent at once"));
+        fixture.event("MassFailureOver", null, "over");
+        fixture.event("ClusterReturned", "fog-cost", "it is back");
+        assertThat(fixture.complaints()).isEmpty();
+    }
+
+    /** The cluster returned while there was no lead, so there is no event about its return. */
+    @Test
+    void clusterThatReportsAgainIsNotLost() {
+        fixture.event(Fixture.AT.minusSeconds(40), "ClusterLost", "fog-cost", "fog-cost was silent for 6 s");
+        assertThat(fixture.complaints()).isEmpty();
+    }
+
+    @Test
+    void findsClustersWithoutRecentReports() {
+        fixture.secondsLater(60);
+        assertThat(fixture.complaints())
+                .hasSize(9)
+                .contains("problem clusters: fog-cost was last heard 61.0 s ago. Copies that it is to run: 1."
+                        + " [ClusterSuspected]");
+    }
+
+    @Test
+    void refersToRunbookEntryOfAgentsReason() {
+        fixture.decide(List.of(copy("details", CopyState.Preparing)), List.of());
+        fixture.report(
+                new Stamp(Fixture.EPOCH, 1), CopyCondition.Blocked, "NamespaceNotAllowed", "namespace x is of others");
+
+        assertThat(fixture.complaints())
+                .containsExactly(
+                        "warning applications: bookinfo/details in fog-cost is Blocked: namespace x is of others"
+                                + " [NamespaceNotAllowed]");
+    }
+
+    @Test
+    void warnsAboutPendingBlockedAndStuckCopies() {
+        Pending pending = new Pending("reviews", Map.of("TierMismatch", 9), "No cluster fits.");
+        fixture.decide(List.of(copy("details", CopyState.Preparing)), List.of(pending));
+        fixture.report(new Stamp(Fixture.EPOCH, 1), CopyCondition.Blocked, "Service x is not ours");
+        assertThat(fixture.complaints())
+                .containsExactly(
+                        "warning applications: bookinfo/reviews is placed nowhere: No cluster fits. [Unschedulable]",
+                        "warning applications: bookinfo/details in fog-cost is Blocked: Service x is not ours"
+                                + " [AlreadyExists]");
+        fixture.report(new Stamp(Fixture.EPOCH, 1), CopyCondition.Progressing, null);
+        fixture.secondsLater(600);
+        assertThat(fixture.complaints())
+                .contains("warning applications: bookinfo/details in fog-cost is Preparing for 10 min: as decided"
+                        + " [A copy does not go on]");
+    }
+
+    @Test
+    void warnsAboutServingCopyThatIsNotAvailable() {
+        Stamp stamp = Fixture.copy("details", CopyState.Serving).stamp();
+        fixture.report(stamp, CopyCondition.Progressing, "1 of 2 replicas are ready");
+        assertThat(fixture.complaints()).isEmpty();
+
+        fixture.eventOfCopy("CopyNotAvailable");
+        assertThat(fixture.complaints())
+                .containsExactly("warning applications: bookinfo/details in fog-cost serves, but has not been Available"
+                        + " for a while: 1 of 2 replicas are ready [CopyNotAvailable]");
+
+        fixture.report(stamp, CopyCondition.Available, null);
+        assertThat(fixture.complaints()).isEmpty();
+    }
+
+    @Test
+    void ignoresEarlierOutageDuringRollOut() {
+        Stamp stamp = Fixture.copy("details", CopyState.Serving).stamp();
+        fixture.eventOfCopy("CopyNotAvailable");
+        fixture.accepted(Fixture.AT);
+        fixture.report(stamp, CopyCondition.Progressing, "1 of 2 replicas are ready");
+        assertThat(fixture.complaints()).isEmpty();
+
+        fixture.secondsLater(600);
+        assertThat(fixture.complaints()).anyMatch(c -> c.contains("has not been Available for a while"));
+    }
+
+    @Test
+    void ignoresOutageThatEnded() {
+        fixture.eventOfCopy("CopyNotAvailable");
+        fixture.eventOfCopy("CopyServing");
+        fixture.report(Fixture.copy("details", CopyState.Serving).stamp(), CopyCondition.Progressing, null);
+        assertThat(fixture.complaints()).isEmpty();
+    }
+
+    @Test
+    void namesClusterOfPendingComponentThatServes() {
+        fixture.decide(
+                List.of(copy("details", CopyState.Serving)),
+                List.of(new Pending("details", Map.of("Cordoned", 9), "No cluster fits.")));
+        assertThat(fixture.complaints())
+                .containsExactly("warning applications: bookinfo/details serves in fog-cost and can go nowhere else:"
+                        + " No cluster fits. [Unschedulable]");
+    }
+
+    @Test
+    void suggestsResumeAfterRepeatedFailures() {
+        fixture.decide(
+                List.of(), List.of(new Pending("reviews", Map.of("RepeatedlyFailed", 3), "Failed three times.")));
+        assertThat(fixture.complaints())
+                .containsExactly("warning applications: bookinfo/reviews is placed nowhere: Failed three times."
+                        + " [RepeatedlyFailed]");
+        assertThat(fixture.diagnosis().findings())
+                .extracting(Finding::action)
+                .contains("Publish a corrected wish, or `./qonnect resume bookinfo`.");
+    }
+
+    @Test
+    void warnsAboutKeptData() {
+        fixture.decide(List.of(), List.of(new Pending("reviews", Map.of("DataKept", 1), "It stays.")));
+        assertThat(fixture.complaints()).containsExactly("warning applications: bookinfo: It stays. [DataKept]");
+    }
+}

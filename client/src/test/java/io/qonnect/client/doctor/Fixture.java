@@ -1,0 +1,238 @@
+package io.qonnect.client.doctor;
+
+import io.qonnect.client.SuggestedCommands;
+import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.view.View;
+import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.decision.Citation;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.decision.Trigger;
+import io.qonnect.kb.event.Event;
+import io.qonnect.kb.fixture.Bookinfo;
+import io.qonnect.kb.fixture.PaperTestbed;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.report.Heartbeat;
+import io.qonnect.kb.report.Report;
+import io.qonnect.kb.topic.TopicFinding;
+import io.qonnect.kb.topic.Topics;
+import io.qonnect.qos.sheet.ScoreRequest;
+import io.qonnect.qos.sheet.Scorer;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** A healthy federation with the nine clusters of the paper. Tests add faults to it. */
+final class Fixture {
+    static final Instant AT = Instant.parse("2026-01-02T03:04:05Z");
+    static final long EPOCH = 5;
+
+    private final View view = new View();
+    private final List<TopicFinding> topics = new ArrayList<>();
+    private @Nullable String kafkaFault;
+    private boolean kafkaRefuses;
+    private List<Snapshot.Etcd> etcd = List.of(member(List.of(), 0, new Snapshot.Holder("lead-1", EPOCH)));
+    private Instant now = AT.plusSeconds(1);
+    private boolean started = true;
+    private List<Snapshot.Group> groups = List.of(works(Topics.SCORE_GROUP), works(Topics.ASSESS_GROUP));
+    private long specsEnd = 1_000;
+    private long offset;
+    private long seq;
+
+    /** Nine clusters that report, one lead, and the application Bookinfo: placed, scored and available. */
+    static Fixture healthy() {
+        Fixture fixture = new Fixture();
+        PaperTestbed.registrations().forEach(r -> fixture.put(Topics.CLUSTERS, r.name(), r));
+        PaperTestbed.profiles().forEach(p -> fixture.put(Topics.CLUSTER_PROFILES, p.cluster(), p));
+        PaperTestbed.registrations().forEach(r -> fixture.heartbeat(r.name()));
+        fixture.barrier(EPOCH, "s");
+        fixture.event("LeaderChanged", null, "lead-1 leads, epoch 5");
+        fixture.wish(3);
+        fixture.sheet(3);
+        fixture.decide(List.of(copy("details", CopyState.Serving)), List.of());
+        return fixture;
+    }
+
+    static Snapshot.Etcd member(List<String> alarms, long base, Snapshot.@Nullable Holder holder) {
+        return new Snapshot.Etcd("http://etcd-1", null, "3.6.16", 40, 1 << 20, 1 << 30, alarms, base, holder, Map.of());
+    }
+
+    static Copy copy(String component, CopyState state) {
+        return Copy.builder(component, "fog-cost", state, new Stamp(EPOCH, 1))
+                .generation(3)
+                .size(1, Resources.ZERO)
+                .reason("as decided")
+                .build();
+    }
+
+    void wish(long generation) {
+        put(Topics.APPLICATIONS, Bookinfo.KEY.toString(), Bookinfo.wish(generation, Objective.cost));
+    }
+
+    void sheet(long generation) {
+        Wish wish = Bookinfo.wish(generation, Objective.cost);
+        put(
+                Topics.SCORE_SHEETS,
+                Bookinfo.KEY.toString(),
+                Scorer.score(new ScoreRequest(
+                        Bookinfo.KEY,
+                        generation,
+                        wish.wanted().orElseThrow(),
+                        PaperTestbed.profiles(),
+                        1,
+                        Map.of("details", Set.of("fog-cost")),
+                        Map.of())));
+    }
+
+    void barrier(long epoch, String systemId) {
+        put(Topics.DECISIONS, "", Decision.barrier(new Stamp(epoch, 0), "t" + epoch, systemId, AT, "lead-1"));
+    }
+
+    void decide(List<Copy> copies, List<Pending> pending) {
+        seq++;
+        put(
+                Topics.DECISIONS,
+                Bookinfo.KEY.toString(),
+                Decision.change(new Stamp(EPOCH, seq), "t" + EPOCH, "s", AT, "lead-1")
+                        .application(Bookinfo.KEY, 3)
+                        .copies(copies)
+                        .pending(pending)
+                        .trigger(new Trigger("WishChanged", "generation 3"))
+                        .cited(new Citation(3, 1, Map.of()))
+                        .build());
+    }
+
+    void report(Stamp stamp, CopyCondition condition, @Nullable String message) {
+        report(stamp, condition, null, message);
+    }
+
+    void report(Stamp stamp, CopyCondition condition, @Nullable String reason, @Nullable String message) {
+        ComponentReport body = new ComponentReport(
+                Bookinfo.KEY.component("details"), stamp, 3, condition, true, 0, 1, reason, message);
+        put(Topics.reports("fog-cost"), "component/" + body.component(), Report.of("i", 2, body));
+    }
+
+    /** Adds an event of the lead about the copy of {@code details}. */
+    void eventOfCopy(String reason) {
+        put(
+                Topics.EVENTS,
+                "",
+                new Event(
+                        AT,
+                        Event.Severity.Warning,
+                        reason,
+                        "lead-1",
+                        Bookinfo.KEY.toString(),
+                        "details",
+                        "fog-cost",
+                        reason));
+    }
+
+    void event(String reason, @Nullable String cluster, String message) {
+        event(AT, reason, cluster, message);
+    }
+
+    void event(Instant at, String reason, @Nullable String cluster, String message) {
+        put(Topics.EVENTS, "", new Event(at, Event.Severity.Warning, reason, "lead-1", null, null, cluster, message));
+    }
+
+    /** Adds the event that a wish for the application was accepted. */
+    void accepted(Instant at) {
+        put(
+                Topics.EVENTS,
+                "",
+                new Event(
+                        at,
+                        Event.Severity.Normal,
+                        "SpecAccepted",
+                        "streams-1",
+                        Bookinfo.KEY.toString(),
+                        null,
+                        null,
+                        "accepted"));
+    }
+
+    void put(String topic, String key, Object value) {
+        view.accept(new TopicRecord(topic, 0, offset++, AT.toEpochMilli(), key, Json.bytes(value)));
+    }
+
+    private void heartbeat(String cluster) {
+        put(Topics.reports(cluster), Report.HEARTBEAT_KEY, Report.of("i", 1, new Heartbeat(1000, true, false)));
+    }
+
+    void topicIs(TopicFinding finding) {
+        topics.add(finding);
+    }
+
+    void kafkaRefuses(String why) {
+        kafkaFault = why;
+        kafkaRefuses = true;
+    }
+
+    void kafkaIsSilent(String why) {
+        kafkaFault = why;
+    }
+
+    void etcdIs(Snapshot.Etcd... members) {
+        etcd = List.of(members);
+    }
+
+    void inboxEndsAt(long end) {
+        specsEnd = end;
+    }
+
+    /** The processes were not started by {@code up}, but on other machines or by Helm. */
+    void partsWereStartedByOthers() {
+        started = false;
+    }
+
+    /** Returns a consumer group without a backlog. */
+    static Snapshot.Group works(String id) {
+        return new Snapshot.Group(id, null, List.of("member"), 0, 0, null);
+    }
+
+    void groupsAre(Snapshot.Group... all) {
+        groups = List.of(all);
+    }
+
+    void secondsLater(long seconds) {
+        now = now.plusSeconds(seconds);
+    }
+
+    Diagnosis diagnosis() {
+        return Diagnosis.of(new Snapshot(
+                new SuggestedCommands("./qonnect", ""),
+                started,
+                now,
+                new Snapshot.Kafka(
+                        "kafka:9092",
+                        kafkaFault,
+                        kafkaRefuses,
+                        31,
+                        topics,
+                        specsEnd,
+                        new Snapshot.Extent(0, offset),
+                        groups),
+                etcd,
+                view,
+                view.cited()));
+    }
+
+    /** Returns all findings that are not ok: level, area, sentence and runbook entry. */
+    List<String> complaints() {
+        return diagnosis().findings().stream()
+                .filter(f -> f.level() != Finding.Level.ok)
+                .map(f -> f.level() + " " + f.area() + ": " + f.found() + " [" + f.runbook() + "]")
+                .toList();
+    }
+}

@@ -1,0 +1,68 @@
+package io.qonnect.client.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.kb.topic.Topics;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class VersionChecksTest {
+    @Test
+    void namesWhoIsBehind() {
+        Map<String, String> versions = new TreeMap<>(Map.of(
+                "Streams",
+                "0.10.0",
+                "the lead",
+                "0.10.0-rc.1",
+                "the agent of a",
+                "0.9.0",
+                "the agent of b",
+                "",
+                "the agent of c",
+                "9\u001b[2J"));
+        assertThat(VersionChecks.of(versions)).singleElement().satisfies(finding -> {
+            assertThat(finding.level()).isEqualTo(Finding.Level.warning);
+            assertThat(finding.found())
+                    .isEqualTo("Behind version 0.10.0: the agent of a (0.9.0), the agent of b (an earlier version),"
+                            + " the agent of c (an earlier version), the lead (0.10.0-rc.1).");
+        });
+    }
+
+    @Test
+    void namesEachStandbyAndStreamsInstance() {
+        Fixture fixture = new Fixture();
+        fixture.etcdIs(new Snapshot.Etcd(
+                "http://etcd-1",
+                null,
+                "3.6.16",
+                3,
+                1,
+                0,
+                List.of(),
+                0,
+                null,
+                Map.of("lead-2", "1.0.0", "lead-3", "1.1.0")));
+        fixture.groupsAre(new Snapshot.Group(
+                Topics.SCORE_GROUP,
+                null,
+                List.of("streams-1-1", "streams-v2-v1.1.0-rc.1-1", "streams-3-v1.1.0-2", ""),
+                0,
+                0,
+                null));
+
+        assertThat(fixture.diagnosis().findings())
+                .filteredOn(finding -> finding.area() == Finding.Area.versions)
+                .extracting(Finding::found)
+                .containsExactly("Behind version 1.1.0: the Streams instance streams-1 (an earlier version),"
+                        + " the Streams instance streams-v2 (1.1.0-rc.1), the standby lead-2 (1.0.0).");
+    }
+
+    @Test
+    void acceptsOneVersion() {
+        assertThat(VersionChecks.of(Map.of("Streams", "1.0.0", "the lead", "1.0.0")))
+                .extracting(Finding::level)
+                .containsExactly(Finding.Level.ok);
+    }
+}

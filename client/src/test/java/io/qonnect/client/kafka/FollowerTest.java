@@ -1,0 +1,80 @@
+package io.qonnect.client.kafka;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.qonnect.client.view.Terms.Term;
+import io.qonnect.client.view.View;
+import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.topic.Topics;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.MockConsumer;
+import org.apache.kafka.common.PartitionInfo;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.junit.jupiter.api.Test;
+
+class FollowerTest {
+    private static final TopicPartition LOG = new TopicPartition(Topics.DECISIONS, 0);
+
+    private final MockConsumer<byte[], byte[]> consumer = new MockConsumer<>("none");
+    private final View view = new View();
+    private final Follower follower =
+            new Follower(KafkaAccess.open("kafka:9092"), Topics.DECISIONS::equals, view::accept, consumer);
+
+    /**
+     * For example after a laptop slept: the log now begins with a barrier in the middle of a term whose begin the
+     * follower has not read.
+     */
+    @Test
+    void readsTrimmedLogFromItsNewBeginning() {
+        follower.onRecordsLost(view::onRecordsLost);
+        consumer.updatePartitions(LOG.topic(), List.of(new PartitionInfo(LOG.topic(), 0, null, null, null)));
+        holds(0, 1);
+        consumer.schedulePollTask(() -> barrier(0, new Stamp(5, 0)));
+        follower.toEnd();
+        assertThat(view.terms()).extracting(Term::epoch).containsExactly(5L);
+
+        holds(40, 42);
+        barrier(40, new Stamp(7, 12));
+        barrier(41, new Stamp(7, 13));
+        follower.more(Duration.ZERO);
+        assertThat(view.terms()).extracting(Term::epoch).containsExactly(7L);
+        assertThat(view.fold().last()).isEqualTo(new Stamp(7, 13));
+    }
+
+    private void holds(long begin, long end) {
+        consumer.updateBeginningOffsets(Map.of(LOG, begin));
+        consumer.updateEndOffsets(Map.of(LOG, end));
+    }
+
+    private void barrier(long offset, Stamp stamp) {
+        byte[] value = Json.bytes(Decision.barrier(stamp, "t" + stamp.epoch(), "s", Instant.EPOCH, "lead-1"));
+        consumer.addRecord(new ConsumerRecord<>(LOG.topic(), 0, offset, new byte[0], value));
+    }
+
+    /** Kafka lists only the topics that a user has a right to, so the federation would look empty. */
+    @Test
+    void refusesUserWhoMayOnlyWrite() {
+        MockConsumer<byte[], byte[]> submitter = new MockConsumer<>("none") {
+            @Override
+            public synchronized List<PartitionInfo> partitionsFor(String topic) {
+                throw new TopicAuthorizationException(Set.of(topic));
+            }
+        };
+        submitter.updatePartitions(Topics.SPECS, List.of(new PartitionInfo(Topics.SPECS, 0, null, null, null)));
+        Follower refused =
+                new Follower(KafkaAccess.open("kafka:9092"), Topics.DECISIONS::equals, view::accept, submitter);
+
+        assertThatThrownBy(refused::toEnd).hasMessageContaining("The role submitter can only run publish");
+        assertThat(refused.isReadingForbidden()).isTrue();
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.qonnect.client.kafka;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,58 @@
+package io.qonnect.client.publish;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ForeignService;
+import io.qonnect.kb.application.reading.ApplicationReader;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.record.Json;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Entries of {@code connectivity} that name another application. */
+class ForeignServiceTest {
+    private static ApplicationSpec read(String connectivity) {
+        String document = """
+                apiVersion: qonnect.io/v1alpha1
+                kind: Application
+                metadata: {name: shop}
+                spec:
+                  components:
+                  - name: till
+                    connectivity: [%s]
+                    manifests: [{apiVersion: v1, kind: ConfigMap, metadata: {name: till}}]
+                """.formatted(connectivity);
+        return ApplicationReader.read(document.getBytes(StandardCharsets.UTF_8))
+                .orElseThrow()
+                .spec();
+    }
+
+    @Test
+    void survivesBeingWrittenBack() {
+        ApplicationSpec spec = read("{application: billing, service: api}, {application: sales/stock, service: db}");
+
+        assertThat(spec.components().get(0).connectivity()).isEmpty();
+        assertThat(spec.components().get(0).foreignServices())
+                .extracting(ForeignService::host)
+                .containsExactly("api.billing", "db.sales");
+        byte[] written = Json.bytes(WishToApplication.document(AppKey.parse("shop"), spec));
+        assertThat(ApplicationReader.read(written).orElseThrow().spec()).isEqualTo(spec);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    {application: billing}                                   | service
+                    {application: a/b/c, service: api}                       | its namespace and name
+                    {application: "", service: api}                          | application
+                    {application: billing, service: API}                     | API
+                    {application: billing, service: api, maxLatency: 20 ms}  | maxLatency
+                    {application: billing, service: api, target: till}       | target
+                    """)
+    void refusesWrongEntry(String entry, String named) {
+        assertThatThrownBy(() -> read(entry)).hasMessageContaining(named);
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.qonnect.client.publish.rendering;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,31 @@
+package io.qonnect.client.rights;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.client.rights.KafkaRights.Role;
+import org.junit.jupiter.api.Test;
+
+class KafkaRightsTest {
+    @Test
+    void letAgentUseOnlyItsOwnTopics() {
+        assertThat(KafkaRights.script(Role.agent, "edge-7", "User:edge-7")).isEqualTo("""
+                # What its cluster must run.
+                kafka-acls.sh $KAFKA --add --allow-principal 'User:edge-7' --operation Read --topic qonnect.commands.edge-7.v1
+                # What it says of its cluster.
+                kafka-acls.sh $KAFKA --add --allow-principal 'User:edge-7' --operation Write --topic qonnect.reports.edge-7.v1
+                """);
+    }
+
+    /** The output is piped into a shell. */
+    @Test
+    void quotePrincipal() {
+        assertThat(KafkaRights.script(Role.publisher, "", "User:O'Neill")).contains("'User:O'\\''Neill'");
+    }
+
+    @Test
+    void letSubmitterOnlyWriteSpecs() {
+        assertThat(KafkaRights.script(Role.submitter, "", "User:ci").lines().filter(line -> !line.startsWith("#")))
+                .containsExactly(
+                        "kafka-acls.sh $KAFKA --add --allow-principal 'User:ci' --operation Write --topic qonnect.specs.v1");
+    }
+}

@@ -1,0 +1,33 @@
+package io.qonnect.client.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.Stamp;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class BlockersTest {
+    @Test
+    void includesFailuresInSingleClusters() {
+        Pending front = new Pending("front", Map.of("RepeatedlyFailed", 3), "front failed 3 times and is left alone");
+        Map<String, Map<String, String>> failures = Map.of(
+                "front", Map.of("a", "no image", "b", "no image", "c", "no image"), "back", Map.of("a", "no image"));
+
+        assertThat(Blockers.failed(decision(List.of(front), failures)))
+                .containsExactly("front failed 3 times and is left alone", "back in a: no image");
+        assertThat(Blockers.failed(decision(List.of(), Map.of()))).isEmpty();
+    }
+
+    private static Decision decision(List<Pending> pending, Map<String, Map<String, String>> failures) {
+        return Decision.change(new Stamp(5, 1), "term", "qonnect", Instant.EPOCH, "lead-1")
+                .application(AppKey.parse("shop"), 1)
+                .pending(pending)
+                .failures(failures)
+                .build();
+    }
+}

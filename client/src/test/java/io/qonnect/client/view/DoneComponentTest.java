@@ -1,0 +1,103 @@
+package io.qonnect.client.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.decision.Choice;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.fixture.Bookinfo;
+import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.topic.Topics;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A component whose Jobs are complete has no copy after its cluster was drained, and is not replaced when its cluster
+ * is lost.
+ */
+class DoneComponentTest {
+    private static final Instant AT = Instant.parse("2026-01-02T03:04:05Z");
+
+    private final View view = new View();
+    private long offset;
+
+    @Test
+    void servesWithoutACopy() {
+        put(Topics.APPLICATIONS, Bookinfo.KEY.toString(), Bookinfo.wish(1, Objective.cost));
+        put(Topics.DECISIONS, "", Decision.barrier(new Stamp(5, 0), "t", "s", AT, "lead-1"));
+
+        decide(1, List.of(copy(CopyState.Retired)));
+        assertThat(state()).isEqualTo(AppState.Retiring);
+
+        decide(2, List.of());
+        assertThat(state()).isEqualTo(AppState.Serving);
+    }
+
+    @Test
+    void isNotReplacedWhenItsClusterIsLost() {
+        put(Topics.APPLICATIONS, Bookinfo.KEY.toString(), Bookinfo.wish(1, Objective.cost));
+        put(Topics.DECISIONS, "", Decision.barrier(new Stamp(5, 0), "t", "s", AT, "lead-1"));
+        decide(1, List.of(copy(CopyState.Stranded)));
+
+        assertThat(state()).isEqualTo(AppState.Serving);
+        ClusterCopies there = ClusterCopies.of(view, "fog-cost");
+        assertThat(there.canAllBeForgotten()).isTrue();
+        assertThat(there.leaving())
+                .isEqualTo(new Progress(
+                        Progress.Outcome.OpenOnLostCluster,
+                        List.of("bookinfo details has done its work there, and waits for the cluster to return")));
+    }
+
+    @Test
+    void countsAsServing() {
+        Wish wish = new SpecBuilder()
+                .component(Bookinfo.component("details", Tier.fog))
+                .only(Objective.cost)
+                .wish(Bookinfo.KEY, 1);
+        put(Topics.APPLICATIONS, Bookinfo.KEY.toString(), wish);
+        put(Topics.DECISIONS, "", Decision.barrier(new Stamp(5, 0), "t", "s", AT, "lead-1"));
+        decide(1, List.of());
+
+        assertThat(Progress.ofSpec(view, Bookinfo.KEY, 1, wish.hash()))
+                .isEqualTo(new Progress(Progress.Outcome.Done, List.of("details has done its work")));
+        assertThat(AppStatus.of(view, Bookinfo.KEY).serving()).isEqualTo(1);
+    }
+
+    private static Copy copy(CopyState state) {
+        return Copy.builder("details", "fog-cost", state, new Stamp(5, 1))
+                .generation(1)
+                .size(1, Resources.ZERO)
+                .wasAvailable(true)
+                .build();
+    }
+
+    private AppState state() {
+        return ComponentStatus.of(view, Bookinfo.KEY).stream()
+                .filter(c -> c.component().equals("details"))
+                .findFirst()
+                .orElseThrow()
+                .state();
+    }
+
+    private void decide(long seq, List<Copy> copies) {
+        Choice done = new Choice("details", "fog-cost", null, 1, List.of()).withDone("1f.20");
+        Decision decision = Decision.change(new Stamp(5, seq), "t", "s", AT, "lead-1")
+                .application(Bookinfo.KEY, 1)
+                .copies(copies)
+                .choices(List.of(done))
+                .build();
+        put(Topics.DECISIONS, Bookinfo.KEY.toString(), decision);
+    }
+
+    private void put(String topic, String key, Object value) {
+        view.accept(new TopicRecord(topic, 0, offset++, AT.toEpochMilli(), key, Json.bytes(value)));
+    }
+}

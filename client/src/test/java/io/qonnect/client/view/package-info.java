@@ -1,0 +1,4 @@
+@NullMarked
+package io.qonnect.client.view;
+
+import org.jspecify.annotations.NullMarked;
