@@ -1,5 +1,6 @@
 package io.qonnect.kb.placement;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param copies its copies, ordered by cluster
  * @param pending why it fits nowhere; null when it is placed
  * @param at wall clock of the decision; for people only
+ * @param moveSeconds for how long both copies ran in its last planned move; null = none was measured
  */
 public record Placement(
         ComponentKey component,
@@ -25,9 +27,22 @@ public record Placement(
         boolean deleted,
         List<PlacedCopy> copies,
         @Nullable String pending,
-        Instant at) {
+        Instant at,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long moveSeconds) {
     public Placement {
         copies = copies == null ? List.of() : List.copyOf(copies);
+    }
+
+    /** Creates the placement of a component of which no move was measured. */
+    public Placement(
+            ComponentKey component,
+            Stamp stamp,
+            long generation,
+            boolean deleted,
+            List<PlacedCopy> copies,
+            @Nullable String pending,
+            Instant at) {
+        this(component, stamp, generation, deleted, copies, pending, at, null);
     }
 
     /**

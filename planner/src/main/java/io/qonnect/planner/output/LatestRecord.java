@@ -29,6 +29,7 @@ record LatestRecord(Stamp stamp, String hash) {
                 placement.deleted(),
                 placement.copies(),
                 placement.pending(),
-                Instant.EPOCH)));
+                Instant.EPOCH,
+                placement.moveSeconds())));
     }
 }
