@@ -12,10 +12,10 @@ import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.record.Json;
-import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -104,12 +104,12 @@ final class SetQosCommand extends BaseCommand {
     }
 
     static Map<Objective, Double> weights(Map<String, String> given) {
-        Map<Objective, Double> all = new EnumMap<>(Objective.class);
+        Map<Objective, Double> all = new TreeMap<>();
         given.forEach((name, value) -> {
-            Objective objective = Objective.byName().get(name);
+            Objective objective = Objective.named(name).orElse(null);
             if (objective == null) {
                 throw RequestFailed.refused("Objective is \"" + name + "\"; it must be one of "
-                        + String.join(", ", new ObjectiveNames()) + ".");
+                        + String.join(", ", new ObjectiveNames()) + ", or a metric such as water.usage.");
             }
             if (all.put(objective, number(name, value)) != null) {
                 throw RequestFailed.refused("cost is given twice; pricing is another name for it.");

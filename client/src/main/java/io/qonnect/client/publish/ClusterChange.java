@@ -5,7 +5,7 @@ import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.NodeLimits;
 import io.qonnect.kb.cluster.Tier;
-import io.qonnect.kb.quantity.MetricValue;
+import io.qonnect.kb.quantity.MetricText;
 import io.qonnect.kb.quantity.ParsedQuantity;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -141,7 +141,8 @@ public final class ClusterChange {
             return;
         }
         Optional<Metric> metric = Metric.named(field);
-        if (metric.isEmpty()) {
+        String id = metric.map(Metric::id).orElse(field);
+        if (!Metric.isId(id) || !Metric.hint(id).isEmpty()) {
             problems.add("Field is \"" + field + "\"; it must be tier, region, gateway, cordoned, label.NAME, "
                     + String.join(", ", ELASTIC) + ", " + String.join(", ", CONNECTIVITY)
                     + ", distance.CLUSTER, load-balancer.class, load-balancer.source-ranges, load-balancer.annotation.KEY, "
@@ -149,12 +150,13 @@ public final class ClusterChange {
                             .flatMap(known -> known.shortNames().stream())
                             .sorted()
                             .collect(Collectors.joining(", "))
-                    + " or the id of a metric such as power.node.");
+                    + " or the id of a metric such as power.node."
+                    + (Metric.isId(id) ? " " + Metric.hint(id) + "." : ""));
             return;
         }
-        ParsedQuantity<Double> parsed = MetricValue.parse(metric.get(), value);
+        ParsedQuantity<String> parsed = MetricText.normal(id, value);
         if (value.isBlank() || parsed.isOk()) {
-            put(facts, metric.get().id(), value);
+            put(facts, id, parsed.value().orElse(""));
         } else {
             problems.add(field + " " + parsed.problem() + ".");
         }

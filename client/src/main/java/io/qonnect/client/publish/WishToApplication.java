@@ -121,6 +121,9 @@ public final class WishToApplication {
             ArrayNode constraints = at.putArray("constraints");
             qos.constraints().forEach(c -> constraint(constraints.addObject(), c));
         }
+        if (!qos.moreIsBetter().isEmpty()) {
+            qos.moreIsBetter().forEach(at.putArray("moreIsBetter")::add);
+        }
         at.put("whenUnknown", qos.whenUnknown().name());
     }
 

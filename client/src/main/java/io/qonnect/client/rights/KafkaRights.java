@@ -21,7 +21,9 @@ public final class KafkaRights {
         /** A user who only publishes applications and follows their state. */
         publisher,
         /** A user who publishes applications and reads nothing, so that the Secrets of others stay hidden. */
-        submitter
+        submitter,
+        /** A source of readings, which can do nothing else. */
+        feed
     }
 
     /**
@@ -57,6 +59,8 @@ public final class KafkaRights {
     private static final Right BROKERS =
             new Right("Whether the brokers are set as they must be.", "cluster", "", false, List.of("DescribeConfigs"));
 
+    private static final Right READINGS = topic("Prices, carbon and other readings.", Topics.READINGS, "Write");
+
     private KafkaRights() {}
 
     /**
@@ -83,7 +87,9 @@ public final class KafkaRights {
                         topics("`join` makes the topics of a cluster, and on a new Kafka all others.", ALL, "Create"),
                         topic("Wishes.", Topics.SPECS, "Write"),
                         topic("Members, and what is declared of them.", Topics.CLUSTERS, "Write"),
-                        topic("Orders to the lead.", Topics.ORDERS, "Write"));
+                        topic("Orders to the lead.", Topics.ORDERS, "Write"),
+                        READINGS);
+            case feed -> List.of(READINGS);
             case publisher ->
                 List.of(
                         topics("What becomes of an application.", ALL, "Read"),
@@ -117,6 +123,8 @@ public final class KafkaRights {
                 Topics.CLUSTER_PROFILES,
                 Topics.SCORE_SHEETS,
                 Topics.EVENTS,
+                Topics.SERVICE_LEVELS,
+                Topics.HISTORY,
                 Topics.deadLetters(Topics.SPECS),
                 Topics.deadLetters(Topics.CLUSTERS))) {
             rights.add(topic("What it finds.", topic, "Write"));

@@ -7,6 +7,8 @@ public enum Algorithm {
     Borda,
     WeightedSum,
     TOPSIS,
+    /** Compares by how much values differ, and on what the component itself would use. */
+    Proportional,
     @JsonEnumDefaultValue
     UNKNOWN
 }

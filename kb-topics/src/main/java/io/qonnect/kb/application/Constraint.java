@@ -2,22 +2,30 @@ package io.qonnect.kb.application;
 
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A limit for a fact of the cluster. It is not weighed against objectives. Unknown and stale values violate it.
  *
- * @param metric a {@link io.qonnect.kb.cluster.Metric#id()}
+ * @param metric the id of a metric
  * @param op how the fact is compared with the value
  * @param value in the unit of the metric
  * @param text the value as the user wrote it, with its unit
  * @param preferred true = clusters that violate the limit rank last within their tier; false = they are infeasible
+ * @param unit unit of the value; null = the usual one of a built-in metric
  */
 public record Constraint(
         String metric,
         Op op,
         double value,
         String text,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean preferred) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean preferred,
+        @Nullable String unit) {
+
+    /** Creates a constraint in the usual unit of a built-in metric. */
+    public Constraint(String metric, Op op, double value, String text, boolean preferred) {
+        this(metric, op, value, text, preferred, null);
+    }
     /** Creates a Required constraint. */
     public Constraint(String metric, Op op, double value, String text) {
         this(metric, op, value, text, false);

@@ -1,52 +1,83 @@
 package io.qonnect.kb.application;
 
-import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
-import java.util.Collections;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
+import io.qonnect.kb.cluster.Metric;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
-/** Optimisation goals that an application can weight. */
-public enum Objective {
-    energy("the least power"),
-    cost("the lowest price"),
+/**
+ * An optimisation goal that an application can weight: a built-in one, or any metric under its id.
+ *
+ * @param name the id of a metric has a dot, and the name of a built-in objective has none
+ */
+public record Objective(@JsonValue String name) implements Comparable<Objective> {
+
+    public static final Objective energy = new Objective("energy");
+    public static final Objective cost = new Objective("cost");
+
     /** CPU, memory, storage and bandwidth of the nodes, counted once together. */
-    performance("the most capable nodes"),
+    public static final Objective performance = new Objective("performance");
+
     /** The power of a node times what the electricity there emits. */
-    carbon("the least greenhouse gas"),
+    public static final Objective carbon = new Objective("carbon");
+
     /** The round trip between the cluster and its users. */
-    latency("the shortest way to its users"),
-    @JsonEnumDefaultValue
-    UNKNOWN("something that this version does not know");
+    public static final Objective latency = new Objective("latency");
 
-    private static final Map<String, Objective> NAMES = names();
+    /** The built-in objectives, in the order in which records list them. The hash of a wish depends on it. */
+    private static final List<Objective> BUILT_IN = List.of(energy, cost, performance, carbon, latency);
 
-    private final String text;
+    private static final Map<Objective, String> TEXTS = Map.of(
+            energy, "the least power",
+            cost, "the lowest price",
+            performance, "the most capable nodes",
+            carbon, "the least greenhouse gas",
+            latency, "the shortest way to its users");
 
-    Objective(String text) {
-        this.text = text;
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    public Objective {}
+
+    /** Returns the built-in objectives by their names, in order. {@code pricing} is the paper's name for cost. */
+    public static Map<String, Objective> byName() {
+        Map<String, Objective> all = new LinkedHashMap<>();
+        BUILT_IN.forEach(objective -> all.put(objective.name(), objective));
+        all.put("pricing", cost);
+        return all;
+    }
+
+    /** Returns the objective that a user names; empty = there is none, or the name seems to misspell a built-in metric. */
+    public static Optional<Objective> named(String name) {
+        return Metric.isId(name) && Metric.hint(name).isEmpty()
+                ? Optional.of(new Objective(name))
+                : Optional.ofNullable(byName().get(name));
+    }
+
+    /** Whether the objective compares the metric of its name. */
+    public boolean isMetric() {
+        return name.contains(".");
     }
 
     /** Says what the objective prefers, such as "the least power". */
     public String text() {
-        return text;
+        return TEXTS.getOrDefault(this, isMetric() ? "the best " + name : "something that this version does not know");
     }
 
-    private static Map<String, Objective> names() {
-        Map<String, Objective> all = new LinkedHashMap<>();
-        for (Objective objective : values()) {
-            if (objective != UNKNOWN) {
-                all.put(objective.name(), objective);
-            }
-        }
-        all.put("pricing", cost);
-        return Collections.unmodifiableMap(all);
+    @Override
+    public int compareTo(Objective other) {
+        int byPlace = Integer.compare(place(), other.place());
+        return byPlace == 0 ? name.compareTo(other.name) : byPlace;
     }
 
-    /**
-     * Returns all objectives by the names allowed in a specification, in order. {@code pricing} is an alias of cost,
-     * used by the paper.
-     */
-    public static Map<String, Objective> byName() {
-        return NAMES;
+    private int place() {
+        int place = BUILT_IN.indexOf(this);
+        return place < 0 ? BUILT_IN.size() : place;
+    }
+
+    @Override
+    public String toString() {
+        return name;
     }
 }

@@ -1,5 +1,6 @@
 package io.qonnect.kb.application;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -12,13 +13,27 @@ import java.util.TreeMap;
  * @param algorithm the ranking method
  * @param constraints limits that a cluster must keep, or that are preferred
  * @param whenUnknown what a missing or stale value does
+ * @param moreIsBetter the weighted metrics of one's own of which more is better; of all others, less is
  */
 public record QosSpec(
-        Map<Objective, Double> weights, Algorithm algorithm, List<Constraint> constraints, WhenUnknown whenUnknown) {
+        Map<Objective, Double> weights,
+        Algorithm algorithm,
+        List<Constraint> constraints,
+        WhenUnknown whenUnknown,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> moreIsBetter) {
     public QosSpec {
         weights = Collections.unmodifiableMap(new TreeMap<>(weights));
         constraints = constraints == null ? List.of() : List.copyOf(constraints);
         whenUnknown = whenUnknown == null ? WhenUnknown.Penalize : whenUnknown;
+        moreIsBetter = moreIsBetter == null ? List.of() : List.copyOf(moreIsBetter);
+    }
+
+    public QosSpec(
+            Map<Objective, Double> weights,
+            Algorithm algorithm,
+            List<Constraint> constraints,
+            WhenUnknown whenUnknown) {
+        this(weights, algorithm, constraints, whenUnknown, List.of());
     }
 
     public double weight(Objective objective) {

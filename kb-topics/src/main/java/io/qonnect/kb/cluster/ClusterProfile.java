@@ -1,5 +1,8 @@
 package io.qonnect.kb.cluster;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -41,6 +44,67 @@ public record ClusterProfile(
         facts = facts == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(facts));
     }
 
+    @JsonCreator
+    static ClusterProfile decode(
+            @JsonProperty("cluster") String cluster,
+            @JsonProperty("registered") boolean registered,
+            @JsonProperty("tier") Tier tier,
+            @JsonProperty("region") @Nullable String region,
+            @JsonProperty("gatewayAddress") @Nullable String gatewayAddress,
+            @JsonProperty("labels") Map<String, String> labels,
+            @JsonProperty("cordoned") boolean cordoned,
+            @JsonProperty("ready") boolean ready,
+            @JsonProperty("notReadyReason") @Nullable String notReadyReason,
+            @JsonProperty("facts") @Nullable Map<String, Fact> facts,
+            @JsonProperty(MoreFacts.FIELD) @Nullable Map<String, Fact> moreFacts,
+            @JsonProperty("capacity") Capacity capacity,
+            @JsonProperty("incarnation") String incarnation,
+            @JsonProperty("sequence") long sequence) {
+        return new ClusterProfile(
+                cluster,
+                registered,
+                tier,
+                region,
+                gatewayAddress,
+                labels,
+                cordoned,
+                ready,
+                notReadyReason,
+                MoreFacts.merged(facts, moreFacts),
+                capacity,
+                incarnation,
+                sequence);
+    }
+
+    @JsonProperty("facts")
+    Map<String, Fact> factsForAll() {
+        return MoreFacts.select(facts, (metric, fact) -> !MoreFacts.has(metric, fact));
+    }
+
+    @JsonProperty(MoreFacts.FIELD)
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    Map<String, Fact> moreFacts() {
+        return MoreFacts.select(facts, MoreFacts::has);
+    }
+
+    /** Returns a copy with other facts. */
+    public ClusterProfile withFacts(Map<String, Fact> others) {
+        return new ClusterProfile(
+                cluster,
+                registered,
+                tier,
+                region,
+                gatewayAddress,
+                labels,
+                cordoned,
+                ready,
+                notReadyReason,
+                others,
+                capacity,
+                incarnation,
+                sequence);
+    }
+
     /** Returns a copy without facts, capacity and report position, which change often. */
     public ClusterProfile traits() {
         return new ClusterProfile(
@@ -61,7 +125,14 @@ public record ClusterProfile(
 
     /** The fact of a metric; Unknown when nothing was ever said. */
     public Fact fact(Metric metric) {
-        Fact fact = facts.get(metric.id());
-        return fact == null ? Fact.unknown(metric.unit(), "none", "never reported") : fact;
+        return fact(metric.id());
+    }
+
+    /** The fact of a metric with this id, built-in or of one's own. */
+    public Fact fact(String metric) {
+        Fact fact = facts.get(metric);
+        return fact == null
+                ? Fact.unknown(Metric.byId(metric).map(Metric::unit).orElse(""), "none", "never reported")
+                : fact;
     }
 }

@@ -11,6 +11,7 @@ import io.qonnect.kb.name.DnsLabel;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -51,8 +52,26 @@ public record ClusterRegistration(
     public ClusterRegistration {
         DnsLabel.require("cluster", name);
         labels = labels == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(labels));
-        facts = facts == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(facts));
         extra = extra == null ? new LinkedHashMap<>() : new LinkedHashMap<>(extra);
+        Map<String, String> more = new TreeMap<>();
+        Optional.ofNullable(extra.remove(MoreFacts.FIELD))
+                .ifPresent(field -> field.forEachEntry((metric, text) -> more.put(metric, text.asText())));
+        facts = Collections.unmodifiableMap(MoreFacts.merged(facts, more));
+    }
+
+    @JsonProperty("facts")
+    Map<String, String> factsForAll() {
+        return MoreFacts.select(facts, (metric, text) -> !MoreFacts.hasDeclared(metric, text));
+    }
+
+    @JsonAnyGetter
+    Map<String, Object> otherFields() {
+        Map<String, Object> fields = new LinkedHashMap<>(extra);
+        Map<String, String> more = MoreFacts.select(facts, MoreFacts::hasDeclared);
+        if (!more.isEmpty()) {
+            fields.put(MoreFacts.FIELD, more);
+        }
+        return fields;
     }
 
     /** Creates a registration of a cluster that does not scale. */
@@ -184,7 +203,7 @@ public record ClusterRegistration(
                 extra);
     }
 
-    @JsonAnyGetter
+    @JsonIgnore
     @Override
     public Map<String, JsonNode> extra() {
         return extra;

@@ -1,14 +1,16 @@
 package io.qonnect.kb.cluster;
 
+import io.qonnect.kb.reader.DidYouMean;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
-/** A numeric property of a cluster: its id in records and constraints, its unit, and which way is better. */
+/** A built-in numeric property of a cluster: its id in records and constraints, its unit, and which way is better. */
 public enum Metric {
     /** Mean electrical power of one node, W. The label of the paper's testbed says kWh per hour: x 1000. */
     POWER("power.node", "W", false, "power energy"),
-    /** Mean price of one node, EUR per hour. */
+    /** Mean price of one node, in any currency per hour. */
     COST("cost.node", "EUR/h", false, "price cost"),
     /** Network bandwidth, bit/s. */
     BANDWIDTH("network.bandwidth", "bit/s", true, "bandwidth"),
@@ -21,7 +23,14 @@ public enum Metric {
     /** Mean allocatable memory of one node, bytes. */
     MEMORY("memory.allocatable", "B", true, "memory"),
     /** Mean allocatable ephemeral storage of one node, bytes. */
-    STORAGE("storage.allocatable", "B", true, "storage");
+    STORAGE("storage.allocatable", "B", true, "storage"),
+    /** Price of electricity, in any currency per kWh; may be negative. */
+    ENERGY_PRICE("energy.price", "EUR/kWh", false, "electricity"),
+    /** Rate by which the prices of a cluster are converted: {@code 0.92 EUR/USD} turns dollars into euros. */
+    EXCHANGE_RATE("exchange.rate", "EUR/USD", false, "rate");
+
+    /** Names of metrics are words with dots between them, which tells them from the names of objectives. */
+    private static final Pattern ID = Pattern.compile("(?=.{3,63}$)[a-z][a-z0-9_-]*(\\.[a-z0-9][a-z0-9_-]*)+");
 
     private final String id;
     private final String unit;
@@ -46,6 +55,28 @@ public enum Metric {
 
     public boolean higherIsBetter() {
         return higherIsBetter;
+    }
+
+    /** Whether the unit names a currency. {@link #unit} is then only the usual unit. */
+    public boolean isMoney() {
+        return this == COST || this == ENERGY_PRICE || this == EXCHANGE_RATE;
+    }
+
+    /** Whether nodes report this metric. Every version checks the declared values of these metrics. */
+    public boolean isOfNodes() {
+        return this != ENERGY_PRICE && this != EXCHANGE_RATE;
+    }
+
+    /** Whether a text can be the id of a metric, built-in or of one's own. */
+    public static boolean isId(String text) {
+        return ID.matcher(text).matches();
+    }
+
+    /** Suggests the built-in metric that an unknown id seems to misspell; empty = there is none. */
+    public static String hint(String id) {
+        return byId(id).isPresent()
+                ? ""
+                : DidYouMean.hint(id, Arrays.stream(values()).map(Metric::id).toList());
     }
 
     /** Names that the command line takes beside the id. */

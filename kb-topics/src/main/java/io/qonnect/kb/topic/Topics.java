@@ -1,6 +1,7 @@
 package io.qonnect.kb.topic;
 
 import io.qonnect.kb.name.DnsLabel;
+import io.qonnect.kb.reading.ReadingReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -26,6 +27,13 @@ public final class Topics {
 
     /** One-time requests of operators to the lead. */
     public static final String ORDERS = "qonnect.orders.v1";
+
+    public static final String READINGS = "qonnect.readings.v1";
+
+    /** Readings of components, checked and thinned out for the lead. */
+    public static final String SERVICE_LEVELS = "qonnect.service-levels.v1";
+
+    public static final String HISTORY = "qonnect.history.v1";
 
     /** Consumer group of Assess, and the prefix of its own topics. */
     public static final String ASSESS_GROUP = "qonnect-assess";
@@ -120,6 +128,15 @@ public final class Topics {
                 deleted(Duration.ofDays(7), MIB)));
         all.add(new TopicSpec(
                 ORDERS, "<ns>/<name>, or empty", "Order", "operators' tools", 1, deleted(Duration.ofHours(1), MIB)));
+        all.add(new TopicSpec(READINGS, "anything", "Reading (JSON)", "anyone", 1, readings()));
+        all.add(new TopicSpec(
+                SERVICE_LEVELS,
+                "<ns>/<name>/<component>",
+                "ServiceReading",
+                "Assess",
+                1,
+                deleted(Duration.ofHours(1), MIB)));
+        all.add(new TopicSpec(HISTORY, "anything", "moves and totals", "Score", 1, deleted(Duration.ofDays(35), MIB)));
         all.add(deadLetterSpec(SPECS));
         all.add(deadLetterSpec(CLUSTERS));
         return all;
@@ -174,6 +191,13 @@ public final class Topics {
 
     private static Map<String, String> deleted(Duration retention, int maxBytes) {
         return config(maxBytes, Map.of("cleanup.policy", "delete", "retention.ms", millis(retention)));
+    }
+
+    /** Returns the settings of the readings. Assess keeps what it has folded, so a flood may push records out. */
+    private static Map<String, String> readings() {
+        Map<String, String> config = deleted(Duration.ofDays(8), ReadingReader.MAX_BYTES);
+        config.put("retention.bytes", Integer.toString(1024 * MIB));
+        return config;
     }
 
     /** Returns the settings of a topic without retention limits, which only the lead trims. */

@@ -151,7 +151,7 @@ public final class Explanation {
             List<Comparison> all = new ArrayList<>();
             for (Term mine : winner.terms()) {
                 rival.terms().stream()
-                        .filter(t -> t.objective() == mine.objective())
+                        .filter(t -> t.objective().equals(mine.objective()))
                         .findFirst()
                         .ifPresent(t -> all.add(new Comparison(mine, t)));
             }

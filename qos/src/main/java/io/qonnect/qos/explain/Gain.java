@@ -34,7 +34,7 @@ public final class Gain {
         double sum = 0;
         for (Term mine : offer.terms()) {
             for (Term theirs : present.terms()) {
-                if (mine.objective() == theirs.objective()) {
+                if (mine.objective().equals(theirs.objective())) {
                     sum += mine.weight() * lead(mine, theirs);
                 }
             }

@@ -22,6 +22,7 @@ public final class Normalisation {
             case Borda -> Optional.of(new Borda());
             case WeightedSum -> Optional.of(new WeightedSum());
             case TOPSIS -> Optional.of(new Topsis());
+            case Proportional -> Optional.of(new WeightedSum());
             case UNKNOWN -> Optional.empty();
         };
     }

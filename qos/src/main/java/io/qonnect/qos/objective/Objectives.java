@@ -15,17 +15,12 @@ public final class Objectives {
             Objective.cost, new MetricValues(Metric.COST),
             Objective.performance, new PerformanceValues(),
             Objective.carbon, new CarbonValues(),
-            Objective.latency, new MetricValues(Metric.LATENCY),
-            Objective.UNKNOWN, new NoValues());
+            Objective.latency, new MetricValues(Metric.LATENCY));
 
     private Objectives() {}
 
     public static ObjectiveValues of(Objective objective) {
-        ObjectiveValues values = ALL.get(objective);
-        if (values == null) {
-            throw new IllegalStateException("objective " + objective + " has no values");
-        }
-        return values;
+        return ALL.getOrDefault(objective, new NoValues());
     }
 
     /** Returns the objectives with a weight above 0, in their order. */

@@ -76,6 +76,7 @@ final class FactFold {
             case MEMORY -> mean(metric, capacity.allocatable().memoryBytes());
             case STORAGE -> mean(metric, capacity.allocatable().storageBytes());
             case LATENCY -> latency(newest(metric));
+            case ENERGY_PRICE, EXCHANGE_RATE -> null;
             default -> read(metric, nodes);
         };
     }

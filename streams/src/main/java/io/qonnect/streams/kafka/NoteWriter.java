@@ -68,7 +68,10 @@ final class NoteWriter implements AutoCloseable {
     }
 
     static boolean isNote(String topic) {
-        return topic.equals(Topics.EVENTS) || topic.endsWith(DEAD_LETTERS);
+        return topic.equals(Topics.EVENTS)
+                || topic.equals(Topics.SERVICE_LEVELS)
+                || topic.equals(Topics.HISTORY)
+                || topic.endsWith(DEAD_LETTERS);
     }
 
     /** Sends a note without blocking. */

@@ -19,6 +19,7 @@ import io.qonnect.qos.sheet.ScoreRequest;
 import io.qonnect.qos.sheet.Scorer;
 import io.qonnect.streams.core.Effect;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -258,5 +259,27 @@ public final class ScoreCore {
                 ? Scorer.deleted(key, generation, profileOffset)
                 : Scorer.score(new ScoreRequest(
                         key, generation, spec, profiles.values(), profileOffset, copyLocations.of(key), held.full()));
+    }
+
+    /** Returns the applications that are not deleted. */
+    public Set<AppKey> applications() {
+        return Collections.unmodifiableSet(applications.keySet());
+    }
+
+    /** Returns the components of an application, without their manifests; empty = it is deleted or not known. */
+    public List<ComponentSpec> components(AppKey application) {
+        ScoredApplication held = applications.get(application);
+        return held == null
+                ? List.of()
+                : held.wish().wanted().map(ApplicationSpec::components).orElse(List.of());
+    }
+
+    /** Returns the clusters in which a component has a copy. */
+    public Set<String> clusters(ComponentKey component) {
+        return copyLocations.of(component.application()).getOrDefault(component.component(), Set.of());
+    }
+
+    public Optional<ClusterProfile> profileOf(String cluster) {
+        return Optional.ofNullable(profiles.get(cluster));
     }
 }

@@ -33,7 +33,7 @@ final class Gains {
             double greater = Math.max(a.get(i), b.get(i));
             more += greater == 0 ? 0 : 100 * (a.get(i) - b.get(i)) / greater / a.size();
         }
-        return there.objective() == Objective.performance ? more : -more;
+        return there.objective().equals(Objective.performance) ? more : -more;
     }
 
     private static List<Double> values(Term term) {

@@ -6,18 +6,21 @@ import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.QosSpec;
 import io.qonnect.kb.application.WhenUnknown;
 import io.qonnect.kb.cluster.Metric;
-import io.qonnect.kb.quantity.MetricValue;
+import io.qonnect.kb.quantity.Amount;
+import io.qonnect.kb.quantity.MetricText;
 import io.qonnect.kb.quantity.ParsedQuantity;
 import io.qonnect.kb.reader.Checks;
+import io.qonnect.kb.reader.DidYouMean;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.SafeText;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Reads the wished quality: weights, algorithm, constraints and what a missing value does. */
@@ -55,7 +58,8 @@ final class QosReader {
         if (!checks.isObject(at)) {
             return DEFAULT;
         }
-        checks.fields(at, List.of("weights", "algorithm", "constraints", "whenUnknown"), Vocabulary.QOS);
+        checks.fields(
+                at, List.of("weights", "algorithm", "constraints", "whenUnknown", "moreIsBetter"), Vocabulary.QOS);
         List<Constraint> constraints = new ArrayList<>();
         at.field("constraints")
                 .map(checks::items)
@@ -67,7 +71,29 @@ final class QosReader {
                 constraints,
                 at.field("whenUnknown")
                         .flatMap(w -> checks.oneOf(w, WHEN_UNKNOWN))
-                        .orElse(WhenUnknown.Penalize));
+                        .orElse(WhenUnknown.Penalize),
+                at.field("moreIsBetter").map(checks::items).orElse(List.of()).stream()
+                        .flatMap(item -> ownMetric(item).stream())
+                        .distinct()
+                        .sorted()
+                        .toList());
+    }
+
+    private Optional<String> ownMetric(LocatedValue at) {
+        Optional<String> id = metric(at);
+        if (id.flatMap(Metric::byId).isPresent()) {
+            checks.add(at.wrong(
+                    Checks.VALUE, "it must be a metric of your own; a built-in one has its direction", "Remove it"));
+        }
+        return id;
+    }
+
+    /** Reads the id of a built-in metric, or of one of the user's own. */
+    private Optional<String> metric(LocatedValue at) {
+        String id = at.value().asText();
+        return Metric.isId(id) && Metric.hint(id).isEmpty()
+                ? Optional.of(id)
+                : checks.oneOf(at, METRICS).map(Metric::id);
     }
 
     private Map<Objective, Double> weights(LocatedValue at) {
@@ -75,10 +101,17 @@ final class QosReader {
             return DEFAULT.weights();
         }
         int before = checks.problems().size();
-        checks.fields(at, Objective.byName().keySet(), List.of());
-        Map<Objective, Double> weights = new EnumMap<>(Objective.class);
+        Set<String> allowed = new LinkedHashSet<>(Objective.byName().keySet());
+        at.fields().stream()
+                .map(LocatedValue::key)
+                .filter(Metric::isId)
+                .forEach(id -> allowed.add(DidYouMean.nearest(id, METRICS.keySet())
+                        .filter(near -> !METRICS.containsKey(id))
+                        .orElse(id)));
+        checks.fields(at, allowed, List.of());
+        Map<Objective, Double> weights = new TreeMap<>();
         for (LocatedValue field : at.fields()) {
-            Objective objective = Objective.byName().get(field.key());
+            Objective objective = Objective.named(field.key()).orElse(null);
             OptionalDouble weight = objective == null ? OptionalDouble.empty() : weight(field);
             if (objective != null && weight.isPresent() && weights.put(objective, weight.getAsDouble()) != null) {
                 checks.add(at.problem(
@@ -116,7 +149,7 @@ final class QosReader {
         if (PLANNED.contains(text)) {
             checks.add(at.wrong(
                     ApplicationCodes.ALGORITHM_NOT_BUILT,
-                    "it must be Borda, WeightedSum or TOPSIS; " + text + " is not built yet",
+                    "it must be Borda, WeightedSum, TOPSIS or Proportional; " + text + " is not built yet",
                     "Choose one of them"));
             return Optional.empty();
         }
@@ -129,17 +162,19 @@ final class QosReader {
         }
         checks.fields(at, List.of("metric", "op", "value", "enforcement"), Vocabulary.CONSTRAINT);
         boolean preferred = isPreferred(at);
-        Optional<Metric> metric = checks.required(at, "metric", "Write metric: power.node or another")
-                .flatMap(m -> checks.oneOf(m, METRICS));
+        Optional<String> metric = checks.required(at, "metric", "Write metric: power.node or another")
+                .flatMap(this::metric);
         Optional<Constraint.Op> op =
                 checks.required(at, "op", "Write op: lte or another").flatMap(o -> checks.oneOf(o, OPS, OTHER_OPS));
         Optional<LocatedValue> value = checks.required(at, "value", "Write the limit with its unit");
         if (metric.isEmpty() || value.isEmpty()) {
             return Optional.empty();
         }
-        Optional<Double> limit = limit(metric.get(), value.get());
+        Optional<Amount> limit = amount(metric.get(), value.get());
+        String usual = Metric.byId(metric.get()).map(Metric::unit).orElse(null);
         String text = value.get().value().asText();
-        return op.flatMap(o -> limit.map(l -> new Constraint(metric.get().id(), o, l, text, preferred)));
+        return op.flatMap(o -> limit.map(l -> new Constraint(
+                metric.get(), o, l.value(), text, preferred, l.unit().equals(usual) ? null : l.unit())));
     }
 
     /** Reads the field {@code enforcement} of a limit. The default is Required. */
@@ -149,8 +184,12 @@ final class QosReader {
 
     /** Reads the value of a limit in the unit of its metric. */
     Optional<Double> limit(Metric metric, LocatedValue value) {
+        return amount(metric.id(), value).map(Amount::value);
+    }
+
+    private Optional<Amount> amount(String metric, LocatedValue value) {
         String text = value.value().isContainerNode() ? "" : value.value().asText();
-        ParsedQuantity<Double> parsed = MetricValue.parse(metric, text);
+        ParsedQuantity<Amount> parsed = MetricText.parse(metric, text);
         if (!parsed.isOk()) {
             checks.add(value.problem(ApplicationCodes.UNIT, parsed.found(), parsed.allowed(), remedy(text)));
         }
@@ -159,13 +198,10 @@ final class QosReader {
 
     /** Suggests a correction for a limit. A comma before three digits may also separate thousands. */
     private static String remedy(String limit) {
-        if (!limit.matches("[0-9]{1,15},[0-9]{1,15}[^,.0-9]{0,20}")) {
-            return "Write the value with its unit";
-        }
-        String decimal = "Write " + SafeText.quoted(limit.replace(',', '.')) + ", with a point for the comma";
-        return limit.matches("[1-9][0-9]{0,2},[0-9]{3}[^0-9]*")
-                ? decimal + ", or " + SafeText.quoted(limit.replace(",", "")) + " if it separates thousands"
-                : decimal;
+        return limit.matches("[1-9][0-9]{0,2},[0-9]{3}[^,.0-9]{0,20}")
+                ? "Write " + SafeText.quoted(limit.replace(',', '.')) + ", with a point for the comma, or "
+                        + SafeText.quoted(limit.replace(",", "")) + " if it separates thousands"
+                : "Write the value with its unit";
     }
 
     /**
@@ -176,7 +212,7 @@ final class QosReader {
         double written =
                 weights.values().stream().mapToDouble(Double::doubleValue).sum();
         double sum = Math.abs(written - 1) < ROUNDING ? 1 : written;
-        Map<Objective, Double> all = new EnumMap<>(Objective.class);
+        Map<Objective, Double> all = new TreeMap<>();
         USUAL.forEach(objective -> all.put(objective, 0.0));
         weights.forEach((objective, weight) -> {
             if (weight > 0) {

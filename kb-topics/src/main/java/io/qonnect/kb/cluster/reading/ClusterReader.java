@@ -6,7 +6,7 @@ import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.NodeLimits;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.link.Connectivity;
-import io.qonnect.kb.quantity.MetricValue;
+import io.qonnect.kb.quantity.MetricText;
 import io.qonnect.kb.quantity.ParsedQuantity;
 import io.qonnect.kb.reader.Checks;
 import io.qonnect.kb.reader.DidYouMean;
@@ -46,8 +46,10 @@ public final class ClusterReader {
             "forced",
             "elastic",
             "connectivity");
-    private static final List<String> METRICS =
-            Arrays.stream(Metric.values()).map(Metric::id).toList();
+    private static final List<String> METRICS = Arrays.stream(Metric.values())
+            .filter(Metric::isOfNodes)
+            .map(Metric::id)
+            .toList();
 
     /** A host name or an IPv4 address has no colon, an IPv6 address at least two: one is before a port. */
     private static final Pattern ADDRESS =
@@ -153,15 +155,15 @@ public final class ClusterReader {
             checks.add(at.problem(
                     Checks.UNKNOWN_FIELD, "is not known", "metrics are " + String.join(", ", METRICS), guess));
         }
-        if (metric.isEmpty()) {
+        if (metric.filter(Metric::isOfNodes).isEmpty()) {
             return checks.text(at);
         }
         String text = at.value().isContainerNode() ? "" : at.value().asText();
-        ParsedQuantity<Double> parsed = MetricValue.parse(metric.get(), text);
+        ParsedQuantity<String> parsed = MetricText.normal(at.key(), text);
         if (!parsed.isOk()) {
             checks.add(at.problem(UNIT, parsed.found(), parsed.allowed(), "Write the value with its unit"));
         }
-        return Optional.of(text);
+        return parsed.value();
     }
 
     private static Map<String, JsonNode> extra(LocatedValue at) {

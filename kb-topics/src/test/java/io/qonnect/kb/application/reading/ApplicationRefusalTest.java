@@ -81,9 +81,9 @@ class ApplicationRefusalTest {
             value = {
                 "qos: {algorithm: Optimizer} | ALGORITHM_NOT_BUILT | is \"Optimizer\"; it must be Borda, WeightedSum"
                         + " or TOPSIS; Optimizer is not built yet",
-                "qos: {algorithm: borda} | VALUE | is \"borda\"; it must be Borda, WeightedSum or TOPSIS. Write"
+                "qos: {algorithm: borda} | VALUE | is \"borda\"; it must be Borda, WeightedSum, TOPSIS or Proportional. Write"
                         + " \"Borda\" if you meant that.",
-                "qos: {algorithm: Magic} | VALUE | is \"Magic\"; it must be Borda, WeightedSum or TOPSIS. Choose one"
+                "qos: {algorithm: Magic} | VALUE | is \"Magic\"; it must be Borda, WeightedSum, TOPSIS or Proportional. Choose one"
                         + " of them.",
                 "qos: {slos: []} | FIELD_NOT_ENFORCED | spec.qos.slos is not enforced by this version; fields here are"
                         + " weights,",

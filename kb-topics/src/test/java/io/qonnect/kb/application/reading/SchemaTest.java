@@ -82,7 +82,7 @@ class SchemaTest {
         JsonNode qos = tree(Path.of("schemas", "application.schema.json")).at("/$defs/qos/properties");
         assertThat(Objective.byName().keySet())
                 .allMatch(name -> qos.at("/weights/properties").has(name));
-        assertThat(qos.at("/constraints/items/properties/metric/enum"))
+        assertThat(qos.at("/constraints/items/properties/metric/examples"))
                 .extracting(JsonNode::asText)
                 .containsExactlyInAnyOrderElementsOf(
                         Arrays.stream(Metric.values()).map(Metric::id).toList());

@@ -46,7 +46,7 @@ class ClusterReaderTest {
                 tier: mist
                 gatewayAddress: http://x:80
                 labels: {zone: 3}
-                facts: {cost.node: -1 EUR/h, power.node: abc, network.bandwidth: 5, power.nod: 3 W}
+                facts: {cost.node: 1 EUR, power.node: abc, network.bandwidth: 5, power.nod: 3 W}
                 cordoned: maybe
                 """;
         assertThat(ClusterReader.read("edge-2", bytes(bad)).sentences())
@@ -55,7 +55,7 @@ class ClusterReaderTest {
                         s -> assertThat(s).contains("tier is \"mist\"; it must be cloud, fog or edge"),
                         s -> assertThat(s).contains("gatewayAddress is \"http://x:80\"; it must be a host name"),
                         s -> assertThat(s).contains("labels.zone is 3; it must be text"),
-                        s -> assertThat(s).contains("facts[\"cost.node\"] is \"-1 EUR/h\", negative"),
+                        s -> assertThat(s).contains("facts[\"cost.node\"] is \"1 EUR\"; it must be a price per hour"),
                         s -> assertThat(s).contains("facts[\"power.node\"] is \"abc\"; it must be a number"),
                         s -> assertThat(s).contains("facts[\"network.bandwidth\"] is \"5\", a number without a unit"),
                         s -> assertThat(s).contains("Write \"power.node\" if you meant that"),

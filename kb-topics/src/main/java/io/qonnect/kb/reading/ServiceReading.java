@@ -1,0 +1,25 @@
+package io.qonnect.kb.reading;
+
+import io.qonnect.kb.name.ComponentKey;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Value of {@code service-levels}: what the users of a component got, as Assess passes it on to the lead.
+ *
+ * @param cluster where it was measured; null = wherever the component runs
+ * @param metric {@link #LATENCY} or {@link #ERRORS}
+ * @param value milliseconds, or a share from 0 to 1; the best value since the last record
+ * @param validSeconds for how long the value holds
+ * @param source name of the source
+ */
+public record ServiceReading(
+        ComponentKey component,
+        @Nullable String cluster,
+        String metric,
+        double value,
+        long validSeconds,
+        String source) {
+
+    public static final String LATENCY = "service.latency.p95";
+    public static final String ERRORS = "service.errors";
+}

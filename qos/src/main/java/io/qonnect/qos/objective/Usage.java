@@ -1,0 +1,38 @@
+package io.qonnect.qos.objective;
+
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.Metric;
+import io.qonnect.kb.cluster.Resources;
+import java.util.Objects;
+
+/** The share of a node that a component uses. */
+public final class Usage {
+
+    /** What Kubernetes' scheduler counts for pods that request nothing. */
+    private static final Resources UNSAID = new Resources(100, 200L << 20, 0, 1);
+
+    private Usage() {}
+
+    /**
+     * Returns the larger of the shares of CPU and of memory, because that one decides how many such components a node
+     * holds. It is above 1 for a component that needs several nodes, and NaN if the size of the nodes is not known.
+     */
+    public static double share(Resources request, ClusterProfile cluster) {
+        Resources used = request.cpuMillis() == 0 && request.memoryBytes() == 0 ? UNSAID : request;
+        double cpu = cpuMillis(cluster);
+        double memory = size(
+                cluster, Metric.MEMORY, cluster.capacity().added().largestNode().memoryBytes());
+        return Math.max(used.cpuMillis() / cpu, used.memoryBytes() / memory);
+    }
+
+    /** Returns the millicores of one node; NaN = not known. */
+    static double cpuMillis(ClusterProfile cluster) {
+        return size(
+                cluster, Metric.CPU, cluster.capacity().added().largestNode().cpuMillis());
+    }
+
+    private static double size(ClusterProfile cluster, Metric metric, long ofNodeToCome) {
+        double size = Objects.requireNonNullElse(cluster.fact(metric).value(), (double) ofNodeToCome);
+        return size > 0 ? size : Double.NaN;
+    }
+}
