@@ -9,7 +9,11 @@ import io.qonnect.kb.fixture.ModuleRules;
 @AnalyzeClasses(packages = "io.qonnect.streams", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
     private static final String[] CORES = {
-        "io.qonnect.streams.core", "io.qonnect.streams.score", "io.qonnect.streams.assess", "io.qonnect.streams.intake"
+        "io.qonnect.streams.core",
+        "io.qonnect.streams.score",
+        "io.qonnect.streams.assess",
+        "io.qonnect.streams.intake",
+        "io.qonnect.streams.history"
     };
 
     @ArchTest

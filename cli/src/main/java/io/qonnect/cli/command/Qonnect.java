@@ -30,6 +30,7 @@ import picocli.CommandLine.Option;
             RemoveCommand.class,
             ResumeCommand.class,
             EventsCommand.class,
+            ReportCommand.class,
             DoctorCommand.class,
             AdoptEtcdCommand.class,
             BackupCommand.class,

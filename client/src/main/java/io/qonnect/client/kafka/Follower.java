@@ -7,6 +7,7 @@ import io.qonnect.kb.record.RecordHeaders;
 import io.qonnect.kb.topic.kafka.FromStart;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,6 +28,7 @@ import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads topics from their beginning to their present end, and then further records as they come. Partitions are
@@ -48,6 +50,7 @@ public final class Follower implements AutoCloseable {
     private final Map<String, Long> startOffsets = new HashMap<>();
     private Set<TopicPartition> assigned = Set.of();
     private Consumer<String> lossListener = topic -> {};
+    private @Nullable Instant startTime;
     private boolean recordsLost;
     private boolean readingForbidden;
     private long searchedNanos;
@@ -89,6 +92,16 @@ public final class Follower implements AutoCloseable {
     /** Skips the records of a topic before an offset. Must be called before reading. */
     public void skipTo(String topic, long offset) {
         startOffsets.put(topic, offset);
+    }
+
+    /** Skips the records that were written before a time. Must be called before reading. */
+    public void skipBefore(Instant time) {
+        startTime = time;
+    }
+
+    /** Returns whether the last read found any of the wanted topics. */
+    public boolean hasTopics() {
+        return !assigned.isEmpty();
     }
 
     /**
@@ -185,9 +198,25 @@ public final class Follower implements AutoCloseable {
             added.stream()
                     .filter(p -> startOffsets.containsKey(p.topic()))
                     .forEach(p -> consumer.seek(p, startOffsets.getOrDefault(p.topic(), 0L)));
+            if (startTime != null) {
+                seek(added, startTime);
+            }
             assigned = all;
         }
         searchedNanos = System.nanoTime();
+    }
+
+    private void seek(Set<TopicPartition> partitions, Instant time) {
+        Map<TopicPartition, Long> times = new HashMap<>();
+        partitions.forEach(partition -> times.put(partition, Math.max(0, time.toEpochMilli())));
+        // the ends are asked first, so that a record that arrives between the two requests is read
+        Map<TopicPartition, Long> starts = new HashMap<>(consumer.endOffsets(partitions));
+        consumer.offsetsForTimes(times).forEach((partition, first) -> {
+            if (first != null) {
+                starts.put(partition, first.offset());
+            }
+        });
+        starts.forEach(consumer::seek);
     }
 
     /** Polls once and returns whether there were records. */

@@ -12,11 +12,14 @@ import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.MockConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
@@ -76,5 +79,30 @@ class FollowerTest {
 
         assertThatThrownBy(refused::toEnd).hasMessageContaining("The role submitter can only run publish");
         assertThat(refused.isReadingForbidden()).isTrue();
+    }
+
+    @Test
+    void skipsWhatWasWrittenBeforeATime() {
+        Instant time = Instant.parse("2026-05-04T10:00:00Z");
+        MockConsumer<byte[], byte[]> indexed = new MockConsumer<>("none") {
+            @Override
+            public synchronized Map<TopicPartition, OffsetAndTimestamp> offsetsForTimes(
+                    Map<TopicPartition, Long> times) {
+                assertThat(times).containsExactly(Map.entry(LOG, time.toEpochMilli()));
+                return Map.of(LOG, new OffsetAndTimestamp(2, time.toEpochMilli()));
+            }
+        };
+        indexed.updatePartitions(LOG.topic(), List.of(new PartitionInfo(LOG.topic(), 0, null, null, null)));
+        indexed.updateBeginningOffsets(Map.of(LOG, 0L));
+        indexed.updateEndOffsets(Map.of(LOG, 4L));
+        indexed.schedulePollTask(() -> LongStream.range(0, 4)
+                .forEach(offset ->
+                        indexed.addRecord(new ConsumerRecord<>(LOG.topic(), 0, offset, new byte[0], new byte[0]))));
+        List<Long> read = new ArrayList<>();
+        Follower late = new Follower(
+                KafkaAccess.open("kafka:9092"), LOG.topic()::equals, record -> read.add(record.offset()), indexed);
+        late.skipBefore(time);
+        late.toEnd();
+        assertThat(read).containsExactly(2L, 3L);
     }
 }

@@ -2,6 +2,8 @@ package io.qonnect.streams.kafka;
 
 import io.qonnect.kb.topic.Topics;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -9,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +39,8 @@ final class NoteWriter implements AutoCloseable {
 
     private static final Duration GIVEN_UP_AFTER = Duration.ofSeconds(30);
 
+    private static final Duration REFUSAL_REPEATED_AFTER = Duration.ofHours(1);
+
     /** How long a commit waits for the notes of the records that it commits. */
     private static final Duration SETTLED_WITHIN = Duration.ofMillis(500);
 
@@ -43,6 +48,7 @@ final class NoteWriter implements AutoCloseable {
     private final Consumer<String> maker;
     private final String source;
     private final ScheduledExecutorService retries;
+    private final Map<String, Long> refusalsReported = new HashMap<>();
     private long underWay;
     private long waitingBytes;
 
@@ -116,11 +122,27 @@ final class NoteWriter implements AutoCloseable {
     }
 
     private void lose(ProducerRecord<byte[], byte[]> note, Exception why) {
-        LOG.error("Cannot write a record, it is lost topic={} bytes={}", note.topic(), bytes(note), why);
-        if (!note.topic().equals(Topics.EVENTS)) {
-            write(WriteFailureHandler.notWritten(source, note, why));
+        if (!isKnownRefusal(note.topic(), why)) {
+            LOG.error("Cannot write a record, it is lost topic={} bytes={}", note.topic(), bytes(note), why);
+            if (!note.topic().equals(Topics.EVENTS)) {
+                write(WriteFailureHandler.notWritten(source, note, why));
+            }
         }
         count(-1);
+    }
+
+    /** A missing right loses every record of a topic until somebody grants it, so it is reported only now and then. */
+    private synchronized boolean isKnownRefusal(String topic, Exception why) {
+        if (!(why instanceof AuthorizationException)) {
+            return false;
+        }
+        long now = System.nanoTime();
+        Long reported = refusalsReported.get(topic);
+        if (reported != null && now - reported < REFUSAL_REPEATED_AFTER.toNanos()) {
+            return true;
+        }
+        refusalsReported.put(topic, now);
+        return false;
     }
 
     /**

@@ -48,6 +48,7 @@ final class StreamsClients implements KafkaClientSupplier {
         Map<String, Object> own = new HashMap<>(config);
         own.put(ProducerConfig.CLIENT_ID_CONFIG, config.get(ProducerConfig.CLIENT_ID_CONFIG) + "-notes");
         own.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, 0);
+        own.put(ProducerConfig.COMPRESSION_TYPE_CONFIG, "gzip"); // the history is kept for weeks, and repeats itself
         NoteWriter notes = new NoteWriter(
                 new KafkaProducer<>(own, new ByteArraySerializer(), new ByteArraySerializer()), maker, source);
         return new OutputProducer(config, notes);

@@ -18,6 +18,7 @@ import org.apache.kafka.clients.producer.MockProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
 
@@ -77,6 +78,22 @@ class NoteWriterTest {
         }
     }
 
+    /** Rights that an older version printed do not include the history. */
+    @Test
+    void reportsAMissingRightOnceAndGoesOn() {
+        try (NoteWriter notes = new NoteWriter(brokers, brokers.topics::add, "streams-7")) {
+            brokers.forbidden.add(Topics.HISTORY);
+            notes.write(letter(Topics.HISTORY));
+            notes.write(letter(Topics.HISTORY));
+            brokers.forbidden.clear();
+            brokers.topics.add(Topics.HISTORY);
+            notes.write(letter(Topics.HISTORY));
+            assertThat(brokers.written)
+                    .extracting(ProducerRecord::topic)
+                    .containsExactly(Topics.EVENTS, Topics.HISTORY);
+        }
+    }
+
     private static ProducerRecord<byte[], byte[]> letter(String topic) {
         return new ProducerRecord<>(topic, new byte[3]);
     }
@@ -92,6 +109,7 @@ class NoteWriterTest {
     /** A producer that knows of no other topics, and does not wait for them. */
     private static final class Brokers extends MockProducer<byte[], byte[]> {
         private final Set<String> topics = ConcurrentHashMap.newKeySet();
+        private final Set<String> forbidden = ConcurrentHashMap.newKeySet();
         private final LinkedBlockingQueue<ProducerRecord<byte[], byte[]>> written = new LinkedBlockingQueue<>();
 
         Brokers() {
@@ -101,6 +119,10 @@ class NoteWriterTest {
 
         @Override
         public synchronized Future<RecordMetadata> send(ProducerRecord<byte[], byte[]> record, Callback callback) {
+            if (forbidden.contains(record.topic())) {
+                callback.onCompletion(null, new TopicAuthorizationException(Set.of(record.topic())));
+                return new CompletableFuture<>();
+            }
             boolean known = topics.contains(record.topic());
             if (known) {
                 written.add(record);

@@ -40,6 +40,7 @@ final class ScoreProcessor extends ContextualProcessor<byte[], byte[], byte[], b
     private final Duration tick;
     private ScoreCore core;
     private EffectRunner runner;
+    private HistoryWriter history;
     private long lastSlice;
 
     ScoreProcessor(OutputNodes outputs, String source, Duration tick) {
@@ -55,6 +56,7 @@ final class ScoreProcessor extends ContextualProcessor<byte[], byte[], byte[], b
         lastSlice = System.nanoTime() - tick.toNanos();
         runner = new EffectRunner(context, outputs, source);
         runner.restoreAll(core::restore);
+        history = new HistoryWriter(context, source, core);
         core.showAgain(true);
         StartupTask.soon(context, this::sliceIfWaiting);
         context.schedule(tick, PunctuationType.WALL_CLOCK_TIME, at -> sliceIfWaiting());
@@ -87,12 +89,24 @@ final class ScoreProcessor extends ContextualProcessor<byte[], byte[], byte[], b
 
     private List<Effect> read(IncomingRecord record, byte[] value) throws UnreadableRecord {
         return switch (record.topic()) {
-            case Topics.APPLICATIONS -> core.wish(Json.read(value, Wish.class));
+            case Topics.APPLICATIONS -> wish(Json.read(value, Wish.class));
             case Topics.CLUSTER_PROFILES -> core.profile(ProfileReader.read(value), record.offset());
-            case Topics.PLACEMENTS -> core.placement(Json.read(value, Placement.class));
+            case Topics.PLACEMENTS -> placement(Json.read(value, Placement.class));
             case Topics.RESCORE -> core.rescore(Json.read(value, Rescore.class));
             default -> List.of();
         };
+    }
+
+    private List<Effect> wish(Wish wish) {
+        List<Effect> effects = core.wish(wish);
+        history.changed(wish.application(), null);
+        return effects;
+    }
+
+    private List<Effect> placement(Placement placement) {
+        List<Effect> effects = core.placement(placement);
+        history.changed(placement.component().application(), placement);
+        return effects;
     }
 
     private List<Effect> gone(IncomingRecord record) throws UnreadableRecord {
@@ -104,7 +118,10 @@ final class ScoreProcessor extends ContextualProcessor<byte[], byte[], byte[], b
             return List.of();
         }
         try {
-            return core.placementGone(ComponentKey.parse(key));
+            ComponentKey component = ComponentKey.parse(key);
+            List<Effect> effects = core.placementGone(component);
+            history.changed(component.application(), null);
+            return effects;
         } catch (IllegalArgumentException e) {
             throw new UnreadableRecord(String.valueOf(e.getMessage()), e);
         }

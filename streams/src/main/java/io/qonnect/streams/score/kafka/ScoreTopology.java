@@ -6,10 +6,13 @@ import io.qonnect.streams.kafka.Stores;
 import java.time.Duration;
 import org.apache.kafka.streams.Topology;
 
-/** Adds Score to a topology: four co-partitioned sources, one store, and {@code score-sheets} as output. */
+/** Adds Score to a topology: four co-partitioned sources, one store, and {@code score-sheets} and {@code history} as outputs. */
 public final class ScoreTopology {
     private static final OutputNodes OUTPUTS = new OutputNodes(
             "score-state", "score-sheets", "io.qonnect.score-sheet.v1", "score-events", "score-dead-letters");
+
+    static final OutputNodes HISTORY = new OutputNodes(
+            OUTPUTS.store(), "score-history", "io.qonnect.history.v1", OUTPUTS.events(), OUTPUTS.deadLetters());
 
     private ScoreTopology() {}
 
@@ -27,6 +30,7 @@ public final class ScoreTopology {
                         "score-rescore")
                 .addStateStore(Stores.store(OUTPUTS.store()), "score")
                 .addSink(OUTPUTS.publish(), Topics.SCORE_SHEETS, "score")
+                .addSink(HISTORY.publish(), Topics.HISTORY, "score")
                 .addSink(OUTPUTS.events(), Topics.EVENTS, "score");
     }
 }

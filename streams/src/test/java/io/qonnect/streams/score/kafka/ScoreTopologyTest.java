@@ -5,16 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.history.HistoryRecord;
+import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.placement.Placement;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.score.Rescore;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.streams.kafka.Driver;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.streams.Topology;
@@ -178,5 +184,27 @@ class ScoreTopologyTest {
         Topology topology = new Topology();
         ScoreTopology.addTo(topology, "streams-1", TICK);
         return new Driver(topology);
+    }
+
+    @Test
+    void writesMovesAndTotalsToTheHistory() {
+        testbed();
+        wish(7);
+        Stamp stamp = new Stamp(1, 1);
+        for (String cluster : List.of("fog-energy", "fog-cost")) {
+            ComponentKey reviews = Bookinfo.KEY.component("reviews");
+            var copy = new Placement.PlacedCopy(cluster, CopyState.Serving, stamp, 7, 1, "test");
+            driver.pipe(
+                    Topics.PLACEMENTS,
+                    reviews.toString(),
+                    new Placement(reviews, stamp, 7, false, List.of(copy), null, Instant.EPOCH));
+        }
+        driver.pass(Duration.ofMinutes(5));
+        List<HistoryRecord> history = driver.values(Topics.HISTORY, HistoryRecord.class);
+        assertThat(history).hasSize(2);
+        assertThat(history.get(0).move()).extracting("from", "to").containsExactly("fog-energy", "fog-cost");
+        HistoryRecord.Total total = history.get(1).totals().get(0);
+        assertThat(total.seconds()).isEqualTo(300);
+        assertThat(total.baseline()).isNotNull().isNotEqualTo(total.used());
     }
 }

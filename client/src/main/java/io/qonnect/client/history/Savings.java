@@ -1,0 +1,63 @@
+package io.qonnect.client.history;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.qonnect.kb.history.Consumption;
+import io.qonnect.kb.history.HistoryRecord;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What applications used and saved in a span of time. All amounts are estimates.
+ *
+ * @param baseline what the use is compared with, for people
+ * @param since the start that was asked for
+ * @param countedFrom start of the first total; null = there is none
+ * @param countedUntil end of the last total; null = there is none
+ * @param unknown for {@code money}, {@code energy} and {@code carbon}, the clusters that had no value at some time
+ * @param unreadable number of records that were left out
+ */
+public record Savings(
+        boolean estimates,
+        String baseline,
+        Instant since,
+        @Nullable Instant countedFrom,
+        @Nullable Instant countedUntil,
+        Line total,
+        List<Line> namespaces,
+        List<Line> applications,
+        List<TimedMove> moves,
+        Map<String, Set<String>> unknown,
+        int unreadable) {
+
+    static final String BASELINE = "each component had stayed in the cluster where it was first placed";
+
+    /**
+     * The sums of an application, of a namespace or of all.
+     *
+     * @param saved the baseline less the use; a loss is negative
+     * @param uncountedSeconds time between totals for which none was written; of several applications, the longest
+     */
+    public record Line(
+            String name, Consumption used, Consumption baseline, Consumption saved, int moves, long uncountedSeconds) {
+
+        static Line empty(String name) {
+            return new Line(name, Consumption.NONE, Consumption.NONE, Consumption.NONE, 0, 0);
+        }
+
+        Line plus(Line other) {
+            return new Line(
+                    name,
+                    used.plus(other.used),
+                    baseline.plus(other.baseline),
+                    saved.plus(other.saved),
+                    moves + other.moves,
+                    Math.max(uncountedSeconds, other.uncountedSeconds));
+        }
+    }
+
+    /** A move with the time at which it ended. */
+    public record TimedMove(Instant at, @JsonUnwrapped HistoryRecord.Move move) {}
+}

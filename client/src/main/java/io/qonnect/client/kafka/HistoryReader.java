@@ -1,0 +1,36 @@
+package io.qonnect.client.kafka;
+
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.SuggestedCommands;
+import io.qonnect.client.history.Savings;
+import io.qonnect.client.history.SavingsFold;
+import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.topic.Topics;
+import java.time.Instant;
+import java.util.function.Predicate;
+
+/** Reads the part of {@code history} that a report needs. */
+public final class HistoryReader {
+    private HistoryReader() {}
+
+    /**
+     * Sums up the history of some applications from a time until now.
+     *
+     * @throws RequestFailed when Kafka does not answer, or shows no such topic
+     */
+    public static Savings read(KafkaAccess kafka, Instant since, Predicate<AppKey> wanted) {
+        SavingsFold fold = new SavingsFold(since, wanted);
+        try (Follower follower = new Follower(kafka, Topics.HISTORY::equals, fold::accept)) {
+            follower.skipBefore(since);
+            follower.toEnd();
+            if (!follower.hasTopics()) {
+                throw RequestFailed.notAccepted(
+                        "The Kafka at " + kafka.bootstrapServers() + " shows no topic " + Topics.HISTORY
+                                + ". Either Streams is older than this command, or the Kafka users lack the rights for that topic: see `"
+                                + SuggestedCommands.PROGRAM + " acls`.");
+            }
+        }
+        return fold.savings();
+    }
+}

@@ -1,0 +1,53 @@
+package io.qonnect.kb.history;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.ComponentKey;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Value of {@code history}: a move, or totals of applications. After a restart of Streams, a move may be written twice
+ * and totals may overlap earlier ones.
+ *
+ * @param at when the move or the time of the totals ended
+ */
+public record HistoryRecord(
+        Instant at,
+        @Nullable Move move,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Total> totals) {
+
+    public HistoryRecord {
+        totals = totals == null ? List.of() : List.copyOf(totals);
+    }
+
+    /**
+     * A finished move.
+     *
+     * @param seconds for how long both copies existed
+     * @param reason what the lead said of the new copy; empty = not known
+     */
+    public record Move(ComponentKey component, String from, String to, double seconds, String reason) {}
+
+    /**
+     * What an application used.
+     *
+     * @param seconds length of the time, which ends with the record's
+     * @param baseline what it would have used, had each component stayed where it was first placed; null = the same
+     * @param unknown for {@code money}, {@code energy} and {@code carbon}, the clusters that had no value
+     */
+    public record Total(
+            AppKey application,
+            double seconds,
+            Consumption used,
+            @Nullable Consumption baseline,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Set<String>> unknown) {
+
+        public Total {
+            unknown = unknown == null ? Map.of() : unknown;
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** The records of {@code history}: moves, and what applications used. */
+@NullMarked
+package io.qonnect.kb.history;
+
+import org.jspecify.annotations.NullMarked;

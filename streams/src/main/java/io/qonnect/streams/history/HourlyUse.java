@@ -1,0 +1,42 @@
+package io.qonnect.streams.history;
+
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.history.Consumption;
+import io.qonnect.qos.objective.Rates;
+import io.qonnect.qos.objective.Usage;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Says what a request uses per hour in a cluster. It remembers its answers, so it is valid for one moment. */
+final class HourlyUse {
+    private record Place(Resources request, String cluster) {}
+
+    private final Function<String, Optional<ClusterProfile>> profiles;
+    private final Map<Place, Consumption> known = new HashMap<>();
+
+    HourlyUse(Function<String, Optional<ClusterProfile>> profiles) {
+        this.profiles = profiles;
+    }
+
+    Consumption of(Resources request, String cluster) {
+        return known.computeIfAbsent(
+                new Place(request, cluster),
+                place -> profiles.apply(cluster)
+                        .map(profile -> in(profile, request))
+                        .orElse(Consumption.NONE));
+    }
+
+    private static Consumption in(ClusterProfile profile, Resources request) {
+        double share = Usage.share(request, profile);
+        if (!Double.isFinite(share)) {
+            return Consumption.NONE;
+        }
+        Rates rates = Rates.of(profile);
+        Double money = rates.money();
+        return new Consumption(money == null ? Map.of() : Map.of(rates.currency(), money), rates.watts(), rates.grams())
+                .times(share);
+    }
+}
