@@ -1,5 +1,6 @@
 package io.qonnect.planner.copies;
 
+import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Extent;
@@ -72,6 +73,11 @@ final class RunRule {
         String target = copy.cluster;
         long newest = draft.input.wish().generation();
         boolean renderable = draft.input.usableSheet() != null;
+        Copy before = copy.before;
+        if (copy.is(CopyState.Retired) && before != null && before.state() == CopyState.Serving) {
+            // an earlier rule of this step gave the copy up, so its cluster has stopped nothing
+            copy.become(CopyState.Serving, "it is wanted again in " + target);
+        }
         switch (copy.state) {
             case Draining -> copy.become(CopyState.Serving, "it is wanted again in " + target);
             case Retired -> {

@@ -87,6 +87,22 @@ class HandoverTest {
         assertThat(lead.state("shop", "b").runs()).isTrue();
     }
 
+    /** As a Preparing copy it would be given up at the next change of plan, with the only instance of its objects. */
+    @Test
+    void repairsAFailedCopyInPlaceWhenANewVersionChoosesItAgain() {
+        lead.cluster("c");
+        serve(spec(component("shop", deployment("db"))), "shop a=0.9");
+        publish(spec(component("shop", deployment("db"), deployment("web"))), "shop b=0.9 c=0.5 a=TierMismatch");
+        lead.lasts("shop", "b");
+        lead.says("shop", "b", CopyCondition.Failed);
+        assertThat(lead.states()).containsExactly("shop@a:Serving", "shop@b:Serving", "shop@c:Preparing");
+
+        publish(spec(component("shop", deployment("db"), deployment("web"))), "shop b=0.9 c=0.1 a=TierMismatch");
+
+        assertThat(lead.states()).containsExactly("shop@a:Serving", "shop@b:Serving", "shop@c:Retired");
+        assertThat(lead.the("shop", "b").generation()).isEqualTo(generation);
+    }
+
     @Test
     void strandsAStartingCopyThatTookObjectsOverWhenItsClusterIsLost() {
         serve(

@@ -35,7 +35,10 @@ final class RunRules {
     /** Since when only planned moves have happened; an application is missing during a failover. */
     private final Map<AppKey, Long> plannedSince = new HashMap<>();
 
-    /** When each effective decision was appended. */
+    /** Key: term/sequence. When a lead took a decision, which is when the deadlines of its copies begin. */
+    private final Map<String, Long> takenAt = new HashMap<>();
+
+    /** When each effective decision was taken. */
     private final Map<Stamp, Long> decidedAt = new HashMap<>();
 
     /** Key: stamp/component/cluster. Stops of copies that failed, which do not wait for their runs. */
@@ -47,6 +50,7 @@ final class RunRules {
 
     /** Notes a decision when a lead takes it. */
     void decides(Optional<Decision> before, Decision after, Predicate<String> reachable) {
+        takenAt.put(after.term() + "/" + after.seq(), world.engine.now());
         if (world.scheduled
                 && Stream.concat(before.stream(), Stream.of(after))
                         .flatMap(this::holders)
@@ -65,7 +69,7 @@ final class RunRules {
 
     void effective(@Nullable Decision before, Decision after) {
         AppKey app = Objects.requireNonNull(after.application());
-        decidedAt.put(after.stamp(), world.engine.now());
+        decidedAt.put(after.stamp(), takenAt.getOrDefault(after.term() + "/" + after.seq(), world.engine.now()));
         List<Copy> holders = holders(after).toList();
         holders.stream()
                 .filter(copy -> !copy.state().runs() && hasFailed(copy, after))

@@ -62,7 +62,10 @@ final class SimInventory {
         ComponentEntry entry = record(command, listed);
         for (JsonNode manifest : command.objects()) {
             String id = ObjectIds.of(manifest);
-            live(app).computeIfAbsent(id, none -> new LiveObject()).generation = command.generation();
+            LiveObject object = live(app).computeIfAbsent(id, none -> new LiveObject());
+            // an object that a version in between did not list is new to users, even if its deletion never arrived
+            object.reliedOn &= world.users.versions.listsThroughout(app, id, object.generation, command.generation());
+            object.generation = command.generation();
             if (id.equals(SimCronJobs.ID)) {
                 cluster.cronJobs.apply(app, manifest);
             }
