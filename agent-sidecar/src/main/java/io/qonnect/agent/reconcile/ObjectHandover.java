@@ -27,14 +27,19 @@ public final class ObjectHandover {
 
     /**
      * Returns the command as it is executed: with its shared objects in front, and without the objects that a newer
-     * command has given to another component.
+     * command has given to another component. An object that it both lists and keeps is never created or taken.
      */
     public static Command effective(Command command, AppInventory inventory) {
         ComponentEntry own = inventory.components().get(command.component().component());
-        List<ObjectRef> givenUp = own != null && own.generation() == command.generation() ? own.givenUp() : List.of();
+        // a stopped entry has the generation of its stop, which says nothing about when it gave objects up
+        boolean goesOn = own != null && own.action() == Command.Action.Run && own.generation() == command.generation();
+        List<ObjectRef> givenUp = own != null && goesOn ? own.givenUp() : List.of();
         List<JsonNode> objects = Stream.concat(command.shared().stream(), command.objects().stream())
                 .filter(object -> {
                     ObjectRef ref = ObjectRef.of(object);
+                    if (command.keep().contains(ref.id())) {
+                        return own != null && own.has(ref);
+                    }
                     return isShareable(ref)
                             || (givenUp.stream().noneMatch(ref::isSameObjectAs) && !isOfNewer(ref, command, inventory));
                 })

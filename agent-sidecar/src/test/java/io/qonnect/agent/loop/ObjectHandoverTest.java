@@ -64,6 +64,35 @@ class ObjectHandoverTest {
     }
 
     @Test
+    void createsWhatAComponentOnceGaveUpWhenItReturnsToTheCluster() {
+        loop.command(run("old", 1, service("db")));
+        loop.command(run("db", 2, service("db")));
+        loop.command(stop("db", 3, Command.Action.Stop, true));
+        loop.command(stop("old", 4, Command.Action.Stop, false));
+        threads.pass(5_000);
+
+        loop.command(
+                new Command(SHOP.component("old"), new Stamp(7, 5), 4, Command.Action.Run, 1, List.of(service("db"))));
+
+        assertThat(exists(service("db"))).isTrue();
+    }
+
+    /** The lead lists a kept CronJob in order to suspend it. */
+    @Test
+    void changesAKeptObjectOnlyUntilItsNewComponentHasIt() {
+        ObjectNode changed = service("db");
+        changed.withObject("/metadata/annotations").put("changed", "true");
+        loop.command(run("old", 1, service("db")));
+        loop.command(run("old", 2).withObjects(List.of(changed), List.of(), List.of("Service/db")));
+        assertThat(live(changed).at("/metadata/annotations").has("changed")).isTrue();
+
+        loop.command(run("db", 3, service("db")));
+        loop.command(run("old", 4).withObjects(List.of(changed), List.of(), List.of("Service/db")));
+
+        assertThat(ObjectLabels.ownerOf(live(changed)).component()).isEqualTo("db");
+    }
+
+    @Test
     void namesTheNewComponentInThePodsOnceTheyChangeAnyway() {
         loop.command(run("old", 1, deployment("db")));
 

@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param adopt whether existing objects of the same names, created by others, are taken over
  * @param shared objects that it uses and that other components list. They have a field of their own, because an older
  *     agent would wait for ever for an object that another component has
- * @param keep objects that it no longer lists and that must not be removed yet, as {@link ObjectIds} names them
+ * @param keep objects that it no longer lists and that must not be removed yet, as {@link ObjectIds} names them. One
+ *     that is among {@code objects} all the same is applied only while the component still has it
  */
 public record Command(
         ComponentKey component,

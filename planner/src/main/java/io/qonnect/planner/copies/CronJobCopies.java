@@ -108,10 +108,15 @@ final class CronJobCopies {
         return RunningJobs.lastReported(draft, copy).schedule(name) != null;
     }
 
-    /** Returns the copies in other clusters that have the CronJob although the wish gives it to this component. */
+    /**
+     * Returns the copies that have the CronJob although the wish gives it to this component. In the copy's own cluster an
+     * active CronJob is taken over as it is, so only a suspended one counts there.
+     */
     List<CopyDraft> formerOwners(CopyDraft copy) {
         return draft.all().stream()
-                .filter(other -> !other.cluster.equals(copy.cluster) && isFormerOwner(other.component, other.cluster))
+                .filter(other -> isFormerOwner(other.component, other.cluster))
+                .filter(other ->
+                        !other.cluster.equals(copy.cluster) || other.suspended().contains(name))
                 .toList();
     }
 
@@ -156,7 +161,8 @@ final class CronJobCopies {
     Instant lastRun(CopyDraft successor) {
         Decision current = draft.input.current();
         List<Work.Schedule> known = new ArrayList<>();
-        for (Copy copy : current == null ? List.<Copy>of() : current.copies()) {
+        List<Copy> copies = current == null ? List.of() : current.copies();
+        for (Copy copy : copies) {
             boolean own = copy.component().equals(component.name());
             Work.Schedule said = own || isFormerOwner(copy.component(), copy.cluster())
                     ? reported(copy.component(), copy.cluster())
@@ -166,7 +172,10 @@ final class CronJobCopies {
             } else if (own
                     && !isUnknownTo(copy.component(), copy.cluster(), copy.generation())
                     && copy.state() != CopyState.Preparing
-                    && !copy.cluster().equals(successor.cluster)) {
+                    && !copy.cluster().equals(successor.cluster)
+                    && copies.stream()
+                            .noneMatch(other -> other.cluster().equals(copy.cluster())
+                                    && isFormerOwner(other.component(), other.cluster()))) {
                 return null;
             }
         }

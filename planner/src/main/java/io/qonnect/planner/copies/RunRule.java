@@ -1,7 +1,7 @@
 package io.qonnect.planner.copies;
 
-import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Extent;
 import io.qonnect.planner.selection.CurrentPlace;
@@ -99,10 +99,7 @@ final class RunRule {
         boolean fitsNowhere = draft.pending.containsKey(component.name()) && !draft.staysForNow(component.name());
         boolean kept = copy.is(CopyState.Serving) && fitsNowhere;
         boolean bump = renderable && !kept;
-        if (bump
-                && copy.generation < newest
-                && (copy.is(CopyState.Preparing) || copy.is(CopyState.Serving))
-                && !new ScheduleRule(draft).suspendsFirst(copy)) {
+        if (bump && copy.generation < newest && (copy.is(CopyState.Preparing) || copy.is(CopyState.Serving))) {
             copy.updateTo(component, newest);
             // a copy that takes over after a failure also gets the newest wish, but the failure is the cause
             if (draft.causes().isEmpty()) {

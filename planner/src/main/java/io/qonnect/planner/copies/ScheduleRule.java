@@ -68,13 +68,14 @@ final class ScheduleRule {
 
     private void passTo(CopyDraft keeper, CronJobCopies cronJob, List<CopyDraft> copies) {
         List<CopyDraft> former = cronJob.formerOwners(keeper);
-        // the command of a former owner lists the CronJob only until it gets the newest wish
-        Stream<CopyDraft> listing = former.stream()
-                .filter(c -> c.state.runs()
-                        && !isGivenUp(draft, c)
-                        && c.generation < keeper.generation
-                        && keeper.generation == draft.input.wish().generation());
-        for (CopyDraft copy : Stream.concat(copies.stream(), listing).toList()) {
+        List<CopyDraft> waiting = former.stream()
+                .filter(c -> c.state.runs() && !isGivenUp(draft, c))
+                .toList();
+        // a Preparing copy may yet be given up, so another component passes nothing on to it
+        boolean ready = keeper.is(CopyState.Serving);
+        Stream<CopyDraft> yielding =
+                ready && HandoverRule.isOfNewestWish(draft, keeper) ? waiting.stream() : Stream.empty();
+        for (CopyDraft copy : Stream.concat(copies.stream(), yielding).toList()) {
             if (copy != keeper && cronJob.isActiveIn(copy)) {
                 copy.suspend(cronJob.name);
                 if (!isNew(copy)) {
@@ -87,8 +88,9 @@ final class ScheduleRule {
         if (!suspended && !((isNew(keeper) || gains) && cronJob.isActiveIn(keeper))) {
             return;
         }
-        boolean free = Stream.concat(others(keeper), former.stream())
-                .allMatch(other -> cronJob.isQuietIn(other) && !forbids(cronJob, other));
+        boolean free = (ready || waiting.isEmpty())
+                && Stream.concat(others(keeper), former.stream())
+                        .allMatch(other -> cronJob.isQuietIn(other) && !forbids(cronJob, other));
         if (!free) {
             keeper.suspend(cronJob.name);
         } else if (suspended || !former.isEmpty()) {
@@ -146,24 +148,6 @@ final class ScheduleRule {
                 .anyMatch(run -> run.manifest() == null
                         ? !replaced.contains(run.cronJob())
                         : RunningJobs.isWished(draft, copy, run));
-    }
-
-    /**
-     * Whether a copy keeps its generation for a moment, to suspend a CronJob that the newest wish gives to a component
-     * in another cluster.
-     */
-    boolean suspendsFirst(CopyDraft copy) {
-        boolean first = false;
-        for (Work.Schedule schedule : RunningJobs.lastReported(draft, copy).schedules()) {
-            boolean leaves = CronJobCopies.takers(draft, copy.component, schedule.name()).stream()
-                    .map(draft::target)
-                    .anyMatch(target -> target != null && !target.equals(copy.cluster));
-            first |= leaves && (draft.input.newGeneration() || isSuspending(copy, schedule.name()));
-        }
-        if (first && draft.input.newGeneration()) {
-            draft.wakeAt(draft.input.facts().nanos() + 1);
-        }
-        return first;
     }
 
     /**

@@ -309,7 +309,9 @@ public final class OutputReconciler {
         CopyObjects objects = decision.objectsOf(copy.component(), copy.cluster());
         Command command = render(place.key().application(), copy, objects, subject == null ? null : subject.wish);
         Command last = withCronJobs.get(place);
-        if (command == null && last != null && copy.stamp().isAbove(seen.stamp())) {
+        if (command != null && last != null) {
+            command = CronJobs.withKept(command, last, copy);
+        } else if (last != null && copy.stamp().isAbove(seen.stamp())) {
             command = CronJobs.amend(last, copy);
         }
         if (command == null) {

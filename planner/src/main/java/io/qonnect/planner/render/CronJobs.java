@@ -2,12 +2,15 @@ package io.qonnect.planner.render;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Schedules;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Writes into the CronJobs of a command whether they are suspended for a move, and where their schedule continues. */
@@ -43,9 +46,25 @@ public final class CronJobs {
         return object.path("kind").asText().equals("CronJob");
     }
 
-    /** Whether a command may be needed for {@link #amend}. */
+    /** Whether a command may be needed for {@link #amend} or {@link #withKept}. */
     public static boolean areIn(Command command) {
         return command.objects().stream().anyMatch(CronJobs::isCronJob);
+    }
+
+    /**
+     * Returns a command with the CronJobs that it keeps for another component, as the last command had them. No wish
+     * lists them for this copy any more, and yet only its command can suspend them.
+     */
+    public static Command withKept(Command command, Command last, Copy copy) {
+        List<JsonNode> objects = new ArrayList<>(command.objects());
+        for (JsonNode object : last.objects()) {
+            if (isCronJob(object) && command.keep().contains(ObjectIds.of(object))) {
+                ObjectNode kept = object.deepCopy();
+                mark(kept, copy);
+                objects.add(kept);
+            }
+        }
+        return command.withObjects(objects, command.shared(), command.keep());
     }
 
     /**

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.command.Command;
@@ -285,13 +286,12 @@ class CronJobMoveTest {
                 (frontStays ? split.component(Bookinfo.component("front", Tier.edge)) : split).only(Objective.energy),
                 2));
         stage.sheet("back b=0.9 a=NotInAffinity", "front a=0.9");
-        assertThat(active()).isEmpty();
-        assertThat(stage.the("front", "a").generation()).isEqualTo(1);
+        assertThat(active()).containsExactly("a");
 
-        reports("a", LAST_RUN, RUN);
         reports("a", LAST_RUN, RUN);
         JobWishes.reports(
                 stage, "back", "b", new Work(List.of(new Work.Schedule("bill", true, null, CREATED)), List.of()));
+        reports("a", LAST_RUN, RUN);
         passGrace();
         assertThat(active()).isEmpty();
         assertThat(stage.the("front", "a").generation()).isEqualTo(frontStays ? 2 : 1);
@@ -323,6 +323,83 @@ class CronJobMoveTest {
 
         assertThat(stage.the("back", "b").suspended()).containsExactly("bill");
         assertThat(stage.decision().objectsOf("front", "a").all()).contains("CronJob/bill");
+    }
+
+    /** The new component finds a cluster only after the old one has got the version that no longer lists the CronJob. */
+    @Test
+    void isSuspendedByTheCommandOfACopyThatOnlyHoldsIt() throws UnreadableRecord {
+        stage.cluster("a");
+        stage.cluster("b");
+        JsonNode bill = JobWishes.cronJob("bill", "Allow");
+        OutputReconciler output = new OutputReconciler();
+        publish(JobWishes.wish(1, bill), output);
+        stage.sheet("front a=0.9 b=0.5");
+        reports("a", LAST_RUN);
+        commandOfA(output);
+        publish(
+                ShopWishes.wish(
+                        ShopWishes.one()
+                                .component(Bookinfo.component("back", Tier.edge).withManifests(List.of(bill))),
+                        2),
+                output);
+        stage.sheet("back b=NotReady a=NotInAffinity", "front a=0.9");
+        reports("a", LAST_RUN);
+        assertThat(commandOfA(output).objects()).contains(bill);
+
+        stage.sheet("back b=0.9 a=NotInAffinity", "front a=0.9");
+        assertThat(active()).containsExactly("a");
+        JobWishes.reports(
+                stage, "back", "b", new Work(List.of(new Work.Schedule("bill", true, null, CREATED)), List.of()));
+
+        Command command = commandOfA(output);
+        assertThat(command.keep()).containsExactly("CronJob/bill");
+        assertThat(command.objects())
+                .anyMatch(object -> object.at("/spec/suspend").asBoolean());
+        reports("a", LAST_RUN);
+        assertThat(active()).containsExactly("b");
+    }
+
+    private void publish(Wish wish, OutputReconciler output) {
+        stage.wish(wish);
+        output.wish(wish);
+    }
+
+    private Command commandOfA(OutputReconciler output) throws UnreadableRecord {
+        output.decision(stage.decision(), null);
+        OutgoingRecord sent = output.next(10).stream()
+                .filter(record -> "a".equals(record.cluster()))
+                .findFirst()
+                .orElseThrow();
+        return Json.read(Objects.requireNonNull(sent.value()), Command.class);
+    }
+
+    /** The copy of the older version lost the CronJob to another component of its cluster, which reports it. */
+    @Test
+    void continuesFromTheLastRunThatAnyComponentOfAClusterReports() {
+        stage.cluster("a");
+        stage.cluster("b");
+        JsonNode bill = JobWishes.cronJob("bill", "Allow");
+        ComponentSpec back = Bookinfo.component("back", Tier.edge).withManifests(List.of(bill));
+        Work active = new Work(List.of(new Work.Schedule("bill", false, LAST_RUN, CREATED)), List.of());
+        stage.wish(JobWishes.wish(1, bill));
+        stage.sheet("front a=0.9 b=0.5");
+        reports("a", LAST_RUN);
+        stage.wish(ShopWishes.wish(new SpecBuilder().component(back).only(Objective.energy), 2));
+        stage.sheet("back a=0.9");
+        stage.wish(JobWishes.wish(3, bill));
+        stage.sheet("front b=0.9 a=NotInAffinity");
+        JobWishes.reports(stage, "back", "a", active);
+        stage.says("front", "a", CopyCondition.Available);
+
+        reports("b", null);
+        passGrace();
+        passGrace();
+        stage.says("front", "a", CopyCondition.Available);
+        JobWishes.reports(
+                stage, "back", "a", new Work(List.of(new Work.Schedule("bill", true, LAST_RUN, CREATED)), List.of()));
+        stage.says("front", "a", CopyCondition.Gone);
+
+        assertThat(lastRuns("b")).containsExactly(Map.entry("bill", LAST_RUN));
     }
 
     @Test
