@@ -52,11 +52,27 @@ final class HandedClaimRule {
             if (isCutOff(draft, copy)
                     && !draft.homes.containsKey(copy.component)
                     && draft.objects.of(copy).all().stream()
-                            .anyMatch(id -> ObjectIds.isClaim(id) && wanted.contains(id))
+                            .anyMatch(id -> ObjectIds.isClaim(id)
+                                    && wanted.contains(id)
+                                    && !hasDataElsewhere(draft, id, copy.cluster))
                     && !draft.input.facts().forgotten(copy.cluster)) {
                 tie(draft, copy.component, copy.cluster);
             }
         }
+    }
+
+    private static boolean hasDataElsewhere(DecisionDraft draft, String claim, String cluster) {
+        return draft.objects.all().stream()
+                .anyMatch(entry ->
+                        !entry.cluster().equals(cluster) && entry.all().contains(claim) && hasData(draft, entry));
+    }
+
+    /** Whether the claims of an entry are those that hold the present data. */
+    private static boolean hasData(DecisionDraft draft, CopyObjects entry) {
+        CopyDraft copy = draft.copy(entry.component(), entry.cluster());
+        // in a lost cluster nothing is handed over, so the home has passed on without the claim
+        return entry.cluster().equals(draft.homes.get(entry.component()))
+                || (copy != null && isCutOff(draft, copy) && draft.homes.containsValue(entry.cluster()));
     }
 
     /** Whether a copy has served, and its cluster cannot be reached now. */
@@ -66,11 +82,7 @@ final class HandedClaimRule {
 
     /** Whether an entry has the data of a claim that a component lists, and does not have at its own home. */
     private static boolean givesData(DecisionDraft draft, CopyObjects donor, String taker) {
-        CopyDraft copy = draft.copy(donor.component(), donor.cluster());
-        // in a lost cluster nothing is handed over, so the home has passed on without the claim
-        boolean hasData = donor.cluster().equals(draft.homes.get(donor.component()))
-                || (copy != null && isCutOff(draft, copy) && draft.homes.containsValue(donor.cluster()));
-        return hasData
+        return hasData(draft, donor)
                 && draft.objects.passedOn(donor).stream()
                         .anyMatch(id -> ObjectIds.isClaim(id)
                                 && draft.objects.wantedBy(taker).contains(id)

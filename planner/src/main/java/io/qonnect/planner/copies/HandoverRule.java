@@ -46,10 +46,13 @@ final class HandoverRule {
         for (CopyDraft copy : draft.all()) {
             if (isOfNewestWish(draft, copy)) {
                 CopyObjects entry = draft.objects.of(copy);
-                draft.objects.put(entry.with(
-                        draft.objects.wantedBy(copy.component),
-                        entry.held(),
-                        offeredByCluster.getOrDefault(copy.cluster, Set.of())));
+                Set<String> inherited = new HashSet<>(offeredByCluster.getOrDefault(copy.cluster, Set.of()));
+                if (startsAgain(copy) && !draft.input.spec().isExclusive()) {
+                    entry.all().stream()
+                            .filter(id -> !ObjectIds.isShareable(id))
+                            .forEach(inherited::add);
+                }
+                draft.objects.put(entry.with(draft.objects.wantedBy(copy.component), entry.held(), inherited));
             }
         }
         for (CopyDraft copy : draft.all()) {
@@ -60,6 +63,11 @@ final class HandoverRule {
                 hold(draft, copy, held.getOrDefault(copy, List.of()));
             }
         }
+    }
+
+    /** Whether a copy that has served tries a new wish. It inherits its own objects, so that they outlive a failure. */
+    private static boolean startsAgain(CopyDraft copy) {
+        return copy.before != null && copy.before.state() == CopyState.Stranded && copy.is(CopyState.Preparing);
     }
 
     static boolean isOfNewestWish(DecisionDraft draft, CopyDraft copy) {

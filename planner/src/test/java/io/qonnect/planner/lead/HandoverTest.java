@@ -188,6 +188,40 @@ class HandoverTest {
     }
 
     @Test
+    void prefersThePresentDataToALostCopyThatOnceHadTheClaim() {
+        serve(spec(component("old", claim("data"), deployment("web"))), "old a=0.9 b=0.5");
+        lead.silence("a");
+        lead.pass(lead.lostAfter());
+        ClusterAffinity notA = new ClusterAffinity(List.of(), Map.of(), List.of("a"));
+        publish(
+                spec(component("db", notA, List.of(claim("data"))), component("web", deployment("web"))),
+                "db b=0.9 a=NotInAffinity",
+                "web b=TierMismatch a=NotReady");
+        lead.lasts("db", "b");
+        assertThat(lead.decision().homes()).isEqualTo(Map.of("db", "b"));
+
+        publish(spec(component("old", claim("data"), deployment("web"))), "old b=0.9 a=NotReady");
+
+        assertThat(lead.decision().homes()).isEqualTo(Map.of("old", "b"));
+    }
+
+    @Test
+    void keepsAReturnedCopyInWhichANewVersionIsTried() {
+        serve(spec(component("shop", deployment("db"))), "shop a=0.9");
+        lead.silence("a");
+        lead.pass(lead.lostAfter());
+        lead.says("shop", "a", CopyCondition.Progressing);
+        lead.heal("a");
+        publish(spec(component("shop", deployment("db"), deployment("web"))), "shop a=0.9");
+        assertThat(lead.states()).containsExactly("shop@a:Preparing");
+
+        lead.silence("a");
+        lead.pass(lead.lostAfter());
+
+        assertThat(lead.states()).containsExactly("shop@a:Stranded");
+    }
+
+    @Test
     void stopsAnExclusiveWorkloadBeforeItsNewComponentStartsItElsewhere() {
         lead.watch(8_000, "a", "b");
         serve(spec(component("old", deployment("db"))).exclusive(), "old a=0.9 b=0.5");
