@@ -143,7 +143,13 @@ final class CallRules {
                 .filter(copy -> copy.state() == CopyState.Stranded)
                 .toList()) {
             for (String service : world.users.versions.services(app, stranded)) {
-                if (isOnlyProvider(app, service, stranded, running, record.cluster())
+                if (isOnlyProvider(
+                                app,
+                                service,
+                                stranded,
+                                running,
+                                record.cluster(),
+                                decisions.apply(app).orElseThrow())
                         && !isRetiredWithHeir(app, service, stranded, decisions)) {
                     world.count("calls kept with a silent cluster");
                     Violation.unless(
@@ -174,13 +180,17 @@ final class CallRules {
     }
 
     /** A copy with claims has other data than its successor, so it gets no calls once it has one. */
-    private boolean isOnlyProvider(AppKey app, String service, Copy stranded, List<Copy> running, String caller) {
+    private boolean isOnlyProvider(
+            AppKey app, String service, Copy stranded, List<Copy> running, String caller, Decision decision) {
         return !stranded.cluster().equals(caller)
                 && exports(app, stranded.cluster(), service)
                 && running.stream()
                         .filter(copy -> !copy.equals(stranded))
                         .noneMatch(copy ->
-                                (world.users.versions.services(app, copy).contains(service)
+                                ((world.users.versions.services(app, copy).contains(service)
+                                                        || decision.objectsOf(copy.component(), copy.cluster())
+                                                                .held()
+                                                                .contains("Service/" + service))
                                                 && (stranded.claims()
                                                         || copy.claims()
                                                         || copy.cluster().equals(caller)))

@@ -174,7 +174,12 @@ final class Convergence {
                 .flatMap(spec -> spec.component(key.component()))
                 .<Set<String>>map(ObjectIds::listedBy)
                 .orElse(Set.of());
-        Set<String> live = cluster.inventory.objectsOf(key).keySet();
+        Set<String> live = new TreeSet<>(cluster.inventory.objectsOf(key).keySet());
+        // old data is never deleted for a claim in another cluster, so a copy keeps what it finds left behind
+        if (!listed.contains(SimUsers.CLAIM)
+                && world.users.versions.lister(key.application(), SimUsers.CLAIM, wish.generation()) != null) {
+            live.remove(SimUsers.CLAIM);
+        }
         expect(live.equals(listed), "%s has %s in %s, not %s", key, live, cluster.name, listed);
         expect(
                 !listed.contains(SimCronJobs.ID) || cluster.cronJobs.isActive(key.application()),

@@ -88,7 +88,8 @@ final class LastCopyRules {
         }
         if (old.state() == CopyState.Preparing
                 && now.state() == CopyState.Serving
-                && !world.users.hasData(key, old.generation())) {
+                && !world.users.hasData(key, old.generation())
+                && !world.users.hasData(key, after.generation())) {
             Violation.unless(
                     isWellFor(after.lead(), key, old, World.STEADY_FOR)
                             || before.copies().stream()

@@ -82,7 +82,11 @@ final class RunRules {
         } else if (holders.size() == 1
                 && holders.get(0).state() == CopyState.Serving
                 && holders.get(0).suspended().isEmpty()
-                && world.cluster(holders.get(0).cluster()).cronJobs.isActive(app)) {
+                && world.cluster(holders.get(0).cluster()).cronJobs.isActive(app)
+                && world.clusters.values().stream()
+                                .filter(member -> member.cronJobs.isActive(app) || member.cronJobs.hasRun(app))
+                                .count()
+                        == 1) {
             plannedSince.putIfAbsent(app, world.engine.now());
         }
     }

@@ -65,7 +65,7 @@ final class SimInventory {
             LiveObject object = live(app).computeIfAbsent(id, none -> new LiveObject());
             // an object that a version in between did not list is new to users, even if its deletion never arrived
             object.reliedOn &= world.users.versions.listsThroughout(app, id, object.generation, command.generation());
-            object.generation = command.generation();
+            object.generation = command.keep().contains(id) ? object.generation : command.generation();
             if (id.equals(SimCronJobs.ID)) {
                 cluster.cronJobs.apply(app, manifest);
             }
@@ -116,10 +116,15 @@ final class SimInventory {
         ComponentKey key = command.component();
         AppKey app = key.application();
         for (ObjectRef ref : refs) {
-            LiveObject gone = ObjectHandover.isUsedByAnother(ref, key, of(app))
-                    ? null
-                    : live(app).remove(ref.id());
-            if (gone != null) {
+            LiveObject gone = live(app).get(ref.id());
+            if (gone != null && ObjectHandover.isUsedByAnother(ref, key, of(app))) {
+                // an account that its last user leaves behind stays only because an older entry still names it
+                boolean wasLastUser =
+                        key.component().equals(world.users.versions.lister(app, ref.id(), gone.generation));
+                gone.used &= !wasLastUser;
+                gone.reliedOn &= !wasLastUser;
+            } else if (gone != null) {
+                live(app).remove(ref.id());
                 world.engine.trace(() -> cluster.name + " deletes " + ref.id() + " of " + key);
                 world.checker.handovers.deletes(cluster.name, command, ref.id(), gone);
                 if (holdsData(ref.id(), gone)) {
