@@ -307,12 +307,13 @@ public final class OutputReconciler {
             return null;
         }
         CopyObjects objects = decision.objectsOf(copy.component(), copy.cluster());
-        Command command = render(place.key().application(), copy, objects, subject == null ? null : subject.wish);
+        Wish wish = subject == null ? null : subject.wish;
+        Command command = render(place.key().application(), copy, objects, wish);
         Command last = withCronJobs.get(place);
         if (command != null && last != null) {
             command = CronJobs.withKept(command, last, copy);
         } else if (last != null && copy.stamp().isAbove(seen.stamp())) {
-            command = CronJobs.amend(last, copy);
+            command = CronJobs.amend(last, copy, wish != null && wish.generation() > copy.generation());
         }
         if (command == null) {
             return null;

@@ -71,11 +71,14 @@ public final class CronJobs {
      * Returns the command of a copy whose wish is no longer known, made from its last command. This is how the old copy
      * of a move that a new wish caused is told to suspend its CronJobs.
      *
+     * @param superseded whether a newer wish is known, so that no other command will ever come. A suspension then goes
+     *     out even if the cluster has missed a command in between, because the next copy waits for it
      * @return null = the copy has changed in more than its CronJobs since that command
      */
-    public static @Nullable Command amend(Command last, Copy copy) {
+    public static @Nullable Command amend(Command last, Copy copy, boolean superseded) {
         Stamp amends = copy.schedules() == null ? null : copy.schedules().amends();
-        if (amends == null || last.stamp().isBelow(amends) || last.generation() != copy.generation()) {
+        boolean same = amends != null && !last.stamp().isBelow(amends) && last.generation() == copy.generation();
+        if (!same && !(superseded && !copy.suspended().isEmpty())) {
             return null;
         }
         ObjectNode command = Json.mapper().valueToTree(last);

@@ -468,6 +468,30 @@ class CronJobMoveTest {
                 .isEqualTo("Replace");
     }
 
+    /** A lead decided on a wish and died. The next wish came before anybody had sent the command. */
+    @Test
+    void suspendsACopyWhoseClusterNeverGotItsVersion() throws UnreadableRecord {
+        stage.cluster("a");
+        stage.cluster("b");
+        OutputReconciler output = new OutputReconciler();
+        publish(JobWishes.wish(1, JobWishes.cronJob("bill", "Replace")), output);
+        stage.sheet("front a=0.9 b=0.5");
+        reports("a", LAST_RUN);
+        commandOfA(output);
+        publish(JobWishes.wish(2, JobWishes.cronJob("bill", "Allow")), output);
+        stage.sheet("front a=0.9 b=0.5");
+        publish(JobWishes.wish(3, JobWishes.cronJob("bill", "Allow")), output);
+        stage.sheet("front b=0.9 a=NotInAffinity");
+        reports("b", null);
+        passGrace();
+
+        Command command = commandOfA(output);
+
+        assertThat(command.stamp()).isEqualTo(stage.the("front", "a").stamp());
+        assertThat(command.generation()).isEqualTo(1);
+        assertThat(command.objects().get(0).at("/spec/suspend").asBoolean()).isTrue();
+    }
+
     @Test
     void leavesACronJobThatItsUserSuspended() {
         ObjectNode paused = JobWishes.cronJob("bill", "Allow").deepCopy();
