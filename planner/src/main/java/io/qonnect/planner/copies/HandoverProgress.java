@@ -34,21 +34,15 @@ final class HandoverProgress {
         List<String> wanted = draft.objects.wantedBy(copy.component);
         if (entry.inherited().stream()
                 .filter(wanted::contains)
-                .anyMatch(
-                        id -> others.stream().noneMatch(other -> draft.confirmed(other) && lists(draft, other, id)))) {
+                .anyMatch(id -> others.stream()
+                        .noneMatch(other -> draft.confirmed(other) && draft.objects.keepsListing(other, id)))) {
             return true;
         }
         return was != CopyState.Preparing
                 && !others.isEmpty()
                 && entry.listed().stream()
                         .filter(id -> !ObjectIds.isShareable(id) && wanted.contains(id))
-                        .anyMatch(id -> others.stream().noneMatch(other -> lists(draft, other, id)));
-    }
-
-    /** The objects of a copy that an older lead decided are unknown, and taken to be complete. */
-    private static boolean lists(DecisionDraft draft, CopyDraft copy, String id) {
-        return !draft.objects.knows(copy.component, copy.cluster)
-                || draft.objects.of(copy).listed().contains(id);
+                        .anyMatch(id -> others.stream().noneMatch(other -> draft.objects.keepsListing(other, id)));
     }
 
     /** Whether a copy in the same cluster is about to take over objects of a copy. */

@@ -22,11 +22,15 @@ final class ObjectLedger {
     private final Map<String, List<String>> wantedByComponent = new HashMap<>();
     private final Map<String, List<String>> componentsByObject = new HashMap<>();
 
+    /** The entries of the newest decision. */
+    private final Map<String, CopyObjects> before;
+
     ObjectLedger(PlanningInput input) {
         Decision current = input.current();
         if (current != null) {
             current.objects().forEach(this::put);
         }
+        before = Map.copyOf(entries);
         for (ComponentSpec component :
                 input.wish().wanted().map(ApplicationSpec::components).orElse(List.of())) {
             Set<String> ids = ObjectIds.listedBy(component);
@@ -50,6 +54,13 @@ final class ObjectLedger {
 
     CopyObjects of(CopyDraft copy) {
         return of(copy.component, copy.cluster);
+    }
+
+    /** Whether a copy listed an object before this step and still does. Objects that are not recorded count as listed. */
+    boolean keepsListing(CopyDraft copy, String id) {
+        String place = copy.component + "/" + copy.cluster;
+        return Stream.of(before.get(place), entries.get(place))
+                .allMatch(entry -> entry == null || entry.listed().contains(id));
     }
 
     void put(CopyObjects entry) {

@@ -87,6 +87,20 @@ class HandoverTest {
         assertThat(lead.state("shop", "b").runs()).isTrue();
     }
 
+    @Test
+    void keepsAFailedCopyUntilTheOlderOneHasGotItsNewObjects() {
+        serve(spec(component("shop", deployment("db"))), "shop a=0.9 b=0.5");
+        publish(spec(component("shop", deployment("db"), deployment("web"))), "shop b=0.9 a=0.1");
+        lead.lasts("shop", "b");
+
+        lead.says("shop", "b", CopyCondition.Failed);
+        assertThat(lead.the("shop", "a").generation()).isEqualTo(generation);
+        assertThat(lead.states()).containsExactly("shop@a:Serving", "shop@b:Serving");
+
+        lead.says("shop", "a", CopyCondition.Available);
+        assertThat(lead.states()).containsExactly("shop@a:Serving", "shop@b:Draining");
+    }
+
     /** As a Preparing copy it would be given up at the next change of plan, with the only instance of its objects. */
     @Test
     void repairsAFailedCopyInPlaceWhenANewVersionChoosesItAgain() {
