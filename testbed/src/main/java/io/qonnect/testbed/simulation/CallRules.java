@@ -125,7 +125,7 @@ final class CallRules {
         }
     }
 
-    /** Checks that links keep the endpoints of a Stranded copy while no other copy has any. */
+    /** Checks that links keep the endpoints of a Stranded copy while no other copy has any, and the Service is wished. */
     void sends(LinkRecord record, Function<AppKey, Optional<Decision>> decisions) {
         byte[] value = record.value();
         if (value == null || !record.recordKey().startsWith(Links.KEY)) {
@@ -139,17 +139,13 @@ final class CallRules {
         if (running.stream().noneMatch(copy -> copy.cluster().equals(record.cluster()))) {
             return;
         }
+        Decision decision = decisions.apply(app).orElseThrow();
         for (Copy stranded : running.stream()
                 .filter(copy -> copy.state() == CopyState.Stranded)
                 .toList()) {
             for (String service : world.users.versions.services(app, stranded)) {
-                if (isOnlyProvider(
-                                app,
-                                service,
-                                stranded,
-                                running,
-                                record.cluster(),
-                                decisions.apply(app).orElseThrow())
+                if (world.users.versions.lister(app, "Service/" + service, decision.generation()) != null
+                        && isOnlyProvider(app, service, stranded, running, record.cluster(), decision)
                         && !isRetiredWithHeir(app, service, stranded, decisions)) {
                     world.count("calls kept with a silent cluster");
                     Violation.unless(
