@@ -16,6 +16,7 @@
     <module>streams</module>
     <module>routes</module>
     <module>agent-sidecar</module>
+    <module>signals</module>
     <module>client</module>
     <module>cli</module>
     <module>testbed</module>
@@ -61,6 +62,7 @@
       <dependency><groupId>io.qonnect</groupId><artifactId>routes</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.qonnect</groupId><artifactId>agent-sidecar</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.qonnect</groupId><artifactId>agent-sidecar</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.qonnect</groupId><artifactId>signals</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.qonnect</groupId><artifactId>testbed</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.qonnect</groupId><artifactId>client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.qonnect</groupId><artifactId>cli</artifactId><version>${project.version}</version></dependency>

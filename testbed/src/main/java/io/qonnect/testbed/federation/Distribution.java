@@ -43,6 +43,10 @@ public record Distribution(Path home) {
         return launcher("streams");
     }
 
+    public List<String> signals() {
+        return launcher("signals");
+    }
+
     public List<String> agent() {
         return launcher("agent");
     }

@@ -331,6 +331,16 @@ public final class Federation implements AutoCloseable {
         return product("watchdog");
     }
 
+    /**
+     * Starts the process that polls the sources of a file; returns when it is ready. It runs on this machine beside real
+     * nodes too, so that it reads the user's files and reaches the user's servers.
+     */
+    public ProductProcess startSignals(Distribution distribution, Path sources) {
+        add(new ProductLauncher(distribution, options, kafka(), etcdEndpoints()).signals(sources));
+        product("signals").awaitReady();
+        return product("signals");
+    }
+
     /** Returns the agent of a cluster. */
     public ProductProcess agent(String cluster) {
         return product("agent-" + cluster);

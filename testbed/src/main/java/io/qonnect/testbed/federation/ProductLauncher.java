@@ -76,6 +76,10 @@ record ProductLauncher(Distribution distribution, Path folder, Map<String, Strin
                 Map.of("QONNECT_CLUSTER", cluster, "QONNECT_KUBECONFIG", kubeconfig.toString()));
     }
 
+    ProductProcess signals(Path sources) {
+        return start("signals", distribution.signals(), Map.of(SourceFile.VARIABLE, sources.toAbsolutePath().toString()));
+    }
+
     /** Starts one watchdog for several clusters. */
     ProductProcess watchdog(List<Path> kubeconfigs) {
         String all = kubeconfigs.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));

@@ -126,9 +126,9 @@ public final class Images {
         return product(checkout, "agent", AGENT, List.of("agent-sidecar"));
     }
 
-    /** Builds the image of leads and Streams instances. */
+    /** Builds the image of leads, Streams instances and signals. */
     public ProductImage control(Path checkout) {
-        return product(checkout, "control", CONTROL, List.of("routes", "streams", "cli"));
+        return product(checkout, "control", CONTROL, List.of("routes", "streams", "signals", "cli"));
     }
 
     private ProductImage product(Path checkout, String target, String repository, List<String> modules) {

@@ -16,7 +16,7 @@ class ClassArchiveTest {
     Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"agent-sidecar", "routes", "streams", "cli"})
+    @ValueSource(strings = {"agent-sidecar", "routes", "streams", "signals", "cli"})
     void ignoresInvalidArchiveSilently(String module) throws Exception {
         Path archive = Files.writeString(folder.resolve("classes.jsa"), "of another JDK");
         Path said = folder.resolve("said");

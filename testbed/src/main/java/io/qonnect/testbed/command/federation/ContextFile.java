@@ -18,7 +18,7 @@ final class ContextFile {
     private ContextFile() {}
 
     /** Replaces the file atomically. */
-    static void write(Path file, String name, String profile, Federation federation) {
+    static void write(Path file, String name, String profile, String sources, Federation federation) {
         Map<String, Object> content = new LinkedHashMap<>();
         content.put("name", name);
         content.put("bootstrapServers", federation.bootstrapServers());
@@ -34,6 +34,9 @@ final class ContextFile {
             content.put("network", federation.real().namespace());
         }
         content.put("profile", profile);
+        if (!sources.isEmpty()) {
+            content.put("signals", sources);
+        }
         Map<String, String> metrics = federation.metricsAddresses();
         metrics.replaceAll((process, address) -> "http://" + address + "/metrics");
         content.put("metrics", metrics);

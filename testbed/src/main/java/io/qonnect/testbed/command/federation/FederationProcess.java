@@ -22,23 +22,26 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a federation running: starts it, writes its context file, and restarts parts that die. All parts end with this
- * process. Arguments: context name, folder, members, leads, profile, cluster kind, whether to start the watchdog.
+ * process. Arguments: context name, folder, members, leads, profile, cluster kind, whether to start the watchdog,
+ * whether to serve metrics, the file of sources or an empty text.
  */
 public final class FederationProcess {
     private final String name;
     private final Path file;
     private final FederationOptions options;
     private final boolean watchdog;
+    private final String sources;
     private final CountDownLatch ending = new CountDownLatch(1);
 
     /** Kept in a field because a garbage-collected channel releases its lock. */
     private @Nullable FileChannel lock;
 
-    private FederationProcess(String name, FederationOptions options, boolean watchdog) {
+    private FederationProcess(String name, FederationOptions options, boolean watchdog, String sources) {
         this.name = name;
         this.file = options.folder().resolve("context.json");
         this.options = options;
         this.watchdog = watchdog;
+        this.sources = sources;
     }
 
     public static void main(String[] args) throws InterruptedException {
@@ -49,7 +52,7 @@ public final class FederationProcess {
                 .withProfile(args[4])
                 .withClusterKind(ClusterKind.valueOf(args[5]))
                 .withMetrics(Boolean.parseBoolean(args[7]));
-        new FederationProcess(args[0], options, Boolean.parseBoolean(args[6])).run();
+        new FederationProcess(args[0], options, Boolean.parseBoolean(args[6]), args[8]).run();
     }
 
     private void run() throws InterruptedException {
@@ -60,9 +63,7 @@ public final class FederationProcess {
                 System.exit(3);
             }
             federation = Federation.start(options, Distribution.find(), FederationProcess::say);
-            if (watchdog) {
-                startWatchdog(federation);
-            }
+            startOptionalParts(federation);
         } catch (TestbedException | UncheckedIOException e) {
             MachineFault.of(e).orElse(List.of(String.valueOf(e.getMessage()))).forEach(line -> say("failed: " + line));
             System.exit(3);
@@ -76,12 +77,16 @@ public final class FederationProcess {
         ended.countDown();
     }
 
-    /** Starts the watchdog. If that fails, the federation is ended in order. */
-    private void startWatchdog(Federation federation) {
+    /** Starts the watchdog and signals, if they are wanted. If that fails, the federation is ended in order. */
+    private void startOptionalParts(Federation federation) {
         try {
-            if (options.clusterKind() == ClusterKind.real) {
+            if (!sources.isEmpty()) {
+                say("starting the sources of " + sources);
+                federation.startSignals(Distribution.find(), Path.of(sources));
+            }
+            if (watchdog && options.clusterKind() == ClusterKind.real) {
                 federation.real().installWatchdogs(federation.bootstrapServers());
-            } else {
+            } else if (watchdog) {
                 federation.startWatchdog(
                         federation.clusters().stream().map(PaperCluster::name).toList());
             }
@@ -108,7 +113,7 @@ public final class FederationProcess {
      * Writes the context file again after a restart, which changes process ids. Several parts may restart at a time.
      */
     private synchronized void writeContext(Federation federation) {
-        ContextFile.write(file, name, options.profile(), federation);
+        ContextFile.write(file, name, options.profile(), sources, federation);
     }
 
     /** Stops restarting parts, then ends the federation. */

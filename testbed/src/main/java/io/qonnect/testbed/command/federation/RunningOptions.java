@@ -20,8 +20,8 @@ public record RunningOptions(Context context) {
         options().forEach((name, is) -> {
             OptionSpec option = given.matchedOption(name);
             Object asked = option == null ? is : option.getValue();
-            if (!is.equals(String.valueOf(asked))) {
-                boolean flag = asked instanceof Boolean;
+            if (!is.equals(String.valueOf(asked instanceof Path file ? file.toAbsolutePath().normalize() : asked))) {
+                boolean flag = asked instanceof Boolean || is.isEmpty();
                 throw RequestFailed.usage("The federation \"" + context.name() + "\" runs "
                         + (flag ? "without " + name : "with " + name + " " + is + ", not " + asked)
                         + ". Leave that out to take it as it is, or end it first: `" + down() + "`.");
@@ -43,6 +43,7 @@ public record RunningOptions(Context context) {
                 Integer.toString(context.content().path("kubeconfigs").size()));
         options.put("--leads", Long.toString(parts("lead-")));
         options.put("--profile", context.text("profile"));
+        options.put("--signals", context.content().path("signals").asText());
         options.put("--watchdog", Boolean.toString(parts("watchdog") > 0));
         options.put(
                 "--no-metrics",

@@ -55,6 +55,10 @@ public final class UpCommand extends LaboratoryCommand.Up {
     @Option(names = "--watchdog", description = "Also start the watchdog, which exclusive components need.")
     boolean watchdog;
 
+    @Option(names = "--signals", paramLabel = "FILE", description = "Also poll the sources of readings that this YAML file lists.")
+    @Nullable
+    Path signals;
+
     @Mixin
     FederationFlags flags = new FederationFlags();
 
@@ -64,6 +68,12 @@ public final class UpCommand extends LaboratoryCommand.Up {
         String name = Context.name(context, System.getenv());
         if (!DnsLabel.is(name)) {
             throw RequestFailed.usage("--context is \"" + name + "\"; it must be a DNS label.");
+        }
+        if (signals != null) {
+            List<String> problems = SourceFile.read(signals).sentences();
+            if (!problems.isEmpty()) {
+                throw RequestFailed.refused(problems);
+            }
         }
         Path folder = Context.home(System.getenv()).resolve(name);
         Path file = folder.resolve("context.json");
@@ -142,7 +152,8 @@ public final class UpCommand extends LaboratoryCommand.Up {
                 options.profile(),
                 options.clusterKind().name(),
                 Boolean.toString(watchdog),
-                Boolean.toString(!noMetrics)));
+                Boolean.toString(!noMetrics),
+ signals == null ? "" : signals.toAbsolutePath().normalize().toString()));
         return new ProcessBuilder(command)
                 .redirectInput(new File("/dev/null"))
                 .redirectOutput(log.toFile())

@@ -1,0 +1,195 @@
+# The body is a Groovy closure that takes the settings of the calling source and the tools below. It returns a map:
+#   metric, unit   of the readings
+#   pause          optional: seconds between two polls of one service, by all sources of this process
+#   poll           a closure that returns readings, each a subject with value, values or problem
+# The result is a list of readings as JSON, empty if no poll is due. After it has delivered them, the source calls the
+# exchange property QonnectDelivered; otherwise the poll is repeated soon.
+apiVersion: camel.apache.org/v1
+kind: Kamelet
+metadata:
+  name: qonnect-poll-action
+  labels:
+    camel.apache.org/kamelet.type: action
+  annotations:
+    camel.apache.org/provider: QONNECT
+    camel.apache.org/kamelet.group: QONNECT
+    camel.apache.org/kamelet.support.level: Preview
+spec:
+  definition:
+    title: "QONNECT: poll a source"
+    description: The part that all sources of readings share (schedule, retries, requests, keys and problems). It has no use of its own.
+    type: object
+  dependencies:
+  - camel:groovy
+  - camel:kamelet
+  template:
+    from:
+      uri: kamelet:source
+      steps:
+      - setBody:
+          groovy: |
+            import java.security.KeyStore
+            import java.security.cert.CertificateFactory
+            import java.time.DateTimeException
+            import java.time.Instant
+            import java.time.ZonedDateTime
+            import java.time.format.DateTimeFormatter
+            import javax.net.ssl.SSLContext
+            import javax.net.ssl.TrustManagerFactory
+            import org.apache.camel.util.TimeUtils
+            import org.apache.camel.util.json.DeserializationException
+            import org.apache.camel.util.json.Jsoner
+            import org.slf4j.LoggerFactory
+
+            final MAX_BYTES = 4 << 20, MAX_INTERVALS = 700, TIMEOUT = 20_000, WEEK = 7 * 86_400
+
+            def variable = { String name, initial ->
+              synchronized (camelContext) {
+                if (camelContext.getVariable(name) == null) camelContext.setVariable(name, initial)
+                camelContext.getVariable(name)
+              }
+            }
+            def state = variable("qonnect-source-${exchange.fromRouteId}", [due: 0L, failures: 0, subjects: [], problems: []])
+            long began = System.currentTimeMillis()
+            if (began < state.due) return []
+
+            // Settings are read as data. As placeholders they would become part of a script or a URI.
+            def settings = camelContext.getRouteDefinition(exchange.fromRouteId).templateParameters.collectEntries { [it.key, it.value?.toString()] }
+            def service = variable("qonnect-service-${[settings.url, settings.keyFile].hashCode()}", [free: 0L])
+            def secrets = []
+            def mayPass = false // whether the failure may be gone at the next try
+            def tools = [now: began.intdiv(1000)]
+            tools.fail = { text -> throw new IOException(text.toString()) }
+            tools.seconds = { String span -> Math.max(1L, TimeUtils.toMilliSeconds(span).intdiv(1000)) }
+            tools.encode = { text -> URLEncoder.encode(text.toString(), 'UTF-8') }
+            tools.subject = {
+              def labels = settings.selector == '*' ? [:] : settings.selector?.split(',')?.collectEntries {
+                def pair = it.split('=', 2)
+                [pair[0].strip(), pair.length == 2 ? pair[1].strip() : '']
+              }
+              [cluster: settings.cluster, selector: labels, component: settings.component].findAll { it.value != null }
+            }
+            def text = { InputStream stream, String what ->
+              def bytes = new ByteArrayOutputStream(), buffer = new byte[8192]
+              long deadline = System.currentTimeMillis() + TIMEOUT
+              stream?.withCloseable {
+                for (int count; (count = stream.read(buffer)) >= 0;) {
+                  bytes.write(buffer, 0, count)
+                  if (bytes.size() > MAX_BYTES) tools.fail("$what is larger than 4 MiB.")
+                  if (System.currentTimeMillis() > deadline) throw new SocketTimeoutException('the reply is too slow')
+                }
+              }
+              def all = bytes.toByteArray()
+              // Windows tools write a byte order mark, some of them in UTF-16.
+              new String(all, all.length > 1 && all[0] + all[1] == -3 ? 'UTF-16' : 'UTF-8').replaceFirst('^\uFEFF', '')
+            }
+            tools.read = { String file ->
+              if (!new File(file).isFile() || !new File(file).canRead()) tools.fail("The file $file is missing or cannot be read.")
+              text(new FileInputStream(file), file)
+            }
+            // The file is read at every poll, so that a new key needs no restart.
+            tools.key = {
+              def key = settings.keyFile ? tools.read(settings.keyFile).strip() : null
+              if (key != null && !(key ==~ /[ -~]+/)) tools.fail("${settings.keyFile} must hold the key and nothing else, on one line.")
+              secrets << key
+              key
+            }
+            def trusting = { String file ->
+              def store = KeyStore.getInstance(KeyStore.defaultType).tap { load(null, null) }
+              CertificateFactory.getInstance('X.509').generateCertificates(new ByteArrayInputStream(tools.read(file).bytes))
+                  .eachWithIndex { certificate, index -> store.setCertificateEntry("ca$index", certificate) }
+              def trust = TrustManagerFactory.getInstance(TrustManagerFactory.defaultAlgorithm).tap { init(store) }
+              SSLContext.getInstance('TLS').tap { init(null, trust.trustManagers, null) }.socketFactory
+            }
+            def json = { String content ->
+              try { Jsoner.deserialize(content) } catch (DeserializationException notJson) { content }
+            }
+            def retryAt = { String after ->
+              if (after ==~ /\d{1,9}/) return System.currentTimeMillis() + 1000L * (after as long)
+              try { ZonedDateTime.parse(after, DateTimeFormatter.RFC_1123_DATE_TIME).toEpochSecond() * 1000 } catch (DateTimeException noDate) { 0L }
+            }
+            tools.get = { path, Map query, Map headers ->
+              def pairs = query.collect { "${it.key}=${tools.encode(it.value)}" }.join('&')
+              def url = URI.create(settings.url.replaceFirst('/+$', '') + path + (pairs ? "?$pairs" : '')).toURL()
+              def request = url.openConnection() as HttpURLConnection
+              // A redirect would take the key to another host.
+              request.tap { instanceFollowRedirects = false; connectTimeout = 5000; readTimeout = TIMEOUT }
+              if (settings.caFile && url.protocol == 'https') request.setSSLSocketFactory(trusting(settings.caFile))
+              (headers + [Accept: 'application/json', 'User-Agent': 'qonnect']).each { if (it.value) request.setRequestProperty(it.key, it.value.toString()) }
+              secrets << headers.Authorization?.toString()?.takeAfter(' ')
+              int status
+              def reply
+              try {
+                status = request.responseCode
+                reply = json(text(status < 400 ? request.inputStream : request.errorStream, 'The reply'))
+              } catch (IOException failed) {
+                mayPass = true
+                request.disconnect()
+                tools.fail("The request to ${url.host}${url.port < 0 ? '' : ':' + url.port} failed: ${failed.message} (${failed.class.simpleName})")
+              }
+              if (status == 200) return reply instanceof Map ? reply : tools.fail('The reply is empty or no JSON object. Check url.')
+              mayPass = status >= 500 || status == 429 || status == 408
+              request.getHeaderField('Retry-After')?.with { after ->
+                synchronized (service) { service.free = Math.max(service.free, Math.min(retryAt(after.strip()), began + 86_400_000L)) }
+              }
+              def said = reply instanceof Map ? [reply.error instanceof Map ? reply.error.message : reply.error, reply.message, reply.detail].find() : reply
+              def meaning = [204: 'the service has no data', 401: 'the key is refused', 403: 'access is denied', 404: 'the service has no such data',
+                             429: 'too many requests'][status] ?: (status.intdiv(100) == 3 ? 'redirects are not followed; change url' : null)
+              tools.fail(["HTTP $status", meaning, said].findAll().join(': '))
+            }
+            // Turns pairs of Unix time and value into intervals. The last one is as long as the one before it, or an hour.
+            tools.intervals = { List points ->
+              def sorted = points.collect { [it[0] as long, it[1]] }.sort { it[0] }
+              sorted.withIndex().collect { point, i ->
+                long until = i + 1 < sorted.size() ? sorted[i + 1][0] : point[0] + (i > 0 ? point[0] - sorted[i - 1][0] : 3600)
+                if (until == point[0]) tools.fail("There are two values for ${Instant.ofEpochSecond(until)}.")
+                [from: point[0], until: until, value: point[1]]
+              }
+            }
+            // Splits a calendar into readings that QONNECT accepts: near the present, and not too long.
+            def parts = { Map reading ->
+              if (reading.values == null) return [reading]
+              def known = reading.values.findAll { it.value != null }
+              def near = known.findAll { it.until > tools.now - WEEK && it.from < tools.now + WEEK }
+              def problem = known.any { it.from <= tools.now && tools.now < it.until } ? null
+                  : known ? "There is no value for now; values run from ${Instant.ofEpochSecond(known*.from.min())} to ${Instant.ofEpochSecond(known*.until.max())}."
+                  : 'The source has no values.'
+              (near ? near.collate(MAX_INTERVALS) : []).collect { reading + [values: it] } + (problem ? [reading.findAll { it.key != 'values' } + [problem: problem]] : [])
+            }
+
+            def source = body(settings, tools)
+            synchronized (service) {
+              if (began < service.free) return []
+              service.free = began + 1000L * (source.pause ?: 0)
+            }
+            def about = { Map reading -> reading.subMap('cluster', 'selector', 'component') }
+            def readings
+            try {
+              readings = source.poll().collectMany(parts)
+              def subjects = readings.collect(about).unique()
+              readings += (state.subjects - subjects).collect { it + [problem: 'The source no longer returns this value.'] }
+              state.subjects = subjects
+            } catch (Exception failed) {
+              def problem = failed instanceof IOException ? failed.message : "The reply or a setting is not as expected: $failed"
+              // Before the first value, a source that takes its clusters from the data concerns all of them.
+              def unknown = settings.componentLabel ? [:] : tools.subject() ?: [selector: [:]]
+              readings = (state.subjects ?: [unknown]).collect { it + [problem: problem] }
+            }
+            readings.findAll { it.problem }.each { reading ->
+              reading.problem = secrets.findAll().inject(reading.problem.toString()) { said, secret -> said.replace(secret, '***') }
+                  .replaceAll(/[\s\p{Cntrl}]+/, ' ').strip().take(300)
+            }
+
+            def log = LoggerFactory.getLogger('io.qonnect.source')
+            def problems = readings.findResults { it.problem }.unique()
+            (problems - state.problems).each { log.warn('A source has no value source={} problem={}', settings.source, it) }
+            if (state.problems && !problems) log.info('A source has values again source={}', settings.source)
+            state.problems = problems
+
+            // Half a tick early, so that the next poll is not one tick late.
+            def after = { long seconds -> state.due = began + 1000 * Math.min(seconds, tools.seconds(settings.period)) - 500 }
+            after(2L << Math.min(state.failures++, 16))
+            if (!mayPass) exchange.setProperty('QonnectDelivered', { state.failures = 0; after(problems ? 300L : Long.MAX_VALUE) })
+            readings.findAll(about).collect {
+              Jsoner.serialize(([source: settings.source, metric: source.metric, unit: source.unit] + it).findAll { it.value != null })
+            }

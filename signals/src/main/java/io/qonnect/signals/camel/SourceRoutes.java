@@ -1,0 +1,56 @@
+package io.qonnect.signals.camel;
+
+import java.util.Properties;
+import org.apache.camel.CamelContext;
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.camel.builder.RouteBuilder;
+import java.util.List;
+import io.qonnect.signals.config.Source;
+import java.io.IOException;
+import org.apache.camel.component.kamelet.KameletComponent;
+import org.apache.camel.impl.DefaultCamelContext;
+
+/** One Camel route for each source, from its Kamelet to a sink. */
+public final class SourceRoutes implements AutoCloseable {
+    /** Takes the readings of all sources, each on the thread of its source. */
+    @FunctionalInterface
+    public interface Sink {
+        /** Throws if the reading was not delivered; the source then polls again soon. */
+        void accept(String source, String reading) throws IOException, InterruptedException;
+    }
+
+    private final CamelContext camel = new DefaultCamelContext();
+
+    private SourceRoutes() {}
+
+    /** Starts to poll the sources. */
+    public static SourceRoutes start(List<Source> sources, Sink sink) throws Exception {
+        SourceRoutes routes = new SourceRoutes();
+        // a poll that is cut off is repeated after the start
+        routes.camel.getShutdownStrategy().setTimeout(2);
+        KameletComponent kamelets = routes.camel.getComponent("kamelet", KameletComponent.class);
+        Map<String, Properties> properties = new HashMap<>();
+        kamelets.setRouteProperties(properties);
+        routes.camel.addRoutes(new RouteBuilder() {
+            @Override
+            public void configure() {
+                errorHandler(noErrorHandler());
+                for (Source source : sources) {
+                    // properties in the URI would be decoded
+                    String id = "source-" + source.name();
+                    properties.computeIfAbsent(id, key -> new Properties()).putAll(source.properties());
+                    from("kamelet:" + source.kamelet() + "/" + id)
+                            .process(exchange -> sink.accept(source.name(), exchange.getMessage().getBody(String.class)));
+                }
+            }
+        });
+        routes.camel.start();
+        return routes;
+    }
+
+    @Override
+    public void close() {
+        camel.stop();
+    }
+}

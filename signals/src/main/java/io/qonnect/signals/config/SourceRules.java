@@ -1,0 +1,127 @@
+package io.qonnect.signals.config;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.reader.LocatedValue;
+import io.qonnect.kb.reader.DidYouMean;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.time.Instant;
+import io.qonnect.kb.cluster.Metric;
+import io.qonnect.kb.reader.Checks;
+import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.record.Json;
+import java.time.ZoneId;
+import java.util.Map;
+import java.util.Arrays;
+import java.util.List;
+/** Checks how the settings of a source fit together, which the definition of a Kamelet cannot express. */
+final class SourceRules {
+    private final Checks checks;
+    private final LocatedValue source;
+
+    SourceRules(Checks checks, LocatedValue source) {
+        this.checks = checks;
+        this.source = source;
+    }
+
+    void check(SourceType type) {
+        int problems = checks.problems().size();
+        switch (type) {
+            case PROMETHEUS -> prometheus();
+            case CSV -> csv();
+            case ELECTRICITY_MAPS, ENERGY_CHARTS, UK_CARBON_INTENSITY -> {
+                oneOf("cluster", "selector");
+                atMostOneOf("region", "postcode");
+            }
+        }
+        if (checks.problems().size() == problems) {
+            readings();
+        }
+    }
+
+    private void prometheus() {
+        oneOf("query", "preset");
+        needs("query", "metric");
+        needs("filter", "preset");
+        needs("user", "keyFile");
+        atMostOneOf("preset", "metric");
+        if (text("preset").startsWith("istio-")) {
+            needs("preset", "component");
+        } else {
+            atMostOneOf("preset", "component", "componentLabel");
+            source.field("workload").ifPresent(field -> checks.add(field.problem(Checks.VALUE, "has no effect", "only the presets of Istio use it", "Remove it")));
+        }
+        if (!text("preset").equals("opencost")) {
+            atMostOneOf("preset", "unit");
+        }
+        if (isOfComponents()) {
+            atMostOneOf("component", "componentLabel", "selector");
+            atMostOneOf("cluster", "clusterLabel");
+        } else {
+            oneOf("cluster", "selector", "clusterLabel");
+        }
+    }
+
+    private void csv() {
+        atMostOneOf("cluster", "selector", "zoneLabel");
+        source.field("timeZone")
+                .filter(zone -> !ZoneId.getAvailableZoneIds().contains(zone.value().asText()))
+                .ifPresent(zone -> checks.add(zone.wrong(Checks.VALUE, "it must be the name of a time zone", "Write timeZone: Europe/Berlin or UTC")));
+    }
+
+    /** Checks name, subject, metric and unit with the reader of readings, so that Streams will not refuse them. */
+    private void readings() {
+        ObjectNode sample = JsonNodeFactory.instance.objectNode().put("source", text("name")).put("value", 1);
+        if (isOfComponents()) {
+            sample.put("metric", ServiceReading.LATENCY).put("unit", "ms").put("component", "any/any/any");
+        } else {
+            sample.put("metric", Metric.COST.id()).put("unit", "EUR/h");
+            if (!has("selector")) {
+                sample.put("cluster", "any");
+            }
+        }
+        if (has("metric")) {
+            sample.remove("unit");
+        }
+        for (String name : List.of("cluster", "selector", "component", "metric", "unit")) {
+            source.field(name).ifPresent(field -> sample.set(name, field.value()));
+        }
+        for (Problem problem : ReadingReader.read(Json.bytes(sample), Instant.EPOCH).problems()) {
+            String name = Map.of("source", "name", "value", "unit").getOrDefault(problem.path(), problem.path());
+            checks.add(source.field(name)
+                    .map(field -> field.wrong(problem.code(), problem.allowed(), problem.fix()))
+                    .orElseGet(() -> source.problem(problem.code(), "has no valid " + name, problem.allowed(), problem.fix())));
+        }
+    }
+
+    private boolean isOfComponents() {
+        return has("component") || has("componentLabel");
+    }
+
+    private void oneOf(String... names) {
+        if (Arrays.stream(names).noneMatch(this::has)) {
+            checks.add(source.problem(Checks.MISSING, "is not complete", "it needs " + DidYouMean.either(List.of(names)), "Add one of them"));
+        }
+        atMostOneOf(names);
+    }
+
+    private void atMostOneOf(String... names) {
+        List<LocatedValue> given = Arrays.stream(names).flatMap(name -> source.field(name).stream()).toList();
+        if (given.size() > 1) {
+            checks.add(given.get(1).problem(Checks.VALUE, "is given with " + given.get(0).key(), "they exclude each other", "Remove one of them"));
+        }
+    }
+
+    private void needs(String name, String other) {
+        if (has(name)) {
+            checks.required(source, other, "Add it, because " + name + " needs it");
+        }
+    }
+
+    private boolean has(String name) {
+        return source.field(name).isPresent();
+    }
+
+    private String text(String name) {
+        return source.value().path(name).asText();
+    }
+}

@@ -1,0 +1,45 @@
+package io.qonnect.signals.config;
+
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Objects;
+import java.io.InputStream;
+import java.util.Locale;
+import io.qonnect.kb.reader.StrictReader;
+import java.util.Map;
+import java.io.UncheckedIOException;
+import com.fasterxml.jackson.databind.JsonNode;
+/** The types of sources. The Kamelet of a type defines its settings. */
+enum SourceType {
+    PROMETHEUS,
+    ELECTRICITY_MAPS,
+    ENERGY_CHARTS,
+    UK_CARBON_INTENSITY,
+    CSV;
+
+    /** Returns the types by their names in the file. */
+    static Map<String, SourceType> byName() {
+        Map<String, SourceType> types = new LinkedHashMap<>();
+        Arrays.stream(values()).forEach(type -> types.put(type.id(), type));
+        return types;
+    }
+
+    String id() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    String kamelet() {
+        return "qonnect-" + id() + "-source";
+    }
+
+    /** Returns the JSON schema of the Kamelet's properties. */
+    JsonNode definition() {
+        String resource = "/kamelets/" + kamelet() + ".kamelet.yaml";
+        try (InputStream file = Objects.requireNonNull(SourceType.class.getResourceAsStream(resource), resource)) {
+            return StrictReader.read(file.readAllBytes()).orElseThrow().value().at("/spec/definition");
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+}

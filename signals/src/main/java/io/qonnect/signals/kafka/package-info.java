@@ -1,0 +1,5 @@
+/** Writes readings to Kafka. */
+@NullMarked
+package io.qonnect.signals.kafka;
+
+import org.jspecify.annotations.NullMarked;

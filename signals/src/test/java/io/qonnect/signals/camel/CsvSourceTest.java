@@ -1,0 +1,106 @@
+package io.qonnect.signals.camel;
+
+import static io.qonnect.signals.camel.RunningSources.values;
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.kb.reading.Reading;
+import io.qonnect.kb.reading.Reading.Interval;
+
+@SuppressWarnings("NullAway.Init") // started before the tests
+class CsvSourceTest {
+    private static final Instant START = Instant.now().truncatedTo(ChronoUnit.HOURS);
+    private static final Instant NEXT = START.plus(Duration.ofHours(2));
+    private static final String ZONES = "time,zone,value\nSTART,a,1\nSTART,b,3\nNEXT,a,2\nNEXT,b,4\n";
+    private static final StringBuilder ENTRIES = new StringBuilder();
+
+    @TempDir
+    static Path folder;
+
+    private static RunningSources sources;
+
+    private static Path add(String name, String settings, String content) throws IOException {
+        ENTRIES.append("- {name: " + name + ", type: csv, file: " + name + ".csv, metric: water.usage, " + settings + "}\n");
+        return Files.writeString(folder.resolve(name + ".csv"), content.replace("START", START.toString()).replace("NEXT", NEXT.toString()));
+    }
+
+    private static String inTokyo(Instant time) {
+        return time.atZone(ZoneId.of("Asia/Tokyo")).toLocalDateTime().toString().replace('T', ' ');
+    }
+
+    @BeforeAll
+    static void start() throws Exception {
+        String a = "cluster: a";
+        Path plain = add("plain", a, "time,value\nSTART,1.5\nNEXT,-2\n");
+        Files.writeString(add("utf-16", a, ""), Files.readString(plain).replace(',', '\t'), UTF_16);
+        add("spreadsheet", a, "\uFEFF\"Value\";\"Time\"\r\n\"-2\";NEXT\r\n1,5;START\r\n;\r\n");
+        add("unix", a, "time,value\n" + START.getEpochSecond() + ",1.5\n" + NEXT.getEpochSecond() + ",-2");
+        String local = "time,value\n" + inTokyo(START) + ",1.5\n" + inTokyo(NEXT) + ",-2\n";
+        add("local", a + ", timeZone: Asia/Tokyo", local);
+        add("long", a, "time,value\n2001-01-01T00:00Z,9\n2001-01-02T00:00Z,\nSTART,1.5\nNEXT,-2\n" + NEXT.plus(Duration.ofHours(2)) + ",\n2999-01-01T00:00Z,9\n");
+        add("clusters", "unit: l", ZONES);
+        add("regions", "zoneLabel: region", ZONES);
+        add("one-zone", "cluster: x, zone: b", ZONES);
+        add("no-offset", a, local);
+        add("many-zones", a, ZONES);
+        add("other-zone", a + ", zone: c", ZONES);
+        add("no-subject", "unit: l", "time,value\nSTART,1");
+        add("no-header", a, "START,1\n");
+        add("empty", a, "");
+        add("bad-value", a, "time,value\nSTART,1\nNEXT,n/a");
+        add("bad-time", a, "time,value\n4 May,1");
+        add("comma", a, "time,value\nSTART,1,5");
+        add("twice", a, "time,value\nSTART,1\nSTART,2");
+        add("ended", a + ", timeZone: Europe/Berlin", "time,value\n2020-10-25 02:00,1\n2020-10-25 02:00,2");
+        add("changing", a + ", period: 1s", "time,value\nSTART,1\nNEXT,1");
+        sources = new RunningSources(folder, ENTRIES.toString());
+    }
+
+    @AfterAll
+    static void stop() {
+        sources.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"plain", "utf-16", "spreadsheet", "unix", "local", "long"})
+    void readsTheSameCalendarFromEveryForm(String name) {
+        assertThat(sources.first(name).problem()).isNull();
+        assertThat(sources.first(name).intervals()).containsExactly(new Interval(START, NEXT, 1.5), new Interval(NEXT, NEXT.plus(Duration.ofHours(2)), -2));
+    }
+
+    @Test
+    void mapsZonesToClustersOrLabels() {
+        assertThat(sources.first("clusters", 2)).extracting(reading -> reading.subject().cluster() + values(reading)).containsExactly("a[1.0, 2.0]", "b[3.0, 4.0]");
+        assertThat(sources.first("regions", 2).get(1).subject().selector()).isEqualTo(Map.of("region", "b"));
+        assertThat(sources.first("one-zone").subject().cluster()).isEqualTo("x");
+        assertThat(values(sources.first("one-zone"))).containsExactly(3.0, 4.0);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            no-offset  | has no offset
+            many-zones | has 2 zones
+            other-zone | has no rows of the zone c
+            no-subject | Set cluster or selector
+            no-header  | must be time,value or time,zone,value
+            empty      | must be time,value or time,zone,value
+            bad-value  | Line 3 of
+            bad-time   | has no time such as
+            comma      | has 3 columns instead of 2
+            twice      | two values for
+            ended      | values run from 2020-10-25T00:00:00Z to 2020-10-25T02:00:00Z
+            """)
+    void saysWhatIsWrong(String name, String problem) {
+        assertThat(sources.first(name).problem()).contains(problem);
+    }
+
+    @Test
+    void followsTheFile() throws IOException {
+        sources.first("changing");
+        Files.delete(folder.resolve("changing.csv"));
+        Reading missing = sources.some("changing", reading -> reading.problem() != null);
+        assertThat(missing.problem()).contains("changing.csv is missing");
+        Files.copy(folder.resolve("plain.csv"), folder.resolve("changing.csv"));
+        assertThat(values(sources.some("changing", reading -> values(reading).contains(-2.0)))).containsExactly(1.5, -2.0);
+    }
+}

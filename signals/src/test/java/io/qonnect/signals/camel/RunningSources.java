@@ -1,0 +1,61 @@
+package io.qonnect.signals.camel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.qonnect.kb.reading.Reading;
+import io.qonnect.signals.config.Source;
+
+/** The sources of a file, running as in the process. Their readings are checked as Streams checks them. */
+final class RunningSources implements AutoCloseable {
+    private final Map<String, List<ReadResult<Reading>>> readings = new ConcurrentHashMap<>();
+    private final Set<String> refused = ConcurrentHashMap.newKeySet();
+    private final SourceRoutes routes;
+
+    /** @param refusedOnce the sources whose first reading cannot be delivered */
+    RunningSources(Path folder, String entries, String... refusedOnce) throws Exception {
+        refused.addAll(List.of(refusedOnce));
+        List<Source> sources = SourceFile.read(Files.writeString(folder.resolve("sources.yaml"), "sources:\n" + entries)).orElseThrow();
+        // no test may call the default URL of a service
+        assertThat(sources).filteredOn(source -> !source.properties().containsKey("file"))
+                .allSatisfy(source -> assertThat(source.properties().get("url")).matches("https?://127\\.0\\.0\\.1:.*"));
+        routes = SourceRoutes.start(sources, (source, reading) -> {
+            if (refused.remove(source)) {
+                throw new IOException("Kafka is away");
+            }
+            of(source).add(ReadingReader.read(reading.getBytes(StandardCharsets.UTF_8), Instant.now()));
+        });
+    }
+
+    private List<ReadResult<Reading>> of(String source) {
+        return readings.computeIfAbsent(source, name -> new CopyOnWriteArrayList<>());
+    }
+
+    List<Reading> soFar(String source) {
+        return of(source).stream().map(ReadResult::orElseThrow).toList();
+    }
+
+    /** Waits for the first readings of a source. */
+    List<Reading> first(String source, int count) {
+        await(source).atMost(Duration.ofMinutes(2)).pollDelay(Duration.ZERO).until(() -> of(source).size() >= count);
+        return soFar(source).subList(0, count);
+    }
+
+    Reading first(String source) {
+        return first(source, 1).get(0);
+    }
+
+    /** Waits for a reading that matches. */
+    Reading some(String source, Predicate<Reading> wanted) {
+        return await(source).atMost(Duration.ofMinutes(2)).until(() -> soFar(source).stream().filter(wanted).findFirst(), Optional::isPresent).orElseThrow();
+    }
+
+    static List<Double> values(Reading reading) {
+        return reading.intervals().stream().map(Reading.Interval::value).toList();
+    }
+
+    @Override
+    public void close() {
+        routes.close();
+    }
+}

@@ -1,0 +1,57 @@
+package io.qonnect.signals.camel;
+
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+
+/** A web service on the loopback interface. Each name is a base URL with its own replies. */
+final class Service implements AutoCloseable {
+    record Reply(int status, String body, Map<String, String> headers) {
+        Reply(int status, String body) {
+            this(status, body, Map.of());
+        }
+    }
+
+    record Request(Instant at, URI uri, Headers headers) {}
+
+    private final HttpServer server;
+    private final Map<String, List<Request>> requests = new ConcurrentHashMap<>();
+
+    Service() {
+        try {
+            server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+        server.start();
+    }
+
+    /** Returns a base URL that gives these replies in turn, and then repeats the last one. */
+    String answering(String name, Reply... replies) {
+        List<Request> seen = requests(name);
+        server.createContext("/" + name + "/", exchange -> {
+            Reply reply = replies[Math.min(seen.size(), replies.length - 1)];
+            seen.add(new Request(Instant.now(), exchange.getRequestURI(), exchange.getRequestHeaders()));
+            send(reply, exchange);
+        });
+        return "http://127.0.0.1:" + server.getAddress().getPort() + "/" + name;
+    }
+
+    private static void send(Reply reply, HttpExchange exchange) throws IOException {
+        try (exchange) {
+            byte[] body = reply.body().getBytes(StandardCharsets.UTF_8);
+            reply.headers().forEach(exchange.getResponseHeaders()::set);
+            exchange.sendResponseHeaders(reply.status(), body.length == 0 ? -1 : body.length);
+            exchange.getResponseBody().write(body);
+        }
+    }
+
+    List<Request> requests(String name) {
+        return requests.computeIfAbsent(name, key -> new CopyOnWriteArrayList<>());
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+    }
+}

@@ -1,0 +1,237 @@
+package io.qonnect.signals.camel;
+
+import static io.qonnect.signals.camel.RunningSources.values;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.kb.reading.Reading;
+import io.qonnect.signals.camel.Service.Reply;
+import io.qonnect.signals.camel.Service.Request;
+import java.time.format.DateTimeFormatter;
+import org.assertj.core.data.Offset;
+import java.util.stream.LongStream;
+
+/** The sources that poll web services, against servers that answer as the services document it. */
+@SuppressWarnings("NullAway.Init") // started before the tests
+class WebSourcesTest {
+    private static final String KEY = "k3y-of-the-test";
+    private static final Instant HOUR = Instant.now().truncatedTo(ChronoUnit.HOURS);
+    private static final Service SERVICE = new Service();
+    private static final StringBuilder ENTRIES = new StringBuilder();
+
+    @TempDir
+    static Path folder;
+
+    private static RunningSources sources;
+
+    @BeforeAll
+    static void start() throws Exception {
+        Files.writeString(folder.resolve("key"), KEY + "\r\n");
+        Files.writeString(folder.resolve("changing-key"), "first");
+        Files.writeString(folder.resolve("two-lines"), KEY + "\nmore");
+        electricityMaps();
+        energyCharts();
+        carbonIntensity();
+        prometheus();
+        sources = new RunningSources(folder, ENTRIES.toString(), "undelivered");
+    }
+
+    @AfterAll
+    static void stop() {
+        sources.close();
+        SERVICE.close();
+    }
+
+    private static void add(String name, String settings, Reply... replies) {
+        ENTRIES.append("- {name: " + name + ", url: '" + SERVICE.answering(name, replies) + "', " + settings + "}\n");
+    }
+
+    private static Reply ok(String json) {
+        return new Reply(200, json.replace('\'', '"'));
+    }
+
+    private static Instant minute(long minutes) {
+        return HOUR.plus(Duration.ofMinutes(minutes));
+    }
+
+    private static Request request(String name) {
+        sources.first(name);
+        return SERVICE.requests(name).get(0);
+    }
+
+    private static Reply latest(String zone, String value, Instant time) {
+        return ok("{'zone':'" + zone + "','carbonIntensity':" + value + ",'datetime':'" + time + "','isEstimated':true}");
+    }
+
+    private static void electricityMaps() {
+        String keyless = "type: electricity-maps, cluster: a, zone: DE";
+        String de = keyless + ", keyFile: key";
+        Reply good = latest("DE", "302", HOUR);
+        add("maps", de, good);
+        add("maps-forecast", de + ", forecast: true", ok("{'zone':'DE','forecast':[" + IntStream.range(0, 3).mapToObj(i -> "{'carbonIntensity':" + (300 - i) + ",'datetime':'" + minute(60L * i) + "'}").collect(Collectors.joining(",")) + "]}"));
+        add("other-zone", de.replace("DE", "'X&y=${z}'"), latest("FR", "20", HOUR));
+        add("no-value", de, latest("DE", "null", HOUR));
+        add("outdated", de, latest("DE", "302", minute(-240)));
+        add("refused", de, new Reply(401, "{\"error\":\"Token " + KEY + " is invalid\"}"));
+        add("two-lines", keyless + ", keyFile: two-lines", good);
+        add("new-key", keyless + ", keyFile: changing-key, period: 1s", good);
+        add("redirected", de, new Reply(302, "", Map.of("Location", SERVICE.answering("elsewhere", good) + "/")));
+        add("login-page", de, new Reply(200, "<html>Log in</html>"));
+        add("no-content", de, new Reply(204, ""));
+        add("other-shape", de, ok("{'zone':'DE','carbonIntensity':1}"));
+        add("huge", de, new Reply(200, " ".repeat(5 << 20)));
+        add("recovers", de, new Reply(503, "busy"), good);
+        add("undelivered", de, good);
+        add("limited", de + ", period: 1s", new Reply(429, "", Map.of("Retry-After", "3600")), good);
+        String date = DateTimeFormatter.RFC_1123_DATE_TIME.format(minute(180).atOffset(ZoneOffset.UTC));
+        add("limited-until", de + ", period: 1s", new Reply(503, "", Map.of("Retry-After", date)), good);
+        add("limited-briefly", de, new Reply(429, "", Map.of("Retry-After", "1")), good);
+    }
+
+    private static void energyCharts() {
+        String de = "type: energy-charts, zone: DE-LU, selector: {region: de}";
+        // nine days of quarter hours, of which the last price is missing
+        List<Long> times = LongStream.range(-6 * 96, 3 * 96).mapToObj(i -> minute(15 * i).getEpochSecond()).toList();
+        Reply prices = ok("{'license_info':'CC BY 4.0','unix_seconds':" + times + ",'price':[" + "80,".repeat(times.size() - 2) + "-3.5,null],'unit':'EUR / MWh','deprecated':false}");
+        add("charts", de, prices);
+        String shared = SERVICE.answering("shared", prices);
+        for (String name : List.of("zone-1", "zone-2")) {
+            ENTRIES.append("- {name: " + name + ", url: '" + shared + "', period: 1s, " + de + "}\n");
+        }
+        add("no-prices", de, new Reply(404, "no content available"));
+        add("empty-prices", de, ok("{'unix_seconds':[],'price':[]}"));
+    }
+
+    private static void carbonIntensity() {
+        String periods = IntStream.range(0, 4)
+                .mapToObj(i -> "{'from':'" + minute(30L * i).atOffset(ZoneOffset.UTC) + "','to':'" + minute(30L * i + 30).atOffset(ZoneOffset.UTC) + "','intensity':{'forecast':" + (100 + i) + ",'actual':" + (i == 0 ? "0" : "null") + ",'index':'low'}}")
+                .collect(Collectors.joining(",", "[", "]"));
+        String region = "{'regionid':13,'shortname':'London','data':" + periods.replaceAll(",'actual':\\w+", "") + "}";
+        String uk = "type: uk-carbon-intensity, selector: {}";
+        add("uk", uk, ok("{'data':" + periods + "}"));
+        add("uk-region", uk + ", region: 13", ok("{'data':" + region + "}"));
+        add("uk-postcode", uk + ", postcode: RG10", ok("{'data':[" + region + "]}"));
+        add("uk-error", uk, new Reply(400, "{\"error\":{\"code\":\"400 Bad Request\",\"message\":\"Please enter a valid date\"}}"));
+        add("uk-empty", uk, ok("{'data':[]}"));
+        add("uk-null", uk, ok("null"));
+    }
+
+    private static Reply vector(String value, String... clusters) {
+        return ok("{'status':'success','data':{'resultType':'vector','result':[" + Arrays.stream(clusters).map(name -> "{'metric':{'cluster':'" + name + "'},'value':[1000,'" + value + "']}").collect(Collectors.joining(",")) + "]}}");
+    }
+
+    private static void prometheus() throws IOException {
+        String query = "type: prometheus, preset: kepler, clusterLabel: cluster, period: 1s";
+        Reply times = vector("1000", "a", "b");
+        add("shrinks", query, vector("5", "a", "b"), times, vector("5", "a"), times, new Reply(503, "{\"status\":\"error\",\"errorType\":\"unavailable\",\"error\":\"starting\"}"));
+        add("bearer", query + ", keyFile: key, tenant: team", times);
+        add("basic", query + ", keyFile: key, user: me", new Reply(401, "Basic bWU6azN5LW9mLXRoZS10ZXN0 is wrong"));
+        Service stopped = new Service();
+        ENTRIES.append("- {name: stopped, url: '" + stopped.answering("stopped") + "', " + query + "}\n");
+        stopped.close();
+    }
+
+    @Test
+    void readsLatestIntensityWithKey() {
+        assertThat(request("maps").uri()).hasToString("/maps/carbon-intensity/latest?zone=DE");
+        assertThat(request("maps").headers().getFirst("auth-token")).isEqualTo(KEY);
+        assertThat(values(sources.first("maps"))).containsExactly(302.0);
+        assertThat(sources.first("maps").measured()).isTrue();
+    }
+
+    @Test
+    void readsForecastAsCalendar() {
+        assertThat(request("maps-forecast").uri()).hasPath("/maps-forecast/carbon-intensity/forecast");
+        assertThat(sources.first("maps-forecast").intervals()).hasSize(3).endsWith(new Reading.Interval(minute(120), minute(180), 298));
+    }
+
+    @Test
+    void encodesSettingsInUrl() {
+        assertThat(request("other-zone").uri().getRawQuery()).isEqualTo("zone=X%26y%3D%24%7Bz%7D");
+    }
+
+    @Test
+    void splitsLongCalendarAndKeepsNegativePrices() {
+        assertThat(request("charts").uri().toString()).matches("/charts/price\\?bzn=DE-LU&start=[-0-9]{10}&end=[-0-9]{10}");
+        List<Reading> parts = sources.first("charts", 2);
+        assertThat(parts).extracting(part -> part.intervals().size()).containsExactly(700, 9 * 96 - 701);
+        Reading.Interval last = parts.get(1).intervals().get(9 * 96 - 702);
+        assertThat(Duration.between(last.from(), last.until())).hasMinutes(15);
+        assertThat(last.value() / values(parts.get(0)).get(0)).isCloseTo(-3.5 / 80, Offset.offset(1e-9));
+    }
+
+    @Test
+    void sharesTheLimitOfEnergyChartsAmongZones() {
+        sources.first("new-key", 4); // both zones have been due several times by then
+        List<Request> requests = SERVICE.requests("shared");
+        assertThat(requests).isNotEmpty().hasSizeLessThanOrEqualTo(1 + (int) Duration.between(requests.get(0).at(), Instant.now()).toSeconds() / 20);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"uk, /intensity/TIME/fw48h, 0", "uk-region, /regional/intensity/TIME/fw48h/regionid/13, 100", "uk-postcode, /regional/intensity/TIME/fw48h/postcode/RG10, 100"})
+    void readsHalfHoursOfGreatBritain(String name, String path, double first) {
+        assertThat(request(name).uri().toString()).matches("/" + name + path.replace("TIME", "[-0-9]{10}T\\d\\d:\\d\\dZ"));
+        assertThat(values(sources.first(name))).containsExactly(first, 101.0, 102.0, 103.0);
+        assertThat(sources.first(name).intervals().get(3).until()).isEqualTo(minute(120));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            other-zone   | is for the zone FR
+            no-value     | has no value for the zone DE
+            outdated     | too old
+            refused      | HTTP 401: the key is refused: Token *** is invalid
+            basic        | HTTP 401: the key is refused: Basic *** is wrong
+            two-lines    | must hold the key and nothing else
+            redirected   | HTTP 302: redirects are not followed
+            login-page   | no JSON object
+            no-content   | HTTP 204: the service has no data
+            other-shape  | not as expected
+            huge         | larger than 4 MiB
+            no-prices    | HTTP 404: the service has no such data: no content available
+            empty-prices | has no values
+            uk-error     | HTTP 400: Please enter a valid date
+            uk-empty     | has no values
+            uk-null      | is empty
+            stopped      | failed: Connection refused
+            """)
+    void saysWhyItHasNoValue(String name, String problem) {
+        assertThat(sources.first(name).problem()).contains(problem).doesNotContain(KEY);
+        assertThat(SERVICE.requests("elsewhere")).isEmpty();
+    }
+
+    /** Their period is 15 minutes. */
+    @ParameterizedTest
+    @ValueSource(strings = {"recovers", "limited-briefly", "undelivered"})
+    void triesAgainBeforeTheNextPeriod(String name) {
+        assertThat(values(sources.some(name, reading -> reading.problem() == null))).containsExactly(302.0);
+        assertThat(SERVICE.requests(name)).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"limited", "limited-until", "refused", "maps"})
+    void doesNotAskAgainTooEarly(String name) {
+        sources.first(name);
+        sources.first("new-key", 5); // five periods, and longer than the first pause after a failure
+        assertThat(SERVICE.requests(name)).hasSize(1);
+    }
+
+    @Test
+    void takesNewKeyWithoutRestart() throws IOException {
+        sources.first("new-key");
+        Files.move(Files.writeString(folder.resolve("next-key"), "second"), folder.resolve("changing-key"), StandardCopyOption.ATOMIC_MOVE);
+        sources.first("new-key", sources.soFar("new-key").size() + 2);
+        assertThat(SERVICE.requests("new-key")).extracting(request -> request.headers().getFirst("auth-token")).startsWith("first").endsWith("second");
+    }
+
+    @Test
+    void reportsProblemsForTheClustersThatItServed() {
+        assertThat(sources.first("shrinks", 5).stream().map(reading -> reading.subject().cluster() + " " + reading.problem()))
+                .containsExactly("a null", "b null", "a null", "b The source no longer returns this value.", "a HTTP 503: starting");
+    }
+
+    @Test
+    void sendsTokenAndTenantToPrometheus() {
+        assertThat(request("bearer").headers()).containsEntry("Authorization", List.of("Bearer " + KEY));
+        assertThat(request("bearer").headers().getFirst("X-Scope-OrgID")).isEqualTo("team");
+    }
+}

@@ -1,0 +1,64 @@
+package io.qonnect.signals.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class SourceFileTest {
+    @TempDir
+    Path folder;
+
+    private ReadResult<List<Source>> read(String text) throws IOException {
+        Files.writeString(folder.resolve("key"), "secret");
+        return SourceFile.read(Files.writeString(folder.resolve("sources.yaml"), text));
+    }
+
+    @Test
+    void convertsSettingsToPropertiesOfTheKamelet() throws IOException {
+        assertThat(read("sources: [{name: de, type: electricity-maps, zone: NO, keyFile: key, forecast: true, period: 1h30m, selector: {a: b, c: d}}]").orElseThrow())
+                .containsExactly(new Source("de", "qonnect-electricity-maps-source", Map.of(
+                        "source", "de", "zone", "NO", "keyFile", folder.resolve("key").toString(), "forecast", "true", "period", "5400s", "selector", "a=b,c=d")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+            type: promethus                                        | sources[0].type is "promethus"
+            type: energy-charts, cluster: a                        | sources[0].zone is missing
+            PRICES, cluster: a, priod: 5m                          | Did you mean
+            PRICES, cluster: a, period: 60                         | from 1s to 24h
+            PRICES, cluster: a, period: 0s                         | from 1s to 24h
+            PRICES                                                 | it needs cluster or selector
+            PRICES, cluster: a, selector: {}                       | selector is given with cluster
+            PRICES, cluster: Edge                                  | sources[0].cluster is "Edge"
+            PRICES, selector: {a: 'b,c'}                           | a label with a space, a comma or =
+            PRICES, cluster: a, url: 'https://me:secret@host'      | sources[0].url is not valid
+            PRICES, cluster: a, url: 'file:///etc'                 | sources[0].url is not valid
+            type: electricity-maps, zone: DE, cluster: a, keyFile: secret           | names no file
+            type: electricity-maps, zone: DE, cluster: a, keyFile: key, key: secret | key is not known
+            type: uk-carbon-intensity, cluster: a, region: 19      | from 1 to 18
+            PROM, cluster: a                                       | it needs query or preset
+            PROM, cluster: a, query: up                            | metric is missing
+            PROM, cluster: a, query: up, metric: power.node        | has no valid unit
+            PROM, cluster: a, query: up, metric: power.node, unit: kg | sources[0].unit is "kg"
+            PROM, cluster: a, query: up, metric: service.errors    | sources[0].metric is
+            PROM, cluster: a, preset: kepler, unit: kW             | unit is given with preset
+            PROM, cluster: a, preset: kepler, user: me             | keyFile is missing
+            PROM, cluster: a, preset: istio-p95                    | component is missing
+            type: csv, file: key, metric: a.b, timeZone: Berlin    | name of a time zone
+            """)
+    void refusesWithPlaceAndCause(String settings, String problem) throws IOException {
+        String entry = settings.replace("PRICES", "type: energy-charts, zone: FR").replace("PROM", "type: prometheus, url: 'http://127.0.0.1:1'");
+        assertThat(read("sources:\n- {name: one, " + entry + "}").sentences()).singleElement().asString().contains("sources.yaml, line 2", problem).doesNotContain("secret");
+    }
+
+    @Test
+    void refusesRepeatedAndReservedNames() throws IOException {
+        String rest = ", type: uk-carbon-intensity, cluster: a}\n";
+        assertThat(read("sources:\n- {name: a" + rest + "- {name: a" + rest + "- {name: declared" + rest).problems()).extracting(Problem::path).containsExactly("sources[1].name", "sources[2].name");
+    }
+
+    @Test
+    void refusesWhatIsNoListOfSources() throws IOException {
+        assertThat(SourceFile.read(folder).sentences()).singleElement().asString().contains("is no file");
+        assertThat(read("- name: a").sentences()).singleElement().asString().contains("must be an object");
+        assertThat(read("source: []").problems()).extracting(Problem::path).containsExactly("source", "sources");
+    }
+}
