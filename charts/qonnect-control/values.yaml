@@ -43,6 +43,21 @@ streams:
     requests: {cpu: 100m, memory: 192Mi}
     limits: {memory: 768Mi}
 
+signals:
+  # The sources of readings, as docs/sources.md describes them. Empty: no pod runs for them.
+  sources: []
+  # Secrets of this namespace. Each of their keys is a file that a source can name, as its keyFile.
+  secrets: []
+  # ConfigMaps of this namespace. Each of their keys is a file that a source can name, as its file or caFile.
+  configMaps: []
+  # Required with kafka.secret: such a Secret for a user that may only write readings (`qonnect acls feed`).
+  kafkaSecret: ""
+  # Variables for this pod, which does not get those of extraEnv.
+  extraEnv: []
+  resources:
+    requests: {cpu: 50m, memory: 192Mi}
+    limits: {memory: 384Mi}
+
 metrics:
   # Serves /metrics, /livez and /readyz.
   enabled: false
@@ -72,7 +87,7 @@ networkPolicy:
   # Who may read metrics, as `from` of a NetworkPolicy. Empty: everybody.
   metricsFrom: []
 
-# Settings for the pods of both leads and Streams.
+# Settings for the pods of leads, Streams and signals.
 podSecurityContext:
   runAsNonRoot: true
   fsGroup: 10001

@@ -44,6 +44,13 @@ groups:
         annotations:
           summary: "{{ $labels.component }} of {{ $labels.application }} does not run as wished."
           description: "Run qonnect describe app {{ $labels.application }}."
+      - alert: QonnectSourceSilent
+        expr: max by (source, metric) (qonnect_source_silent > 0)
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The source {{ $labels.source }} gives no value of {{ $labels.metric }}."
+          description: Placements rest on its last value. Run qonnect doctor for the cause.
       - alert: QonnectLeadChangesOften
         expr: changes(max(qonnect_lead_epoch)[10m:15s]) >= 4
         for: 5m

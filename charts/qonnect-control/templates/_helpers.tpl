@@ -25,11 +25,11 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version | replace "+" "_" }}
 {{- end }}
 {{- end }}
 
-{{/* Pod settings shared by leads and Streams. Takes the root and the component. */}}
+{{/* Pod settings shared by all processes. Takes the root and the component. */}}
 {{- define "qonnect-control.pod" -}}
 {{- $selector := dict "app.kubernetes.io/component" .component "app.kubernetes.io/instance" .root.Release.Name }}
 {{- with .root.Values }}
-# the pods talk only to Kafka and etcd
+# the pods do not talk to Kubernetes
 automountServiceAccountToken: false
 enableServiceLinks: false
 {{- with .imagePullSecrets }}
@@ -89,7 +89,7 @@ tolerations:
   {{- end }}
 {{- end }}
 
-{{/* Container settings shared by leads and Streams. */}}
+{{/* Container settings shared by all processes. */}}
 {{- define "qonnect-control.container" -}}
 image: "{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
 imagePullPolicy: {{ .Values.image.pullPolicy }}

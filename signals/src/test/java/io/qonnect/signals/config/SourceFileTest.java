@@ -61,4 +61,21 @@ class SourceFileTest {
         assertThat(read("- name: a").sentences()).singleElement().asString().contains("must be an object");
         assertThat(read("source: []").problems()).extracting(Problem::path).containsExactly("source", "sources");
     }
+
+
+    @Test
+    void acceptsTheExamplesOfTheManualWhichNamesEverySetting() throws IOException {
+        String page = Files.readString(Path.of("../docs/sources.md"));
+        for (String file : List.of("token", "maps-key", "tariff.csv")) {
+            Files.createFile(folder.resolve(file));
+        }
+        Set<String> kamelets = new HashSet<>();
+        for (MatchResult example : Pattern.compile("(?s)```yaml\n(sources:.*?)```").matcher(page).results().toList()) {
+            read(example.group(1)).orElseThrow().forEach(source -> kamelets.add(source.kamelet()));
+        }
+        for (SourceType type : SourceType.values()) {
+            assertThat(kamelets).contains(type.kamelet());
+            type.definition().path("properties").fieldNames().forEachRemaining(name -> assertThat(page).containsAnyOf("`" + name, name + ": "));
+        }
+    }
 }
