@@ -20,6 +20,8 @@
     <dependency><groupId>org.apache.camel</groupId><artifactId>camel-kamelet</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.camel</groupId><artifactId>camel-kafka</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.camel</groupId><artifactId>camel-direct</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.camel</groupId><artifactId>camel-timer</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.camel</groupId><artifactId>camel-groovy</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -2,11 +2,17 @@ package io.qonnect.kamelets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.event.Event;
+import io.qonnect.kb.reading.Reading;
+import io.qonnect.kb.reading.ReadingReader;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.testbed.kafka.Broker;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,6 +58,9 @@ class KameletTest {
     @SuppressWarnings("NullAway.Init") // started before the tests
     private static Broker broker;
 
+    @SuppressWarnings("NullAway.Init") // started before the tests
+    private static HttpServer maps;
+
     @BeforeAll
     static void start() throws Exception {
         broker = Broker.start("broker", folder.resolve("broker"), false);
@@ -63,7 +72,7 @@ class KameletTest {
                 pipe.replace("kafka.example.org:9092", "RAW(" + broker.bootstrapServers() + ")")
                         .replace("group: warnings", "group: warnings\n      begin: earliest")
                         .replace("log:warnings", "direct:heard"));
-        CAMEL.configure().withRoutesIncludePattern("file:" + routes);
+        CAMEL.configure().withRoutesIncludePattern("file:" + routes + ",file:" + carbonPipe());
         CAMEL.configure().addRoutesBuilder(new RouteBuilder() {
             @Override
             public void configure() {
@@ -77,6 +86,7 @@ class KameletTest {
             admin.createTopics(List.of(
                             new NewTopic(Topics.EVENTS, 1, (short) 1),
                             new NewTopic(Topics.PLACEMENTS, 1, (short) 1),
+                            new NewTopic(Topics.READINGS, 1, (short) 1),
                             new NewTopic(Topics.SPECS, 1, (short) 1)))
                     .all()
                     .get();
@@ -84,9 +94,41 @@ class KameletTest {
         CAMEL.start();
     }
 
+    /** Writes the example for a local server that answers as Electricity Maps does. */
+    private static Path carbonPipe() throws IOException {
+        maps = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        maps.createContext("/v4/carbon-intensity/latest", exchange -> {
+            try (exchange) {
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody().write(Json.bytes(Map.of("zone", "DE", "carbonIntensity", 302, "datetime", Instant.now().toString())));
+            }
+        });
+        maps.start();
+        String pipe = Files.readString(EXAMPLES.resolve("camel-k/carbon.yaml"))
+                .replaceFirst("url: https://[^/]+", "url: http://127.0.0.1:" + maps.getAddress().getPort())
+                .replace("/etc/keys/maps-key", Files.writeString(folder.resolve("key"), "key").toString())
+                .replace("kafka.example.org:9092", "RAW(" + broker.bootstrapServers() + ")");
+        assertThat(pipe).contains("url: http://127.0.0.1:");
+        return Files.writeString(folder.resolve("carbon.yaml"), pipe);
+    }
+
+    @Test
+    void publishesReadingsInPipe() {
+        try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(client(), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+            consumer.assign(List.of(new TopicPartition(Topics.READINGS, 0)));
+            consumer.seekToBeginning(consumer.assignment());
+            byte[] first = consumer.poll(Duration.ofSeconds(90)).iterator().next().value();
+            Reading reading = ReadingReader.read(first, Instant.now()).orElseThrow();
+            assertThat(reading.problem()).isNull();
+            assertThat(reading.subject().selector()).isEqualTo(Map.of("region", "de"));
+            assertThat(reading.intervals()).extracting(Reading.Interval::value).containsExactly(302.0);
+        }
+    }
+
     @AfterAll
     static void stop() {
         CAMEL.stop();
+        maps.stop(0);
         broker.close();
     }
 
