@@ -1,4 +1,5 @@
-# The body is a Groovy closure that takes the settings of the calling source and the tools below. It returns a map:
+# The exchange property QonnectRoute names the route of the calling source. The body is a Groovy closure that takes the
+# settings of that source and the tools below, and returns a map:
 #   metric, unit   of the readings
 #   pause          optional: seconds between two polls of one service, by all sources of this process
 #   poll           a closure that returns readings, each a subject with value, values or problem
@@ -49,12 +50,13 @@ spec:
                 camelContext.getVariable(name)
               }
             }
-            def state = variable("qonnect-source-${exchange.fromRouteId}", [due: 0L, failures: 0, subjects: [], problems: []])
+            String route = exchange.getProperty('QonnectRoute')
+            def state = variable("qonnect-source-$route", [due: 0L, failures: 0, subjects: [], problems: []])
             long began = System.currentTimeMillis()
             if (began < state.due) return []
 
             // Settings are read as data. As placeholders they would become part of a script or a URI.
-            def settings = camelContext.getRouteDefinition(exchange.fromRouteId).templateParameters.collectEntries { [it.key, it.value?.toString()] }
+            def settings = camelContext.getRouteDefinition(route).templateParameters.collectEntries { [it.key, it.value?.toString()] }
             def service = variable("qonnect-service-${[settings.url, settings.keyFile].hashCode()}", [free: 0L])
             def secrets = []
             def mayPass = false // whether the failure may be gone at the next try

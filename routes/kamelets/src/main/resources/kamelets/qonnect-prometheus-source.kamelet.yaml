@@ -112,6 +112,9 @@ spec:
       uri: timer:{{routeId}}
       parameters: {delay: 0, period: 1000}
       steps:
+      - setProperty:
+          name: QonnectRoute
+          constant: "{{routeId}}"
       - setBody:
           groovy: |
             return { settings, tools ->

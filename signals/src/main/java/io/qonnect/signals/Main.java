@@ -1,23 +1,23 @@
 package io.qonnect.signals;
 
-import io.qonnect.kb.record.ProductVersion;
-import io.qonnect.signals.kafka.ReadingWriter;
-import org.slf4j.LoggerFactory;
-import io.qonnect.signals.camel.SourceRoutes;
-import io.qonnect.telemetry.Telemetry;
-import java.nio.file.Files;
-import io.qonnect.signals.config.SourceFile;
 import io.qonnect.kb.access.kafka.KafkaAccess;
-import java.util.Map;
-import java.nio.file.Path;
-import java.util.concurrent.CountDownLatch;
-import java.util.List;
-import java.util.ArrayList;
 import io.qonnect.kb.reader.ReadResult;
-import java.io.IOException;
+import io.qonnect.kb.record.ProductVersion;
+import io.qonnect.signals.camel.SourceRoutes;
 import io.qonnect.signals.config.Source;
+import io.qonnect.signals.config.SourceFile;
+import io.qonnect.signals.kafka.ReadingWriter;
 import io.qonnect.telemetry.Health;
+import io.qonnect.telemetry.Telemetry;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Runs the sources of a file until SIGTERM. Exit code 1: the process failed; 2: its settings are invalid. */
 public final class Main {
@@ -30,7 +30,8 @@ public final class Main {
         Map<String, String> environment = System.getenv();
         List<String> problems = new ArrayList<>();
         if (args.length > 0) {
-            problems.add("qonnect-signals takes no arguments; name the file of sources in " + SourceFile.VARIABLE + ".");
+            problems.add(
+                    "qonnect-signals takes no arguments; name the file of sources in " + SourceFile.VARIABLE + ".");
         }
         List<Source> sources = sources(environment, problems);
         KafkaAccess kafka = KafkaAccess.of(environment, problems);
@@ -41,16 +42,22 @@ public final class Main {
             System.exit(USAGE);
         }
 
-        LOG.info("Starting signals sources={} brokers={}", sources.stream().map(Source::name).toList(), kafka);
+        LOG.info(
+                "Starting signals sources={} brokers={}",
+                sources.stream().map(Source::name).toList(),
+                kafka);
         ReadingWriter writer = new ReadingWriter(kafka);
         SourceRoutes routes = SourceRoutes.start(sources, writer::write);
         health.follow(() -> true, () -> !writer.isFailing());
         CountDownLatch stopped = new CountDownLatch(1);
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+        Runtime.getRuntime()
+                .addShutdownHook(new Thread(
+                        () -> {
                             routes.close();
                             writer.close();
                             stopped.countDown();
-                        }, "stop"));
+                        },
+                        "stop"));
         announceStart(environment.getOrDefault("QONNECT_READY_FILE", "").strip());
         stopped.await();
     }

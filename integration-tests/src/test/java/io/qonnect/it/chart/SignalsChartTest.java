@@ -3,7 +3,17 @@ package io.qonnect.it.chart;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.signals.config.Source;
+import io.qonnect.signals.config.SourceFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the part of the control chart that runs sources. */
 class SignalsChartTest {
@@ -29,7 +39,11 @@ class SignalsChartTest {
     }
 
     private static JsonNode object(List<JsonNode> objects, String kind, String name) {
-        return objects.stream().filter(object -> object.path("kind").asText().equals(kind) && object.at("/metadata/name").asText().equals(name)).findFirst().orElseThrow();
+        return objects.stream()
+                .filter(object -> object.path("kind").asText().equals(kind)
+                        && object.at("/metadata/name").asText().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test
@@ -43,20 +57,29 @@ class SignalsChartTest {
         PodSpec pod = new PodSpec(object(objects, "Deployment", "q-signals").at("/spec/template/spec"));
         Path file = Path.of(pod.environment("pod", volumes).getOrDefault(SourceFile.VARIABLE, ""));
         Files.createDirectories(volumes.resolve("sources"));
-        Files.writeString(file, object(objects, "ConfigMap", "q-signals").at("/data/sources.yaml").asText());
+        Files.writeString(
+                file,
+                object(objects, "ConfigMap", "q-signals")
+                        .at("/data/sources.yaml")
+                        .asText());
         Files.writeString(file.resolveSibling("maps-key"), "key");
 
         assertThat(pod.command()).isEqualTo("qonnect-signals");
-        assertThat(pod.spec().at("/volumes/2/projected/sources/1/secret/name").asText()).isEqualTo("keys");
+        assertThat(pod.spec().at("/volumes/2/projected/sources/1/secret/name").asText())
+                .isEqualTo("keys");
         assertThat(SourceFile.read(file).orElseThrow()).extracting(Source::name).containsExactly("carbon");
     }
 
     @Test
     void keepsCredentialsOfSignalsAndControlApart() {
         List<JsonNode> objects = render(Map.of());
-        assertThat(object(objects, "Deployment", "q-signals").toString()).contains("of-feed", "\"automountServiceAccountToken\":false").doesNotContain("of-control");
+        assertThat(object(objects, "Deployment", "q-signals").toString())
+                .contains("of-feed", "\"automountServiceAccountToken\":false")
+                .doesNotContain("of-control");
         for (String other : List.of("q-lead", "q-streams")) {
-            assertThat(object(objects, "Deployment", other).toString()).contains("of-control").doesNotContain("of-feed", "\"keys\"");
+            assertThat(object(objects, "Deployment", other).toString())
+                    .contains("of-control")
+                    .doesNotContain("of-feed", "\"keys\"");
         }
         assertThatThrownBy(() -> render(Map.of("signals.kafkaSecret", ""))).hasMessageContaining("acls feed");
     }
@@ -64,8 +87,10 @@ class SignalsChartTest {
     @Test
     void restartsOnlySignalsWhenSourcesChange() {
         List<JsonNode> before = render(Map.of());
-        assertThat(render(Map.of("signals.sources[0].zone", "SE"))).filteredOn(object -> !before.contains(object))
-                .extracting(object -> object.path("kind").asText() + " " + object.at("/metadata/name").asText())
+        assertThat(render(Map.of("signals.sources[0].zone", "SE")))
+                .filteredOn(object -> !before.contains(object))
+                .extracting(object -> object.path("kind").asText() + " "
+                        + object.at("/metadata/name").asText())
                 .containsExactlyInAnyOrder("ConfigMap q-signals", "Deployment q-signals");
     }
 }

@@ -100,13 +100,24 @@ class KameletTest {
         maps.createContext("/v4/carbon-intensity/latest", exchange -> {
             try (exchange) {
                 exchange.sendResponseHeaders(200, 0);
-                exchange.getResponseBody().write(Json.bytes(Map.of("zone", "DE", "carbonIntensity", 302, "datetime", Instant.now().toString())));
+                exchange.getResponseBody()
+                        .write(Json.bytes(Map.of(
+                                "zone",
+                                "DE",
+                                "carbonIntensity",
+                                302,
+                                "datetime",
+                                Instant.now().toString())));
             }
         });
         maps.start();
         String pipe = Files.readString(EXAMPLES.resolve("camel-k/carbon.yaml"))
-                .replaceFirst("url: https://[^/]+", "url: http://127.0.0.1:" + maps.getAddress().getPort())
-                .replace("/etc/keys/maps-key", Files.writeString(folder.resolve("key"), "key").toString())
+                .replaceFirst(
+                        "url: https://[^/]+",
+                        "url: http://127.0.0.1:" + maps.getAddress().getPort())
+                .replace(
+                        "/etc/keys/maps-key",
+                        Files.writeString(folder.resolve("key"), "key").toString())
                 .replace("kafka.example.org:9092", "RAW(" + broker.bootstrapServers() + ")");
         assertThat(pipe).contains("url: http://127.0.0.1:");
         return Files.writeString(folder.resolve("carbon.yaml"), pipe);
@@ -114,10 +125,12 @@ class KameletTest {
 
     @Test
     void publishesReadingsInPipe() {
-        try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(client(), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+        try (KafkaConsumer<byte[], byte[]> consumer =
+                new KafkaConsumer<>(client(), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             consumer.assign(List.of(new TopicPartition(Topics.READINGS, 0)));
             consumer.seekToBeginning(consumer.assignment());
-            byte[] first = consumer.poll(Duration.ofSeconds(90)).iterator().next().value();
+            byte[] first =
+                    consumer.poll(Duration.ofSeconds(90)).iterator().next().value();
             Reading reading = ReadingReader.read(first, Instant.now()).orElseThrow();
             assertThat(reading.problem()).isNull();
             assertThat(reading.subject().selector()).isEqualTo(Map.of("region", "de"));

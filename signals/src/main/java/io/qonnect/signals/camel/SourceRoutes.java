@@ -1,13 +1,13 @@
 package io.qonnect.signals.camel;
 
-import java.util.Properties;
-import org.apache.camel.CamelContext;
-import java.util.HashMap;
-import java.util.Map;
-import org.apache.camel.builder.RouteBuilder;
-import java.util.List;
 import io.qonnect.signals.config.Source;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import org.apache.camel.CamelContext;
+import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.component.kamelet.KameletComponent;
 import org.apache.camel.impl.DefaultCamelContext;
 
@@ -29,6 +29,7 @@ public final class SourceRoutes implements AutoCloseable {
         SourceRoutes routes = new SourceRoutes();
         // a poll that is cut off is repeated after the start
         routes.camel.getShutdownStrategy().setTimeout(2);
+        routes.camel.getRegistry().bind("scripts", new SharedScripts());
         KameletComponent kamelets = routes.camel.getComponent("kamelet", KameletComponent.class);
         Map<String, Properties> properties = new HashMap<>();
         kamelets.setRouteProperties(properties);
@@ -41,7 +42,8 @@ public final class SourceRoutes implements AutoCloseable {
                     String id = "source-" + source.name();
                     properties.computeIfAbsent(id, key -> new Properties()).putAll(source.properties());
                     from("kamelet:" + source.kamelet() + "/" + id)
-                            .process(exchange -> sink.accept(source.name(), exchange.getMessage().getBody(String.class)));
+                            .process(exchange -> sink.accept(
+                                    source.name(), exchange.getMessage().getBody(String.class)));
                 }
             }
         });

@@ -1,6 +1,7 @@
 package io.qonnect.signals.config;
 
 import java.util.Map;
+
 /**
  * One entry of the file of sources.
  *

@@ -1,18 +1,19 @@
 package io.qonnect.signals.config;
 
 import io.qonnect.kb.reader.Checks;
-import java.io.InputStream;
-import java.nio.file.Path;
+import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.reader.Problems;
 import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.reader.StrictReader;
 import java.io.IOException;
-import java.util.Map;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.nio.file.Files;
-import io.qonnect.kb.reader.Problems;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.StrictReader;
+import java.util.Map;
+
 /** Reads the YAML file that lists the sources. */
 public final class SourceFile {
     /** Environment variable with the path of the file. */
@@ -29,7 +30,9 @@ public final class SourceFile {
                 bytes(file).then(StrictReader::read).then(document -> sources(document, file.toAbsolutePath()));
         return sources.isOk()
                 ? sources
-                : ReadResult.refused(sources.problems().stream().map(problem -> problem.in(file.toString())).toList());
+                : ReadResult.refused(sources.problems().stream()
+                        .map(problem -> problem.in(file.toString()))
+                        .toList());
     }
 
     private static ReadResult<byte[]> bytes(Path file) {
@@ -45,7 +48,14 @@ public final class SourceFile {
     }
 
     private static ReadResult<byte[]> unreadable(String found) {
-        return ReadResult.refused(List.of(new Problem(Checks.MISSING, "", 0, 0, found, "it must be a YAML file that lists sources", "Check the path and its permissions")));
+        return ReadResult.refused(List.of(new Problem(
+                Checks.MISSING,
+                "",
+                0,
+                0,
+                found,
+                "it must be a YAML file that lists sources",
+                "Check the path and its permissions")));
     }
 
     private static ReadResult<List<Source>> sources(LocatedValue document, Path file) {
@@ -54,20 +64,29 @@ public final class SourceFile {
         if (checks.isObject(document)) {
             checks.fields(document, List.of("sources"), List.of());
             SourceReader reader = new SourceReader(checks, file);
-            for (LocatedValue item : checks.required(document, "sources", "List the sources under it").map(list -> items(list, checks)).orElse(List.of())) {
+            for (LocatedValue item : checks.required(document, "sources", "List the sources under it")
+                    .map(list -> items(list, checks))
+                    .orElse(List.of())) {
                 reader.read(item)
                         .filter(source -> sources.putIfAbsent(source.name(), source) != null)
                         .flatMap(source -> item.field("name"))
-                        .ifPresent(name -> checks.add(name.wrong(Checks.NAME, "another source has this name", "Rename one of them")));
+                        .ifPresent(name -> checks.add(
+                                name.wrong(Checks.NAME, "another source has this name", "Rename one of them")));
             }
         }
-        return checks.problems().isEmpty() ? ReadResult.ok(List.copyOf(sources.values())) : ReadResult.refused(checks.problems().list());
+        return checks.problems().isEmpty()
+                ? ReadResult.ok(List.copyOf(sources.values()))
+                : ReadResult.refused(checks.problems().list());
     }
 
     private static List<LocatedValue> items(LocatedValue list, Checks checks) {
         List<LocatedValue> items = checks.items(list);
         if (items.size() > MAX_SOURCES) {
-            checks.add(list.problem(Checks.VALUE, "has " + items.size() + " entries", "one process runs at most " + MAX_SOURCES, "Use clusterLabel or selector, so that one source serves many clusters"));
+            checks.add(list.problem(
+                    Checks.VALUE,
+                    "has " + items.size() + " entries",
+                    "one process runs at most " + MAX_SOURCES,
+                    "Use clusterLabel or selector, so that one source serves many clusters"));
             return List.of();
         }
         return items;

@@ -1,21 +1,22 @@
 package io.qonnect.signals.config;
 
-import java.util.EnumMap;
-import java.util.Optional;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.quantity.Span;
+import io.qonnect.kb.reader.Checks;
+import io.qonnect.kb.reader.DidYouMean;
+import io.qonnect.kb.reader.LocatedValue;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.nio.file.Files;
-import java.util.Map;
-import io.qonnect.kb.reader.Checks;
-import java.time.Duration;
-import java.nio.file.Path;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
-import java.util.ArrayList;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.DidYouMean;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
+
 /** Reads one source: its name, its type, and the properties that the Kamelet of the type defines. */
 final class SourceReader {
     /** The property of every Kamelet that the file calls {@code name}. */
@@ -36,14 +37,19 @@ final class SourceReader {
         if (!checks.isObject(at)) {
             return Optional.empty();
         }
-        Optional<String> name = checks.required(at, "name", "Name the source, such as name: prices").flatMap(checks::dnsLabel);
-        Optional<SourceType> type = checks.required(at, "type", "Write type: " + DidYouMean.either(SourceType.byName().keySet()))
+        Optional<String> name = checks.required(at, "name", "Name the source, such as name: prices")
+                .flatMap(checks::dnsLabel);
+        Optional<SourceType> type = checks.required(
+                        at,
+                        "type",
+                        "Write type: " + DidYouMean.either(SourceType.byName().keySet()))
                 .flatMap(field -> checks.oneOf(field, SourceType.byName()));
         if (type.isEmpty()) {
             return Optional.empty();
         }
         int problems = checks.problems().size();
-        Map<String, String> properties = properties(at, definitions.computeIfAbsent(type.get(), SourceType::definition));
+        Map<String, String> properties =
+                properties(at, definitions.computeIfAbsent(type.get(), SourceType::definition));
         if (name.isPresent() && checks.problems().size() == problems) {
             new SourceRules(checks, at).check(type.get());
         }
@@ -54,16 +60,22 @@ final class SourceReader {
     private Map<String, String> properties(LocatedValue at, JsonNode definition) {
         List<String> allowed = new ArrayList<>(List.of("name", "type"));
         Map<String, String> properties = new HashMap<>();
-        for (Map.Entry<String, JsonNode> property : definition.path("properties").properties()) {
+        for (Map.Entry<String, JsonNode> property :
+                definition.path("properties").properties()) {
             String key = property.getKey();
             if (key.equals(NAME)) {
                 continue;
             }
             allowed.add(key);
-            if (definition.path("required").valueStream().anyMatch(required -> required.asText().equals(key))) {
+            if (definition
+                    .path("required")
+                    .valueStream()
+                    .anyMatch(required -> required.asText().equals(key))) {
                 checks.required(at, key, "Add it. " + description(property.getValue()));
             }
-            at.field(key).flatMap(field -> value(field, property.getValue())).ifPresent(value -> properties.put(key, value));
+            at.field(key)
+                    .flatMap(field -> value(field, property.getValue()))
+                    .ifPresent(value -> properties.put(key, value));
         }
         checks.fields(at, allowed, List.of());
         return properties;
@@ -80,7 +92,15 @@ final class SourceReader {
             case "file", "keyFile", "caFile" -> text(at, schema).flatMap(path -> existing(at, path));
             default ->
                 switch (schema.path("type").asText()) {
-                    case "integer" -> checks.wholeNumber(at, schema.path("minimum").asInt(), schema.path("maximum").asInt()).stream().mapToObj(Integer::toString).findFirst();
+                    case "integer" ->
+                        checks
+                                .wholeNumber(
+                                        at,
+                                        schema.path("minimum").asInt(),
+                                        schema.path("maximum").asInt())
+                                .stream()
+                                .mapToObj(Integer::toString)
+                                .findFirst();
                     case "boolean" -> truth(at);
                     default -> text(at, schema);
                 };
@@ -101,9 +121,15 @@ final class SourceReader {
             return checks.oneOf(at, choices);
         }
         Optional<String> text = checks.text(at);
-        if (text.filter(said -> said.isBlank() || !said.matches(schema.path("pattern").asText("(?s).*"))).isPresent()) {
+        if (text.filter(said ->
+                        said.isBlank() || !said.matches(schema.path("pattern").asText("(?s).*")))
+                .isPresent()) {
             // the value is not shown, because a URL may hold a password
-            checks.add(at.problem(Checks.VALUE, "is not valid", "it must match " + schema.path("pattern").asText(".+"), description(schema)));
+            checks.add(at.problem(
+                    Checks.VALUE,
+                    "is not valid",
+                    "it must match " + schema.path("pattern").asText(".+"),
+                    description(schema)));
             return Optional.empty();
         }
         return text;
@@ -111,26 +137,45 @@ final class SourceReader {
 
     /** Returns the labels in the form of a Kamelet's property, which cannot be a map. */
     private String selector(LocatedValue at) {
-        List<String> labels = checks.texts(at).entrySet().stream().map(label -> label.getKey() + "=" + label.getValue()).toList();
+        List<String> labels = checks.texts(at).entrySet().stream()
+                .map(label -> label.getKey() + "=" + label.getValue())
+                .toList();
         if (!labels.stream().allMatch(LABEL.asMatchPredicate())) {
-            checks.add(at.problem(Checks.VALUE, "has a label with a space, a comma or =", "labels have none", "Write selector: {region: de}"));
+            checks.add(at.problem(
+                    Checks.VALUE,
+                    "has a label with a space, a comma or =",
+                    "labels have none",
+                    "Write selector: {region: de}"));
         }
         return labels.isEmpty() ? "*" : String.join(",", labels);
     }
 
     private Optional<String> span(LocatedValue at) {
-        Optional<Duration> span = Span.parse(at.value().asText()).value().filter(time -> time.toSeconds() >= 1 && time.compareTo(Duration.ofDays(1)) <= 0);
+        Optional<Duration> span = Span.parse(at.value().asText())
+                .value()
+                .filter(time -> time.toSeconds() >= 1 && time.compareTo(Duration.ofDays(1)) <= 0);
         if (span.isEmpty()) {
-            checks.add(at.wrong(Checks.VALUE, "it must be a span of time from 1s to 24h, with its unit", "Write " + at.key() + ": 5m"));
+            checks.add(at.wrong(
+                    Checks.VALUE,
+                    "it must be a span of time from 1s to 24h, with its unit",
+                    "Write " + at.key() + ": 5m"));
         }
         return span.map(time -> time.toSeconds() + "s");
     }
 
     /** The path is not shown in the problem, because users may paste the key in its place. */
     private Optional<String> existing(LocatedValue at, String path) {
-        Optional<Path> found = Optional.of(path).filter(text -> text.indexOf(0) < 0).map(file::resolveSibling).filter(Files::isRegularFile).filter(Files::isReadable);
+        Optional<Path> found = Optional.of(path)
+                .filter(text -> text.indexOf(0) < 0)
+                .map(file::resolveSibling)
+                .filter(Files::isRegularFile)
+                .filter(Files::isReadable);
         if (found.isEmpty()) {
-            checks.add(at.problem(Checks.VALUE, "names no file that can be read", "it must be a path, absolute or relative to " + file.getParent(), "Check the path and its permissions"));
+            checks.add(at.problem(
+                    Checks.VALUE,
+                    "names no file that can be read",
+                    "it must be a path, absolute or relative to " + file.getParent(),
+                    "Check the path and its permissions"));
         }
         return found.map(Path::toString);
     }

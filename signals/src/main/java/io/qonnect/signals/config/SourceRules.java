@@ -1,18 +1,21 @@
 package io.qonnect.signals.config;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.DidYouMean;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import java.time.Instant;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.reader.Checks;
+import io.qonnect.kb.reader.DidYouMean;
+import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.reading.ReadingReader;
+import io.qonnect.kb.reading.ServiceReading;
 import io.qonnect.kb.record.Json;
+import java.time.Instant;
 import java.time.ZoneId;
-import java.util.Map;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+
 /** Checks how the settings of a source fit together, which the definition of a Kamelet cannot express. */
 final class SourceRules {
     private final Checks checks;
@@ -48,7 +51,9 @@ final class SourceRules {
             needs("preset", "component");
         } else {
             atMostOneOf("preset", "component", "componentLabel");
-            source.field("workload").ifPresent(field -> checks.add(field.problem(Checks.VALUE, "has no effect", "only the presets of Istio use it", "Remove it")));
+            source.field("workload")
+                    .ifPresent(field -> checks.add(field.problem(
+                            Checks.VALUE, "has no effect", "only the presets of Istio use it", "Remove it")));
         }
         if (!text("preset").equals("opencost")) {
             atMostOneOf("preset", "unit");
@@ -64,13 +69,18 @@ final class SourceRules {
     private void csv() {
         atMostOneOf("cluster", "selector", "zoneLabel");
         source.field("timeZone")
-                .filter(zone -> !ZoneId.getAvailableZoneIds().contains(zone.value().asText()))
-                .ifPresent(zone -> checks.add(zone.wrong(Checks.VALUE, "it must be the name of a time zone", "Write timeZone: Europe/Berlin or UTC")));
+                .filter(zone ->
+                        !ZoneId.getAvailableZoneIds().contains(zone.value().asText()))
+                .ifPresent(zone -> checks.add(zone.wrong(
+                        Checks.VALUE, "it must be the name of a time zone", "Write timeZone: Europe/Berlin or UTC")));
     }
 
     /** Checks name, subject, metric and unit with the reader of readings, so that Streams will not refuse them. */
     private void readings() {
-        ObjectNode sample = JsonNodeFactory.instance.objectNode().put("source", text("name")).put("value", 1);
+        ObjectNode sample = JsonNodeFactory.instance
+                .objectNode()
+                .put("source", text("name"))
+                .put("value", 1);
         if (isOfComponents()) {
             sample.put("metric", ServiceReading.LATENCY).put("unit", "ms").put("component", "any/any/any");
         } else {
@@ -85,11 +95,13 @@ final class SourceRules {
         for (String name : List.of("cluster", "selector", "component", "metric", "unit")) {
             source.field(name).ifPresent(field -> sample.set(name, field.value()));
         }
-        for (Problem problem : ReadingReader.read(Json.bytes(sample), Instant.EPOCH).problems()) {
+        for (Problem problem :
+                ReadingReader.read(Json.bytes(sample), Instant.EPOCH).problems()) {
             String name = Map.of("source", "name", "value", "unit").getOrDefault(problem.path(), problem.path());
             checks.add(source.field(name)
                     .map(field -> field.wrong(problem.code(), problem.allowed(), problem.fix()))
-                    .orElseGet(() -> source.problem(problem.code(), "has no valid " + name, problem.allowed(), problem.fix())));
+                    .orElseGet(() ->
+                            source.problem(problem.code(), "has no valid " + name, problem.allowed(), problem.fix())));
         }
     }
 
@@ -99,15 +111,26 @@ final class SourceRules {
 
     private void oneOf(String... names) {
         if (Arrays.stream(names).noneMatch(this::has)) {
-            checks.add(source.problem(Checks.MISSING, "is not complete", "it needs " + DidYouMean.either(List.of(names)), "Add one of them"));
+            checks.add(source.problem(
+                    Checks.MISSING,
+                    "is not complete",
+                    "it needs " + DidYouMean.either(List.of(names)),
+                    "Add one of them"));
         }
         atMostOneOf(names);
     }
 
     private void atMostOneOf(String... names) {
-        List<LocatedValue> given = Arrays.stream(names).flatMap(name -> source.field(name).stream()).toList();
+        List<LocatedValue> given = Arrays.stream(names)
+                .flatMap(name -> source.field(name).stream())
+                .toList();
         if (given.size() > 1) {
-            checks.add(given.get(1).problem(Checks.VALUE, "is given with " + given.get(0).key(), "they exclude each other", "Remove one of them"));
+            checks.add(given.get(1)
+                    .problem(
+                            Checks.VALUE,
+                            "is given with " + given.get(0).key(),
+                            "they exclude each other",
+                            "Remove one of them"));
         }
     }
 

@@ -1,15 +1,16 @@
 package io.qonnect.signals.config;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.reader.StrictReader;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
-import java.util.Objects;
-import java.io.InputStream;
 import java.util.Locale;
-import io.qonnect.kb.reader.StrictReader;
 import java.util.Map;
-import java.io.UncheckedIOException;
-import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Objects;
+
 /** The types of sources. The Kamelet of a type defines its settings. */
 enum SourceType {
     PROMETHEUS,

@@ -1,24 +1,24 @@
 package io.qonnect.signals.kafka;
 
-import org.slf4j.LoggerFactory;
-import io.qonnect.kb.topic.Topics;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.ExecutionException;
-import io.qonnect.kb.access.kafka.KafkaAccess;
-import java.util.Map;
-import org.apache.kafka.common.serialization.StringSerializer;
-import java.time.Duration;
 import io.qonnect.kb.access.kafka.AccessRefusal;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import java.util.UUID;
-import io.qonnect.kb.record.RecordHeaders;
-import java.io.IOException;
-import java.time.Instant;
-import org.apache.kafka.clients.producer.Producer;
-import org.apache.kafka.common.KafkaException;
-import org.slf4j.Logger;
+import io.qonnect.kb.access.kafka.KafkaAccess;
 import io.qonnect.kb.reading.Reading;
+import io.qonnect.kb.record.RecordHeaders;
+import io.qonnect.kb.topic.Topics;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Writes readings to their topic, and needs no other right in Kafka. */
 public final class ReadingWriter implements AutoCloseable {
@@ -33,15 +33,24 @@ public final class ReadingWriter implements AutoCloseable {
     public ReadingWriter(KafkaAccess access) {
         this(new KafkaProducer<>(
                 access.client(Map.of(
-                        "client.id", "qonnect-signals",
-                        "max.block.ms", PATIENCE_MILLIS,
-                        "delivery.timeout.ms", PATIENCE_MILLIS,
-                        "request.timeout.ms", PATIENCE_MILLIS / 2,
-                        "reconnect.backoff.max.ms", PATIENCE_MILLIS / 2,
-                        // An idempotent producer never recovers from a missing right, and a repeated reading is harmless.
-                        "enable.idempotence", false,
-                        "linger.ms", 0,
-                        "buffer.memory", 8 << 20)),
+                        "client.id",
+                        "qonnect-signals",
+                        "max.block.ms",
+                        PATIENCE_MILLIS,
+                        "delivery.timeout.ms",
+                        PATIENCE_MILLIS,
+                        "request.timeout.ms",
+                        PATIENCE_MILLIS / 2,
+                        "reconnect.backoff.max.ms",
+                        PATIENCE_MILLIS / 2,
+                        // An idempotent producer never recovers from a missing right, and a repeated reading is
+                        // harmless.
+                        "enable.idempotence",
+                        false,
+                        "linger.ms",
+                        0,
+                        "buffer.memory",
+                        8 << 20)),
                 new StringSerializer(),
                 new StringSerializer()));
     }
@@ -53,12 +62,17 @@ public final class ReadingWriter implements AutoCloseable {
     /** Returns when Kafka has stored the reading. */
     public void write(String source, String reading) throws IOException, InterruptedException {
         ProducerRecord<String, String> record = new ProducerRecord<>(Topics.READINGS, source, reading);
-        RecordHeaders.addTo(record.headers(), RecordHeaders.of(Reading.TYPE, "signals", UUID.randomUUID().toString(), Instant.now(), null));
+        RecordHeaders.addTo(
+                record.headers(),
+                RecordHeaders.of(Reading.TYPE, "signals", UUID.randomUUID().toString(), Instant.now(), null));
         try {
             producer.send(record).get();
         } catch (ExecutionException | KafkaException failed) {
             if (!failing.getAndSet(true)) {
-                LOG.error("Readings cannot be written, sources poll again until they can topic={} reason={}", Topics.READINGS, AccessRefusal.why(failed));
+                LOG.error(
+                        "Readings cannot be written, sources poll again until they can topic={} reason={}",
+                        Topics.READINGS,
+                        AccessRefusal.why(failed));
             }
             throw new IOException("a reading of " + source + " was not written", failed);
         }

@@ -6,8 +6,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.reading.Reading;
 import io.qonnect.kb.reading.Reading.Interval;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-@SuppressWarnings("NullAway.Init") // started before the tests
+// Sources are started before the tests, and read the real clock.
+@SuppressWarnings({"NullAway.Init", "TimeInStaticInitializer"})
 class CsvSourceTest {
     private static final Instant START = Instant.now().truncatedTo(ChronoUnit.HOURS);
     private static final Instant NEXT = START.plus(Duration.ofHours(2));
@@ -20,8 +36,11 @@ class CsvSourceTest {
     private static RunningSources sources;
 
     private static Path add(String name, String settings, String content) throws IOException {
-        ENTRIES.append("- {name: " + name + ", type: csv, file: " + name + ".csv, metric: water.usage, " + settings + "}\n");
-        return Files.writeString(folder.resolve(name + ".csv"), content.replace("START", START.toString()).replace("NEXT", NEXT.toString()));
+        ENTRIES.append(
+                "- {name: " + name + ", type: csv, file: " + name + ".csv, metric: water.usage, " + settings + "}\n");
+        return Files.writeString(
+                folder.resolve(name + ".csv"),
+                content.replace("START", START.toString()).replace("NEXT", NEXT.toString()));
     }
 
     private static String inTokyo(Instant time) {
@@ -37,7 +56,11 @@ class CsvSourceTest {
         add("unix", a, "time,value\n" + START.getEpochSecond() + ",1.5\n" + NEXT.getEpochSecond() + ",-2");
         String local = "time,value\n" + inTokyo(START) + ",1.5\n" + inTokyo(NEXT) + ",-2\n";
         add("local", a + ", timeZone: Asia/Tokyo", local);
-        add("long", a, "time,value\n2001-01-01T00:00Z,9\n2001-01-02T00:00Z,\nSTART,1.5\nNEXT,-2\n" + NEXT.plus(Duration.ofHours(2)) + ",\n2999-01-01T00:00Z,9\n");
+        add(
+                "long",
+                a,
+                "time,value\n2001-01-01T00:00Z,9\n2001-01-02T00:00Z,\nSTART,1.5\nNEXT,-2\n"
+                        + NEXT.plus(Duration.ofHours(2)) + ",\n2999-01-01T00:00Z,9\n");
         add("clusters", "unit: l", ZONES);
         add("regions", "zoneLabel: region", ZONES);
         add("one-zone", "cluster: x, zone: b", ZONES);
@@ -65,12 +88,16 @@ class CsvSourceTest {
     @ValueSource(strings = {"plain", "utf-16", "spreadsheet", "unix", "local", "long"})
     void readsTheSameCalendarFromEveryForm(String name) {
         assertThat(sources.first(name).problem()).isNull();
-        assertThat(sources.first(name).intervals()).containsExactly(new Interval(START, NEXT, 1.5), new Interval(NEXT, NEXT.plus(Duration.ofHours(2)), -2));
+        assertThat(sources.first(name).intervals())
+                .containsExactly(
+                        new Interval(START, NEXT, 1.5), new Interval(NEXT, NEXT.plus(Duration.ofHours(2)), -2));
     }
 
     @Test
     void mapsZonesToClustersOrLabels() {
-        assertThat(sources.first("clusters", 2)).extracting(reading -> reading.subject().cluster() + values(reading)).containsExactly("a[1.0, 2.0]", "b[3.0, 4.0]");
+        assertThat(sources.first("clusters", 2))
+                .extracting(reading -> reading.subject().cluster() + values(reading))
+                .containsExactly("a[1.0, 2.0]", "b[3.0, 4.0]");
         assertThat(sources.first("regions", 2).get(1).subject().selector()).isEqualTo(Map.of("region", "b"));
         assertThat(sources.first("one-zone").subject().cluster()).isEqualTo("x");
         assertThat(values(sources.first("one-zone"))).containsExactly(3.0, 4.0);
@@ -101,6 +128,7 @@ class CsvSourceTest {
         Reading missing = sources.some("changing", reading -> reading.problem() != null);
         assertThat(missing.problem()).contains("changing.csv is missing");
         Files.copy(folder.resolve("plain.csv"), folder.resolve("changing.csv"));
-        assertThat(values(sources.some("changing", reading -> values(reading).contains(-2.0)))).containsExactly(1.5, -2.0);
+        assertThat(values(sources.some("changing", reading -> values(reading).contains(-2.0))))
+                .containsExactly(1.5, -2.0);
     }
 }

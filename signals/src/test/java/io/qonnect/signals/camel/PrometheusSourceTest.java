@@ -5,10 +5,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 
+import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reading.Reading;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The Prometheus source against a real Prometheus, whose samples of the last minutes are written by promtool. */
 @SuppressWarnings("NullAway.Init") // started before the tests
@@ -65,7 +84,8 @@ class PrometheusSourceTest {
             - {name: errors, PROM, preset: istio-errors, component: shop/store/web}
             - {name: no-errors, PROM, preset: istio-errors, component: shop/store/db, workload: db-v1}
             - {name: no-traffic, PROM, preset: istio-p95, component: shop/store/db, workload: db-v1}
-            """.replace("PROM", "type: prometheus, url: 'URL'").replace("WATTS", "metric: power.node, unit: W, cluster: a");
+            """.replace("PROM", "type: prometheus, url: 'URL'")
+            .replace("WATTS", "metric: power.node, unit: W, cluster: a");
 
     @TempDir
     static Path folder;
@@ -74,23 +94,34 @@ class PrometheusSourceTest {
     private static RunningSources sources;
 
     private static String workload(String name) {
-        return "destination_workload=\"" + name + "\",destination_workload_namespace=\"shop\",destination_cluster=\"a\"";
+        return "destination_workload=\"" + name
+                + "\",destination_workload_namespace=\"shop\",destination_cluster=\"a\"";
     }
 
     @BeforeAll
     static void start() throws Exception {
         Files.writeString(folder.resolve("samples"), samples());
-        assertThat(run("promtool", "tsdb", "create-blocks-from", "openmetrics", "samples", "data").waitFor()).isZero();
+        assertThat(run("promtool", "tsdb", "create-blocks-from", "openmetrics", "samples", "data")
+                        .waitFor())
+                .isZero();
         Files.writeString(folder.resolve("prometheus.yml"), "{}");
         String address;
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             address = "127.0.0.1:" + free.getLocalPort();
         }
-        prometheus = run("prometheus", "--config.file=prometheus.yml", "--storage.tsdb.path=data", "--web.listen-address=" + address);
+        prometheus = run(
+                "prometheus",
+                "--config.file=prometheus.yml",
+                "--storage.tsdb.path=data",
+                "--web.listen-address=" + address);
         HttpClient client = HttpClient.newHttpClient();
-        HttpRequest ready = HttpRequest.newBuilder(URI.create("http://" + address + "/-/ready")).build();
-        await().atMost(Duration.ofMinutes(1)).ignoreException(ConnectException.class)
-                .until(() -> client.send(ready, HttpResponse.BodyHandlers.discarding()).statusCode() == 200);
+        HttpRequest ready = HttpRequest.newBuilder(URI.create("http://" + address + "/-/ready"))
+                .build();
+        await().atMost(Duration.ofMinutes(1))
+                .ignoreException(ConnectException.class)
+                .until(() -> client.send(ready, HttpResponse.BodyHandlers.discarding())
+                                .statusCode()
+                        == 200);
         sources = new RunningSources(folder, SOURCES.replace("URL", "http://" + address));
     }
 
@@ -102,14 +133,23 @@ class PrometheusSourceTest {
         line.matcher(SERIES).results().forEach(series -> {
             for (int i = 0; i < 40; i++) {
                 double value = Double.parseDouble(series.group(2)) + i * Double.parseDouble(series.group(3));
-                text.append(series.group(1)).append(' ').append(value).append(' ').append(now - 300 + i * 15L).append('\n');
+                text.append(series.group(1))
+                        .append(' ')
+                        .append(value)
+                        .append(' ')
+                        .append(now - 300 + i * 15L)
+                        .append('\n');
             }
         });
         return text + "# EOF\n";
     }
 
     private static Process run(String... command) throws IOException {
-        return new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true).redirectOutput(folder.resolve(command[0] + ".log").toFile()).start();
+        return new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve(command[0] + ".log").toFile())
+                .start();
     }
 
     @AfterAll
@@ -124,7 +164,8 @@ class PrometheusSourceTest {
     @Test
     void emitsOneMeasurementForEachClusterThatHoldsForThreePeriods() {
         List<Reading> readings = sources.first("by-label", 2);
-        assertThat(readings.stream().map(reading -> reading.subject().cluster() + " " + values(reading))).containsExactlyInAnyOrder("a [0.25]", "b [1.0E-5]");
+        assertThat(readings.stream().map(reading -> reading.subject().cluster() + " " + values(reading)))
+                .containsExactlyInAnyOrder("a [0.25]", "b [1.0E-5]");
         Reading.Interval interval = readings.get(0).intervals().get(0);
         assertThat(Duration.between(interval.from(), interval.until())).hasSeconds(60);
         assertThat(readings.get(0).measured()).isTrue();

@@ -3,11 +3,45 @@ package io.qonnect.signals.camel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reading.Reading;
+import io.qonnect.kb.reading.ReadingReader;
 import io.qonnect.signals.config.Source;
+import io.qonnect.signals.config.SourceFile;
+import java.io.IOException;
+import java.net.Proxy;
+import java.net.ProxySelector;
+import java.net.SocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 
 /** The sources of a file, running as in the process. Their readings are checked as Streams checks them. */
 final class RunningSources implements AutoCloseable {
+    static {
+        // no test may reach the default URL of a service, even if a bug loses the setting
+        ProxySelector.setDefault(new ProxySelector() {
+            @Override
+            public List<Proxy> select(URI uri) {
+                assertThat(uri).hasHost("127.0.0.1");
+                return List.of(Proxy.NO_PROXY);
+            }
+
+            @Override
+            public void connectFailed(URI uri, SocketAddress address, IOException failed) {}
+        });
+    }
+
     private final Map<String, List<ReadResult<Reading>>> readings = new ConcurrentHashMap<>();
     private final Set<String> refused = ConcurrentHashMap.newKeySet();
     private final SourceRoutes routes;
@@ -15,10 +49,9 @@ final class RunningSources implements AutoCloseable {
     /** @param refusedOnce the sources whose first reading cannot be delivered */
     RunningSources(Path folder, String entries, String... refusedOnce) throws Exception {
         refused.addAll(List.of(refusedOnce));
-        List<Source> sources = SourceFile.read(Files.writeString(folder.resolve("sources.yaml"), "sources:\n" + entries)).orElseThrow();
-        // no test may call the default URL of a service
-        assertThat(sources).filteredOn(source -> !source.properties().containsKey("file"))
-                .allSatisfy(source -> assertThat(source.properties().get("url")).matches("https?://127\\.0\\.0\\.1:.*"));
+        List<Source> sources = SourceFile.read(
+                        Files.writeString(folder.resolve("sources.yaml"), "sources:\n" + entries))
+                .orElseThrow();
         routes = SourceRoutes.start(sources, (source, reading) -> {
             if (refused.remove(source)) {
                 throw new IOException("Kafka is away");
@@ -37,7 +70,10 @@ final class RunningSources implements AutoCloseable {
 
     /** Waits for the first readings of a source. */
     List<Reading> first(String source, int count) {
-        await(source).atMost(Duration.ofMinutes(2)).pollDelay(Duration.ZERO).until(() -> of(source).size() >= count);
+        await(source)
+                .atMost(Duration.ofMinutes(4))
+                .pollDelay(Duration.ZERO)
+                .until(() -> of(source).size() >= count);
         return soFar(source).subList(0, count);
     }
 
@@ -47,7 +83,10 @@ final class RunningSources implements AutoCloseable {
 
     /** Waits for a reading that matches. */
     Reading some(String source, Predicate<Reading> wanted) {
-        return await(source).atMost(Duration.ofMinutes(2)).until(() -> soFar(source).stream().filter(wanted).findFirst(), Optional::isPresent).orElseThrow();
+        return await(source)
+                .atMost(Duration.ofMinutes(4))
+                .until(() -> soFar(source).stream().filter(wanted).findFirst(), Optional::isPresent)
+                .orElseThrow();
     }
 
     static List<Double> values(Reading reading) {

@@ -6,12 +6,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.qonnect.kb.reading.Reading;
 import io.qonnect.signals.camel.Service.Reply;
 import io.qonnect.signals.camel.Service.Request;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import org.assertj.core.data.Offset;
+import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.assertj.core.data.Offset;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The sources that poll web services, against servers that answer as the services document it. */
-@SuppressWarnings("NullAway.Init") // started before the tests
+// Sources are started before the tests, and read the real clock.
+@SuppressWarnings({"NullAway.Init", "TimeInStaticInitializer"})
 class WebSourcesTest {
     private static final String KEY = "k3y-of-the-test";
     private static final Instant HOUR = Instant.now().truncatedTo(ChronoUnit.HOURS);
@@ -59,7 +80,8 @@ class WebSourcesTest {
     }
 
     private static Reply latest(String zone, String value, Instant time) {
-        return ok("{'zone':'" + zone + "','carbonIntensity':" + value + ",'datetime':'" + time + "','isEstimated':true}");
+        return ok(
+                "{'zone':'" + zone + "','carbonIntensity':" + value + ",'datetime':'" + time + "','isEstimated':true}");
     }
 
     private static void electricityMaps() {
@@ -67,7 +89,15 @@ class WebSourcesTest {
         String de = keyless + ", keyFile: key";
         Reply good = latest("DE", "302", HOUR);
         add("maps", de, good);
-        add("maps-forecast", de + ", forecast: true", ok("{'zone':'DE','forecast':[" + IntStream.range(0, 3).mapToObj(i -> "{'carbonIntensity':" + (300 - i) + ",'datetime':'" + minute(60L * i) + "'}").collect(Collectors.joining(",")) + "]}"));
+        add(
+                "maps-forecast",
+                de + ", forecast: true",
+                ok("{'zone':'DE','forecast':["
+                        + IntStream.range(0, 3)
+                                .mapToObj(i ->
+                                        "{'carbonIntensity':" + (300 - i) + ",'datetime':'" + minute(60L * i) + "'}")
+                                .collect(Collectors.joining(","))
+                        + "]}"));
         add("other-zone", de.replace("DE", "'X&y=${z}'"), latest("FR", "20", HOUR));
         add("no-value", de, latest("DE", "null", HOUR));
         add("outdated", de, latest("DE", "302", minute(-240)));
@@ -90,8 +120,11 @@ class WebSourcesTest {
     private static void energyCharts() {
         String de = "type: energy-charts, zone: DE-LU, selector: {region: de}";
         // nine days of quarter hours, of which the last price is missing
-        List<Long> times = LongStream.range(-6 * 96, 3 * 96).mapToObj(i -> minute(15 * i).getEpochSecond()).toList();
-        Reply prices = ok("{'license_info':'CC BY 4.0','unix_seconds':" + times + ",'price':[" + "80,".repeat(times.size() - 2) + "-3.5,null],'unit':'EUR / MWh','deprecated':false}");
+        List<Long> times = LongStream.range(-6 * 96, 3 * 96)
+                .mapToObj(i -> minute(15 * i).getEpochSecond())
+                .toList();
+        Reply prices = ok("{'license_info':'CC BY 4.0','unix_seconds':" + times + ",'price':["
+                + "80,".repeat(times.size() - 2) + "-3.5,null],'unit':'EUR / MWh','deprecated':false}");
         add("charts", de, prices);
         String shared = SERVICE.answering("shared", prices);
         for (String name : List.of("zone-1", "zone-2")) {
@@ -103,26 +136,42 @@ class WebSourcesTest {
 
     private static void carbonIntensity() {
         String periods = IntStream.range(0, 4)
-                .mapToObj(i -> "{'from':'" + minute(30L * i).atOffset(ZoneOffset.UTC) + "','to':'" + minute(30L * i + 30).atOffset(ZoneOffset.UTC) + "','intensity':{'forecast':" + (100 + i) + ",'actual':" + (i == 0 ? "0" : "null") + ",'index':'low'}}")
+                .mapToObj(i -> "{'from':'" + minute(30L * i).atOffset(ZoneOffset.UTC) + "','to':'"
+                        + minute(30L * i + 30).atOffset(ZoneOffset.UTC) + "','intensity':{'forecast':" + (100 + i)
+                        + ",'actual':" + (i == 0 ? "0" : "null") + ",'index':'low'}}")
                 .collect(Collectors.joining(",", "[", "]"));
         String region = "{'regionid':13,'shortname':'London','data':" + periods.replaceAll(",'actual':\\w+", "") + "}";
         String uk = "type: uk-carbon-intensity, selector: {}";
         add("uk", uk, ok("{'data':" + periods + "}"));
         add("uk-region", uk + ", region: 13", ok("{'data':" + region + "}"));
         add("uk-postcode", uk + ", postcode: RG10", ok("{'data':[" + region + "]}"));
-        add("uk-error", uk, new Reply(400, "{\"error\":{\"code\":\"400 Bad Request\",\"message\":\"Please enter a valid date\"}}"));
+        add(
+                "uk-error",
+                uk,
+                new Reply(400, "{\"error\":{\"code\":\"400 Bad Request\",\"message\":\"Please enter a valid date\"}}"));
         add("uk-empty", uk, ok("{'data':[]}"));
         add("uk-null", uk, ok("null"));
     }
 
     private static Reply vector(String value, String... clusters) {
-        return ok("{'status':'success','data':{'resultType':'vector','result':[" + Arrays.stream(clusters).map(name -> "{'metric':{'cluster':'" + name + "'},'value':[1000,'" + value + "']}").collect(Collectors.joining(",")) + "]}}");
+        return ok("{'status':'success','data':{'resultType':'vector','result':["
+                + Arrays.stream(clusters)
+                        .map(name -> "{'metric':{'cluster':'" + name + "'},'value':[1000,'" + value + "']}")
+                        .collect(Collectors.joining(","))
+                + "]}}");
     }
 
     private static void prometheus() throws IOException {
         String query = "type: prometheus, preset: kepler, clusterLabel: cluster, period: 1s";
         Reply times = vector("1000", "a", "b");
-        add("shrinks", query, vector("5", "a", "b"), times, vector("5", "a"), times, new Reply(503, "{\"status\":\"error\",\"errorType\":\"unavailable\",\"error\":\"starting\"}"));
+        add(
+                "shrinks",
+                query,
+                vector("5", "a", "b"),
+                times,
+                vector("5", "a"),
+                times,
+                new Reply(503, "{\"status\":\"error\",\"errorType\":\"unavailable\",\"error\":\"starting\"}"));
         add("bearer", query + ", keyFile: key, tenant: team", times);
         add("basic", query + ", keyFile: key, user: me", new Reply(401, "Basic bWU6azN5LW9mLXRoZS10ZXN0 is wrong"));
         Service stopped = new Service();
@@ -141,7 +190,9 @@ class WebSourcesTest {
     @Test
     void readsForecastAsCalendar() {
         assertThat(request("maps-forecast").uri()).hasPath("/maps-forecast/carbon-intensity/forecast");
-        assertThat(sources.first("maps-forecast").intervals()).hasSize(3).endsWith(new Reading.Interval(minute(120), minute(180), 298));
+        assertThat(sources.first("maps-forecast").intervals())
+                .hasSize(3)
+                .endsWith(new Reading.Interval(minute(120), minute(180), 298));
     }
 
     @Test
@@ -151,7 +202,8 @@ class WebSourcesTest {
 
     @Test
     void splitsLongCalendarAndKeepsNegativePrices() {
-        assertThat(request("charts").uri().toString()).matches("/charts/price\\?bzn=DE-LU&start=[-0-9]{10}&end=[-0-9]{10}");
+        assertThat(request("charts").uri().toString())
+                .matches("/charts/price\\?bzn=DE-LU&start=[-0-9]{10}&end=[-0-9]{10}");
         List<Reading> parts = sources.first("charts", 2);
         assertThat(parts).extracting(part -> part.intervals().size()).containsExactly(700, 9 * 96 - 701);
         Reading.Interval last = parts.get(1).intervals().get(9 * 96 - 702);
@@ -163,13 +215,23 @@ class WebSourcesTest {
     void sharesTheLimitOfEnergyChartsAmongZones() {
         sources.first("new-key", 4); // both zones have been due several times by then
         List<Request> requests = SERVICE.requests("shared");
-        assertThat(requests).isNotEmpty().hasSizeLessThanOrEqualTo(1 + (int) Duration.between(requests.get(0).at(), Instant.now()).toSeconds() / 20);
+        assertThat(requests)
+                .isNotEmpty()
+                .hasSizeLessThanOrEqualTo(1
+                        + (int) Duration.between(requests.get(0).at(), Instant.now())
+                                        .toSeconds()
+                                / 20);
     }
 
     @ParameterizedTest
-    @CsvSource({"uk, /intensity/TIME/fw48h, 0", "uk-region, /regional/intensity/TIME/fw48h/regionid/13, 100", "uk-postcode, /regional/intensity/TIME/fw48h/postcode/RG10, 100"})
+    @CsvSource({
+        "uk, /intensity/TIME/fw48h, 0",
+        "uk-region, /regional/intensity/TIME/fw48h/regionid/13, 100",
+        "uk-postcode, /regional/intensity/TIME/fw48h/postcode/RG10, 100"
+    })
     void readsHalfHoursOfGreatBritain(String name, String path, double first) {
-        assertThat(request(name).uri().toString()).matches("/" + name + path.replace("TIME", "[-0-9]{10}T\\d\\d:\\d\\dZ"));
+        assertThat(request(name).uri().toString())
+                .matches("/" + name + path.replace("TIME", "[-0-9]{10}T\\d\\d:\\d\\dZ"));
         assertThat(values(sources.first(name))).containsExactly(first, 101.0, 102.0, 103.0);
         assertThat(sources.first(name).intervals().get(3).until()).isEqualTo(minute(120));
     }
@@ -203,7 +265,8 @@ class WebSourcesTest {
     @ParameterizedTest
     @ValueSource(strings = {"recovers", "limited-briefly", "undelivered"})
     void triesAgainBeforeTheNextPeriod(String name) {
-        assertThat(values(sources.some(name, reading -> reading.problem() == null))).containsExactly(302.0);
+        assertThat(values(sources.some(name, reading -> reading.problem() == null)))
+                .containsExactly(302.0);
         assertThat(SERVICE.requests(name)).hasSize(2);
     }
 
@@ -218,15 +281,27 @@ class WebSourcesTest {
     @Test
     void takesNewKeyWithoutRestart() throws IOException {
         sources.first("new-key");
-        Files.move(Files.writeString(folder.resolve("next-key"), "second"), folder.resolve("changing-key"), StandardCopyOption.ATOMIC_MOVE);
+        Files.move(
+                Files.writeString(folder.resolve("next-key"), "second"),
+                folder.resolve("changing-key"),
+                StandardCopyOption.ATOMIC_MOVE);
         sources.first("new-key", sources.soFar("new-key").size() + 2);
-        assertThat(SERVICE.requests("new-key")).extracting(request -> request.headers().getFirst("auth-token")).startsWith("first").endsWith("second");
+        assertThat(SERVICE.requests("new-key"))
+                .extracting(request -> request.headers().getFirst("auth-token"))
+                .startsWith("first")
+                .endsWith("second");
     }
 
     @Test
     void reportsProblemsForTheClustersThatItServed() {
-        assertThat(sources.first("shrinks", 5).stream().map(reading -> reading.subject().cluster() + " " + reading.problem()))
-                .containsExactly("a null", "b null", "a null", "b The source no longer returns this value.", "a HTTP 503: starting");
+        assertThat(sources.first("shrinks", 5).stream()
+                        .map(reading -> reading.subject().cluster() + " " + reading.problem()))
+                .containsExactly(
+                        "a null",
+                        "b null",
+                        "a null",
+                        "b The source no longer returns this value.",
+                        "a HTTP 503: starting");
     }
 
     @Test

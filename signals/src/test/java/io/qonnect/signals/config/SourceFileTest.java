@@ -2,6 +2,22 @@ package io.qonnect.signals.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.reader.ReadResult;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 class SourceFileTest {
     @TempDir
     Path folder;
@@ -13,16 +29,32 @@ class SourceFileTest {
 
     @Test
     void convertsSettingsToPropertiesOfTheKamelet() throws IOException {
-        assertThat(read("sources: [{name: de, type: electricity-maps, zone: NO, keyFile: key, forecast: true, period: 1h30m, selector: {a: b, c: d}}]").orElseThrow())
-                .containsExactly(new Source("de", "qonnect-electricity-maps-source", Map.of(
-                        "source", "de", "zone", "NO", "keyFile", folder.resolve("key").toString(), "forecast", "true", "period", "5400s", "selector", "a=b,c=d")));
+        assertThat(
+                        read("sources: [{name: de, type: electricity-maps, zone: NO, keyFile: key, forecast: true, period: 1h30m, selector: {a: b, c: d}}]")
+                                .orElseThrow())
+                .containsExactly(new Source(
+                        "de",
+                        "qonnect-electricity-maps-source",
+                        Map.of(
+                                "source",
+                                "de",
+                                "zone",
+                                "NO",
+                                "keyFile",
+                                folder.resolve("key").toString(),
+                                "forecast",
+                                "true",
+                                "period",
+                                "5400s",
+                                "selector",
+                                "a=b,c=d")));
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
             type: promethus                                        | sources[0].type is "promethus"
             type: energy-charts, cluster: a                        | sources[0].zone is missing
-            PRICES, cluster: a, priod: 5m                          | Did you mean
+            PRICES, cluster: a, priod: 5m                          | Write "period"
             PRICES, cluster: a, period: 60                         | from 1s to 24h
             PRICES, cluster: a, period: 0s                         | from 1s to 24h
             PRICES                                                 | it needs cluster or selector
@@ -45,23 +77,33 @@ class SourceFileTest {
             type: csv, file: key, metric: a.b, timeZone: Berlin    | name of a time zone
             """)
     void refusesWithPlaceAndCause(String settings, String problem) throws IOException {
-        String entry = settings.replace("PRICES", "type: energy-charts, zone: FR").replace("PROM", "type: prometheus, url: 'http://127.0.0.1:1'");
-        assertThat(read("sources:\n- {name: one, " + entry + "}").sentences()).singleElement().asString().contains("sources.yaml, line 2", problem).doesNotContain("secret");
+        String entry = settings.replace("PRICES", "type: energy-charts, zone: FR")
+                .replace("PROM", "type: prometheus, url: 'http://127.0.0.1:1'");
+        assertThat(read("sources:\n- {name: one, " + entry + "}").sentences())
+                .singleElement()
+                .asString()
+                .contains("sources.yaml, line 2", problem)
+                .doesNotContain("secret");
     }
 
     @Test
     void refusesRepeatedAndReservedNames() throws IOException {
         String rest = ", type: uk-carbon-intensity, cluster: a}\n";
-        assertThat(read("sources:\n- {name: a" + rest + "- {name: a" + rest + "- {name: declared" + rest).problems()).extracting(Problem::path).containsExactly("sources[1].name", "sources[2].name");
+        assertThat(read("sources:\n- {name: a" + rest + "- {name: a" + rest + "- {name: declared" + rest)
+                        .problems())
+                .extracting(Problem::path)
+                .containsExactly("sources[1].name", "sources[2].name");
     }
 
     @Test
     void refusesWhatIsNoListOfSources() throws IOException {
-        assertThat(SourceFile.read(folder).sentences()).singleElement().asString().contains("is no file");
+        assertThat(SourceFile.read(folder).sentences())
+                .singleElement()
+                .asString()
+                .contains("is no file");
         assertThat(read("- name: a").sentences()).singleElement().asString().contains("must be an object");
         assertThat(read("source: []").problems()).extracting(Problem::path).containsExactly("source", "sources");
     }
-
 
     @Test
     void acceptsTheExamplesOfTheManualWhichNamesEverySetting() throws IOException {
@@ -70,12 +112,18 @@ class SourceFileTest {
             Files.createFile(folder.resolve(file));
         }
         Set<String> kamelets = new HashSet<>();
-        for (MatchResult example : Pattern.compile("(?s)```yaml\n(sources:.*?)```").matcher(page).results().toList()) {
+        for (MatchResult example : Pattern.compile("(?s)```yaml\n(sources:.*?)```")
+                .matcher(page)
+                .results()
+                .toList()) {
             read(example.group(1)).orElseThrow().forEach(source -> kamelets.add(source.kamelet()));
         }
         for (SourceType type : SourceType.values()) {
             assertThat(kamelets).contains(type.kamelet());
-            type.definition().path("properties").fieldNames().forEachRemaining(name -> assertThat(page).containsAnyOf("`" + name, name + ": "));
+            type.definition()
+                    .path("properties")
+                    .fieldNames()
+                    .forEachRemaining(name -> assertThat(page).containsAnyOf("`" + name, name + ": "));
         }
     }
 }

@@ -3,13 +3,18 @@ package io.qonnect.signals.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import io.qonnect.kb.topic.Topics;
+import java.util.Set;
 import org.apache.kafka.clients.producer.MockProducer;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Test;
 
 class ReadingWriterTest {
     @Test
     void failsUntilKafkaTakesAReading() throws Exception {
-        MockProducer<String, String> kafka = new MockProducer<>(true, null, new StringSerializer(), new StringSerializer());
+        MockProducer<String, String> kafka =
+                new MockProducer<>(true, null, new StringSerializer(), new StringSerializer());
         try (ReadingWriter writer = new ReadingWriter(kafka)) {
             kafka.sendException = new TopicAuthorizationException(Set.of(Topics.READINGS));
             assertThatIOException().isThrownBy(() -> writer.write("prices", "{}"));
@@ -18,7 +23,9 @@ class ReadingWriterTest {
             kafka.sendException = null;
             writer.write("prices", "{}");
             assertThat(writer.isFailing()).isFalse();
-            assertThat(kafka.history()).extracting(record -> record.topic() + " " + record.key() + " " + record.value()).containsExactly("qonnect.readings.v1 prices {}");
+            assertThat(kafka.history())
+                    .extracting(record -> record.topic() + " " + record.key() + " " + record.value())
+                    .containsExactly("qonnect.readings.v1 prices {}");
         }
     }
 }

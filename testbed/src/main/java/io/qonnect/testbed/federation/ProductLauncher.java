@@ -1,5 +1,6 @@
 package io.qonnect.testbed.federation;
 
+import io.qonnect.signals.config.SourceFile;
 import io.qonnect.testbed.process.Folders;
 import io.qonnect.testbed.process.Ports;
 import io.qonnect.testbed.process.ProcSpec;
@@ -77,7 +78,10 @@ record ProductLauncher(Distribution distribution, Path folder, Map<String, Strin
     }
 
     ProductProcess signals(Path sources) {
-        return start("signals", distribution.signals(), Map.of(SourceFile.VARIABLE, sources.toAbsolutePath().toString()));
+        return start(
+                "signals",
+                distribution.signals(),
+                Map.of(SourceFile.VARIABLE, sources.toAbsolutePath().toString()));
     }
 
     /** Starts one watchdog for several clusters. */

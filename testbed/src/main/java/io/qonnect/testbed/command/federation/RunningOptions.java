@@ -3,6 +3,7 @@ package io.qonnect.testbed.command.federation;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommands;
 import io.qonnect.client.context.Context;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.StreamSupport;
@@ -20,7 +21,8 @@ public record RunningOptions(Context context) {
         options().forEach((name, is) -> {
             OptionSpec option = given.matchedOption(name);
             Object asked = option == null ? is : option.getValue();
-            if (!is.equals(String.valueOf(asked instanceof Path file ? file.toAbsolutePath().normalize() : asked))) {
+            if (!is.equals(String.valueOf(
+                    asked instanceof Path file ? file.toAbsolutePath().normalize() : asked))) {
                 boolean flag = asked instanceof Boolean || is.isEmpty();
                 throw RequestFailed.usage("The federation \"" + context.name() + "\" runs "
                         + (flag ? "without " + name : "with " + name + " " + is + ", not " + asked)

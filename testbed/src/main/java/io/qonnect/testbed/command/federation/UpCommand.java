@@ -10,6 +10,7 @@ import io.qonnect.client.RequestFailed;
 import io.qonnect.client.context.Context;
 import io.qonnect.client.text.Texts;
 import io.qonnect.kb.name.DnsLabel;
+import io.qonnect.signals.config.SourceFile;
 import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.federation.ClusterKind;
 import io.qonnect.testbed.federation.Distribution;
@@ -55,7 +56,10 @@ public final class UpCommand extends LaboratoryCommand.Up {
     @Option(names = "--watchdog", description = "Also start the watchdog, which exclusive components need.")
     boolean watchdog;
 
-    @Option(names = "--signals", paramLabel = "FILE", description = "Also poll the sources of readings that this YAML file lists.")
+    @Option(
+            names = "--signals",
+            paramLabel = "FILE",
+            description = "Also poll the sources of readings that this YAML file lists.")
     @Nullable
     Path signals;
 
@@ -153,7 +157,7 @@ public final class UpCommand extends LaboratoryCommand.Up {
                 options.clusterKind().name(),
                 Boolean.toString(watchdog),
                 Boolean.toString(!noMetrics),
- signals == null ? "" : signals.toAbsolutePath().normalize().toString()));
+                signals == null ? "" : signals.toAbsolutePath().normalize().toString()));
         return new ProcessBuilder(command)
                 .redirectInput(new File("/dev/null"))
                 .redirectOutput(log.toFile())
