@@ -91,6 +91,11 @@ final class CronJobCopies {
         return isUnknownTo(copy.component, copy.cluster, copy.generation);
     }
 
+    /** Whether a running copy gets the CronJob in this step, with the newest wish. */
+    boolean isNewTo(CopyDraft copy) {
+        return copy.before != null && isUnknownTo(copy.component, copy.cluster, copy.before.generation());
+    }
+
     private boolean isUnknownTo(String of, String cluster, long generation) {
         Decision current = draft.input.current();
         if (current == null
@@ -125,9 +130,9 @@ final class CronJobCopies {
     }
 
     private Work.@Nullable Schedule reported(String of, String cluster) {
-        ObservedCopy last =
-                draft.input.facts().observed(cluster, draft.input.application().component(of));
-        return last == null ? null : last.work().schedule(name);
+        Decision current = draft.input.current();
+        return RunningJobs.lastReported(draft, current == null ? null : current.copy(of, cluster))
+                .schedule(name);
     }
 
     /** Whether a copy is certain to start no more runs, or is given up with its cluster. */

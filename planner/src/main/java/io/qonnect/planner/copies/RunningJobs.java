@@ -2,9 +2,11 @@ package io.qonnect.planner.copies;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Pending;
 import io.qonnect.kb.record.JsonHash;
+import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.Work;
 import io.qonnect.planner.selection.ClusterSelector;
 import io.qonnect.planner.selection.Pick;
@@ -59,10 +61,21 @@ final class RunningJobs {
 
     /** Returns the work in the last report of a copy. A new stamp ends no Job, so the report's stamp does not matter. */
     static Work lastReported(DecisionDraft draft, CopyDraft copy) {
-        ObservedCopy last = draft.input
-                .facts()
-                .observed(copy.cluster, draft.input.application().component(copy.component));
-        return copy.before == null || last == null ? Work.NONE : last.work();
+        return lastReported(draft, copy.before);
+    }
+
+    /** A report that an earlier copy is gone does not count, because a lead may have forgotten it. */
+    static Work lastReported(DecisionDraft draft, @Nullable Copy copy) {
+        ObservedCopy last = copy == null
+                ? null
+                : draft.input
+                        .facts()
+                        .observed(copy.cluster(), draft.input.application().component(copy.component()));
+        boolean earlier = copy != null
+                && last != null
+                && last.condition() == CopyCondition.Gone
+                && last.stamp().isBelow(copy.stamp());
+        return last == null || earlier ? Work.NONE : last.work();
     }
 
     /** Records that a component should leave and waits for its Job. Reasons that outlast the Job are kept. */

@@ -2,6 +2,7 @@ package io.qonnect.planner.copies;
 
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.report.Work;
 import java.util.Comparator;
@@ -84,7 +85,9 @@ final class ScheduleRule {
             }
         }
         boolean suspended = keeper.suspended().contains(cronJob.name);
-        boolean gains = !former.isEmpty() && keeper.changed() && !cronJob.isReportedBy(keeper);
+        boolean gains = former.isEmpty()
+                ? cronJob.isNewTo(keeper) && others(keeper).anyMatch(cronJob::isReportedBy)
+                : keeper.changed() && !cronJob.isReportedBy(keeper);
         if (!suspended && !((isNew(keeper) || gains) && cronJob.isActiveIn(keeper))) {
             return;
         }
@@ -151,13 +154,30 @@ final class ScheduleRule {
     }
 
     /**
+     * Whether a Preparing copy that is no longer wanted must first pass on a CronJob that has changed its component. Unlike
+     * one that the copy created, such a CronJob has the schedule.
+     */
+    boolean isPassingOn(CopyDraft copy) {
+        CopyObjects entry = draft.objects.of(copy);
+        boolean replaced = draft.target(copy.component) != null
+                && !draft.failuresOf(copy.component).containsKey(copy.cluster);
+        return (replaced && entry.inherited().stream().anyMatch(ScheduleRule::isCronJob) && hasWork(copy))
+                || draft.objects.passedOn(entry).stream()
+                        .anyMatch(id -> isCronJob(id) && HandoverProgress.isAwaited(draft, entry, id));
+    }
+
+    private static boolean isCronJob(String id) {
+        return ObjectIds.kind(id).equals("CronJob");
+    }
+
+    /**
      * Whether a copy must keep a CronJob that another component has now: a run goes on or may still begin, or the other
      * component has yet to continue from the last run, which only this copy reports.
      */
     boolean isFinishing(@Nullable CopyDraft copy, String id) {
         String name = ObjectIds.name(id);
         return copy != null
-                && ObjectIds.kind(id).equals("CronJob")
+                && isCronJob(id)
                 && (isSuspending(copy, name)
                         || isLastRunAwaited(copy, name)
                         || awaitedRuns(copy).anyMatch(run -> name.equals(run.cronJob())));

@@ -19,12 +19,14 @@ import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.Work;
 import io.qonnect.planner.output.OutgoingRecord;
 import io.qonnect.planner.output.OutputReconciler;
 import io.qonnect.planner.render.CommandRenderer;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -400,6 +402,67 @@ class CronJobMoveTest {
         stage.says("front", "a", CopyCondition.Gone);
 
         assertThat(lastRuns("b")).containsExactly(Map.entry("bill", LAST_RUN));
+    }
+
+    @Test
+    void isPassedOnByAStartingCopyThatTookItOverAndIsNoLongerWanted() {
+        stage.cluster("a");
+        stage.cluster("b");
+        JsonNode bill = JobWishes.cronJob("bill", "Allow");
+        ComponentSpec back = Bookinfo.component("back", Tier.edge).withManifests(List.of(bill));
+        stage.wish(ShopWishes.wish(ShopWishes.one().component(back), 1));
+        stage.sheet("front b=0.9", "back a=0.9");
+        stage.settle();
+        ComponentSpec front = Bookinfo.component("front", Tier.edge);
+        List<JsonNode> both = new ArrayList<>(front.manifests());
+        both.add(bill);
+        SpecBuilder merged =
+                new SpecBuilder().component(front.withManifests(both)).only(Objective.energy);
+        stage.wish(ShopWishes.wish(merged, 2));
+        stage.sheet("front a=0.9 b=NotInAffinity");
+        reports("a", LAST_RUN, RUN);
+        stage.says("back", "a", CopyCondition.Gone);
+
+        stage.wish(ShopWishes.wish(merged, 3));
+        stage.sheet("front b=0.9 a=NotInAffinity");
+        assertThat(active()).isEmpty();
+        reports("a", LAST_RUN, RUN);
+        reports("b", LAST_RUN);
+        assertThat(lastRuns("b")).containsExactly(Map.entry("bill", LAST_RUN));
+        assertThat(stage.state("front", "a")).isEqualTo(CopyState.Preparing);
+
+        reports("a", LAST_RUN);
+        assertThat(stage.state("front", "a")).isEqualTo(CopyState.Retired);
+    }
+
+    /** Whether a lead still has such a report depends on the order in which it has read its topics. */
+    @Test
+    void ignoresWhatAnEarlierCopyInTheSameClusterReported() {
+        stage.cluster("a");
+        stage.cluster("b");
+        Work ended = new Work(List.of(new Work.Schedule("bill", true, LAST_RUN, CREATED)), List.of());
+        stage.wish(ShopWishes.wish(
+                ShopWishes.one()
+                        .component(Bookinfo.component("back", Tier.edge)
+                                .withManifests(List.of(JobWishes.cronJob("bill", "Allow")))),
+                1));
+        stage.report(
+                "a",
+                new ComponentReport(
+                                LeadFixture.APP.component("front"),
+                                new Stamp(1, 1),
+                                1,
+                                CopyCondition.Gone,
+                                true,
+                                0,
+                                0,
+                                null,
+                                null)
+                        .withWork(ended));
+
+        stage.sheet("back b=0.9", "front a=0.9");
+
+        assertThat(stage.the("back", "b").suspended()).isEmpty();
     }
 
     @Test
