@@ -104,11 +104,13 @@ final class CallRules {
         }
     }
 
-    /** Checks that a copy which takes over reaches the Services of other components that the old copy reaches. */
+    /** Checks that a copy which takes over reaches the Services of other components that the old copy reaches, unless a newer wish removes them. */
     private void checkProviders(AppKey app, Copy replaced, Copy successor, Decision after) {
         for (Route had : report(app, replaced.cluster()).routes()) {
             String provider = world.users.versions.lister(app, "Service/" + had.service(), after.generation());
             if (provider != null
+                    && world.users.versions.listsThroughout(
+                            app, "Service/" + had.service(), after.generation(), Long.MAX_VALUE)
                     && !provider.equals(successor.component())
                     && exports(app, had.cluster(), had.service())) {
                 Violation.unless(
