@@ -14,7 +14,12 @@ final class TakeoverRule {
 
     static boolean isDue(DecisionDraft draft, CopyDraft copy) {
         boolean needed = isAlone(draft, copy);
-        boolean lasted = draft.isTarget(copy)
+        // ways are judged by the newest wish, which misleads while no copy runs its grouping of objects
+        boolean regroups = draft.input.waitsForSheet()
+                && draft.objects.all().stream()
+                        .anyMatch(entry -> !draft.objects.passedOn(entry).isEmpty());
+        boolean lasted = !regroups
+                && draft.isTarget(copy)
                 && draft.hasLasted(copy, draft.input.limits().steadyFor());
         return needed || (lasted && EntryRule.mayTakeOver(draft, copy) && NewWayRule.mayTakeOver(draft, copy));
     }

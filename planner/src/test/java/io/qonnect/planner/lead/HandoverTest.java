@@ -8,6 +8,7 @@ import static io.qonnect.kb.fixture.ShopObjects.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.ClusterAffinity;
+import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.application.WishHash;
 import io.qonnect.kb.command.Command;
@@ -233,6 +234,20 @@ class HandoverTest {
         lead.pass(lead.lostAfter());
 
         assertThat(lead.states()).containsExactly("shop@a:Stranded");
+    }
+
+    /** The newest wish says who calls whom, and the copies do not run it yet. */
+    @Test
+    void letsNoCopyTakeOverWhileAVersionThatRegroupsObjectsAwaitsItsScores() {
+        ComponentSpec db = component("db", service("db"), deployment("db"));
+        serve(spec(db, component("web", deployment("web"))), "db a=0.9", "web a=0.9");
+        publish(spec(db, component("web", deployment("web"))), "db a=0.9", "web b=0.9 a=TierMismatch");
+        lead.wish(ShopWishes.wish(
+                spec(component("web", service("db"), deployment("db"), deployment("web"))), ++generation));
+
+        lead.lasts("web", "b");
+
+        assertThat(lead.states()).containsExactly("db@a:Serving", "web@a:Serving", "web@b:Preparing");
     }
 
     @Test
