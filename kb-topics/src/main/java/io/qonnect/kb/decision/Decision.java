@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param failures clusters where a component failed at this generation, with reasons, by component; the next lead does
  *     not try them again
  * @param objects the objects of the copies and of the claims left behind, ordered by component, then cluster
+ * @param moves when each component last changed its cluster, and what its moves take, by component
  */
 public record Decision(
         Kind kind,
@@ -57,7 +58,8 @@ public record Decision(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Kept> kept,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> homes,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Map<String, String>> failures,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CopyObjects> objects) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CopyObjects> objects,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, LastMove> moves) {
     /** Kinds of decision records. */
     public enum Kind {
         /** Start of a term, or proof that it can still write. */
@@ -78,6 +80,7 @@ public record Decision(
         kept = kept == null ? List.of() : List.copyOf(kept);
         objects = objects == null ? List.of() : List.copyOf(objects);
         homes = homes == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(homes));
+        moves = moves == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(moves));
         failures = failures == null ? Map.of() : sorted(failures);
         if (kind != Kind.UNKNOWN && (kind == Kind.Barrier) != (application == null)) {
             throw new IllegalArgumentException("a decision names an application exactly when it is not a barrier");
@@ -114,6 +117,7 @@ public record Decision(
                 .homes(homes)
                 .failures(failures)
                 .objects(objects)
+                .moves(moves)
                 .build();
     }
 
@@ -157,6 +161,11 @@ public record Decision(
                 .filter(c -> c.component().equals(component))
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** Returns the last move of a component. Where a lead recorded none, it was no later than this decision. */
+    public LastMove lastMove(String component) {
+        return moves.getOrDefault(component, new LastMove(at, null, false));
     }
 
     /** Returns why a component is pending; null = it is not. */

@@ -27,6 +27,7 @@ public final class DecisionBuilder {
     private Map<String, String> homes = Map.of();
     private Map<String, Map<String, String>> failures = Map.of();
     private List<CopyObjects> objects = List.of();
+    private Map<String, LastMove> moves = Map.of();
 
     DecisionBuilder(Decision.Kind kind, Stamp stamp, String term, String systemId, Instant at, String lead) {
         this.kind = kind;
@@ -93,6 +94,11 @@ public final class DecisionBuilder {
         return this;
     }
 
+    public DecisionBuilder moves(Map<String, LastMove> moves) {
+        this.moves = moves;
+        return this;
+    }
+
     public Decision build() {
         return new Decision(
                 kind,
@@ -113,6 +119,7 @@ public final class DecisionBuilder {
                 kept,
                 homes,
                 failures,
-                objects);
+                objects,
+                moves);
     }
 }

@@ -111,6 +111,12 @@ public final class CapacityLedger {
         return room != null && room.isDown();
     }
 
+    /** Returns the number of nodes that take pods now. */
+    public int readyNodes(String cluster) {
+        ClusterCapacity room = clusters.get(cluster);
+        return room == null ? 0 : room.readyNodes();
+    }
+
     /** Returns the capacity available to a component, including what is reserved for it. */
     public FreeCapacity freeFor(String cluster, ComponentKey component) {
         ClusterCapacity room = clusters.get(cluster);

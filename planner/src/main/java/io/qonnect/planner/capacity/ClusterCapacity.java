@@ -70,6 +70,12 @@ final class ClusterCapacity {
         return reservations.heartbeat();
     }
 
+    int readyNodes() {
+        return (int) nodes.values().stream()
+                .filter(n -> n.node().ready() && n.node().schedulable())
+                .count();
+    }
+
     FreeCapacity free() {
         return free(reservations.sum());
     }

@@ -50,8 +50,8 @@ public interface ClusterFacts {
     @Nullable
     String leaving(String cluster);
 
-    /** Whether the application may move for that reason. The number of simultaneous moves is limited. */
-    boolean mayMove(AppKey application, MoveReason turn);
+    /** Whether the application may start a move now. The number of simultaneous moves to a cluster is limited. */
+    boolean mayMove(AppKey application, Turn turn);
 
     /** Returns the kinds that were requested and that the cluster does not serve; null = unknown. */
     @Nullable

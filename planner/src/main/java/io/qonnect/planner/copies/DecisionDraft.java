@@ -15,7 +15,6 @@ import io.qonnect.planner.selection.RemainingCapacity;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +61,7 @@ final class DecisionDraft {
     private final TreeSet<String> waitsFor = new TreeSet<>();
     private final TreeSet<String> silences = new TreeSet<>();
     private final TreeSet<String> mayStay = new TreeSet<>();
-    private final Set<MoveReason> turns = EnumSet.noneOf(MoveReason.class);
+    private final Set<Turn> turns = new TreeSet<>();
     private @Nullable CallGraph calls;
     private long wake = Long.MAX_VALUE;
 
@@ -325,10 +324,11 @@ final class DecisionDraft {
     }
 
     /**
-     * Whether the application may move now for that reason. If not, requests another planning step when fewer
-     * applications move.
+     * Whether the application may move to a cluster now for that reason. If not, requests another planning step when
+     * fewer copies start there.
      */
-    boolean hasTurn(MoveReason turn) {
+    boolean hasTurn(MoveReason reason, String destination) {
+        Turn turn = new Turn(reason, destination);
         boolean may = input.facts().mayMove(input.application(), turn);
         if (!may) {
             turns.add(turn);
@@ -336,7 +336,7 @@ final class DecisionDraft {
         return may;
     }
 
-    Set<MoveReason> waitsForTurns() {
+    Set<Turn> waitsForTurns() {
         return turns;
     }
 

@@ -87,6 +87,15 @@ final class JointRule {
                 opens.put(component.name(), open);
             }
         }
+        JointSelector.Result result = select(opens);
+        while (delaysDrain(opens, result)) {
+            result = select(opens);
+        }
+        take(opens, result);
+    }
+
+    private JointSelector.Result select(Map<String, Open> opens) {
+        ApplicationSpec spec = input.spec();
         boolean rests = opens.values().stream().allMatch(this::rests);
         List<Member> members = new ArrayList<>();
         for (ComponentSpec component : spec.components()) {
@@ -97,8 +106,21 @@ final class JointRule {
             }
         }
         ApplicationClusters clusters = new ApplicationClusters(input.application(), spec.isExclusive(), input.facts());
-        JointSelector.Result result = new JointSelector(members, table, ways, clusters, spec.minImprovementPercent())
-                .choose(() -> draft.hasTurn(MoveReason.Offer));
+        return new JointSelector(members, table, ways, clusters, spec.minImprovementPercent())
+                .choose(destination -> draft.hasTurn(MoveReason.Offer, destination));
+    }
+
+    /** Delays every drain of a result whose destination has no turn free. Returns whether there was one. */
+    private boolean delaysDrain(Map<String, Open> opens, JointSelector.Result result) {
+        boolean delayed = false;
+        for (Open open : opens.values()) {
+            Pick pick = result.picks().get(open.component().name());
+            delayed |= pick != null && rule.delaysDrain(open, pick);
+        }
+        return delayed;
+    }
+
+    private void take(Map<String, Open> opens, JointSelector.Result result) {
         draft.waitFor(result.waitsFor());
         Layout layout = result.layout();
         List<Open> left = new ArrayList<>();

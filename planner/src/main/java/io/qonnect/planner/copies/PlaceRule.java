@@ -14,6 +14,7 @@ import io.qonnect.planner.selection.Pick;
 import io.qonnect.planner.selection.RemainingCapacity;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,6 +32,9 @@ final class PlaceRule {
     private final PlanningInput input;
     private final ScoreSheet sheet;
     private final RemainingCapacity room;
+
+    /** Components that stay in a draining cluster until their destination gives them a turn. */
+    private final Set<String> awaitTurn = new HashSet<>();
 
     private PlaceRule(DecisionDraft draft, ScoreSheet sheet) {
         this.draft = draft;
@@ -132,7 +136,26 @@ final class PlaceRule {
             return selector(component, open.scores()).place(!PresentCopy.isLastResort(draft, component.name()));
         }
         CurrentPlace place = place(component, present, offers, tooFar);
-        return cooled(component, present, keep(component, open.scores(), present, place));
+        Pick pick = keep(component, open.scores(), present, place);
+        return delaysDrain(open, pick) ? pick(open, offers, tooFar) : cooled(component, present, pick);
+    }
+
+    /**
+     * Delays the departure from a draining cluster if the destination has no turn free. Returns whether it did, and the
+     * component must then be chosen for again, as if its cluster were not draining.
+     */
+    boolean delaysDrain(Open open, Pick pick) {
+        CopyDraft present = open.present();
+        String destination = pick.cluster();
+        return pick.kind() == Pick.Kind.Leave
+                && present != null
+                && destination != null
+                && relapse(present) == null
+                && leave(present) != null
+                && !RetryExhaustedRule.staysWhereItServes(draft, present)
+                && !isTied(present)
+                && !draft.hasTurn(MoveReason.Drain, destination)
+                && awaitTurn.add(present.component);
     }
 
     /** Returns the present place of a component. The last two parameters are those of {@link #pick}. */
@@ -192,13 +215,7 @@ final class PlaceRule {
 
     /** Returns why a copy has to leave although its scores allow the cluster; null = it may stay, or not leave yet. */
     private @Nullable String leave(CopyDraft present) {
-        String leaving = input.facts().leaving(present.cluster);
-        return leaving != null
-                        && (RetryExhaustedRule.staysWhereItServes(draft, present)
-                                || isTied(present)
-                                || draft.hasTurn(MoveReason.Drain))
-                ? leaving
-                : null;
+        return awaitTurn.contains(present.component) ? null : input.facts().leaving(present.cluster);
     }
 
     /** Whether the component stays in its cluster whatever happens, with its data or until its Job has finished. */
@@ -246,17 +263,18 @@ final class PlaceRule {
     }
 
     /**
-     * Delays a better offer within a generation until the component's cooldown is over and few other applications move.
+     * Delays a better offer within a generation until the component's cooldown is over and its destination has a turn free.
      * A single price change may produce offers for all of them.
      */
     private Pick cooled(ComponentSpec component, CopyDraft present, Pick pick) {
         boolean waits = pick.kind() == Pick.Kind.Offer && !newWish(present) && draft.isTarget(present);
-        if (!waits) {
+        String destination = pick.cluster();
+        if (!waits || destination == null) {
             return pick;
         }
         long until = cooldownEnd(component.name());
         if (input.facts().nanos() >= until) {
-            return draft.hasTurn(MoveReason.Offer) ? pick : stay(present, pick, "others move first");
+            return draft.hasTurn(MoveReason.Offer, destination) ? pick : stay(present, pick, "others move first");
         }
         draft.wakeAt(until);
         return stay(present, pick, "its cooldown is not over");

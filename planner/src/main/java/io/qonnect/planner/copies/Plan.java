@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param full clusters that Score is asked to omit, by component; only components with a request are listed
  * @param waitsFor clusters that would have been chosen but cannot take a component; plan again when one of them can
  * @param silences clusters whose silence must be confirmed; plan again when their reports are read to the end
- * @param waitsForTurns reasons to move that are delayed because too many other applications move
+ * @param waitsForTurns moves that are delayed because their destinations start too many other copies
  * @param wakeAt monotonic time at which to plan again at the latest; Long.MAX_VALUE = never
  */
 public record Plan(
@@ -29,7 +29,7 @@ public record Plan(
         Map<String, Set<String>> full,
         Set<String> waitsFor,
         Set<String> silences,
-        Set<MoveReason> waitsForTurns,
+        Set<Turn> waitsForTurns,
         long wakeAt) {
     /**
      * The content of a decision without its author and stamp.

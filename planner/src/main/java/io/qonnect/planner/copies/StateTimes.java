@@ -4,16 +4,23 @@ import io.qonnect.kb.decision.Choice;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.LastMove;
 import io.qonnect.kb.name.Stamp;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records when this process first saw each copy in its present state and stamp, and each component on its present
- * cluster. Times are monotonic and not in the log, so the times of a new leader start with its term.
+ * Records when this process first saw each copy in its present state and stamp, and when each component came to its
+ * cluster. Times are monotonic. Those of copies are not in the log, so they start with a leader's term. That of a move
+ * is converted from the wall clock once, when the move is first seen, so that setting the clock later changes nothing.
  */
 public final class StateTimes {
+    /** Keeps the age of a move within the range of nanoseconds, whatever a clock says. */
+    private static final Duration LONGEST_AGE = Duration.ofDays(3650);
+
     private final Map<String, Entry> copies = new TreeMap<>();
     private final Map<String, Place> places = new TreeMap<>();
     private long notBefore;
@@ -27,7 +34,7 @@ public final class StateTimes {
     }
 
     /** Updates the times after a new decision. */
-    public void see(@Nullable Decision decision, long nanos) {
+    public void see(@Nullable Decision decision, long nanos, Instant wallClock) {
         Map<String, Entry> oldCopies = new TreeMap<>(copies);
         Map<String, Place> oldPlaces = new TreeMap<>(places);
         copies.clear();
@@ -44,11 +51,22 @@ public final class StateTimes {
         for (Choice choice : decision.choices()) {
             Place old = oldPlaces.get(choice.component());
             boolean same = old != null && old.cluster.equals(choice.cluster());
-            places.put(choice.component(), same ? old : new Place(choice.cluster(), nanos));
+            places.put(
+                    choice.component(),
+                    same
+                            ? old
+                            : new Place(
+                                    choice.cluster(), nanos - age(decision.lastMove(choice.component()), wallClock)));
         }
     }
 
-    /** Restarts all times, because a term began or this process was paused. */
+    /** Returns the nanoseconds since a move. A move that another clock dates in the future was just made. */
+    private static long age(LastMove move, Instant wallClock) {
+        Duration age = Duration.between(move.at(), wallClock);
+        return age.isNegative() ? 0 : (age.compareTo(LONGEST_AGE) > 0 ? LONGEST_AGE : age).toNanos();
+    }
+
+    /** Restarts the times of all copies, because a term began or this process was paused. */
     public void restart(long nanos) {
         notBefore = nanos;
     }
@@ -67,7 +85,7 @@ public final class StateTimes {
     /** Returns when the present cluster of the component was chosen. */
     public long placedSince(String component) {
         Place place = places.get(component);
-        return place == null ? notBefore : Math.max(notBefore, place.since);
+        return place == null ? notBefore : place.since;
     }
 
     private static String key(String component, String cluster) {

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -60,16 +60,18 @@ public final class JointSelector {
     /**
      * Makes the moves that are due. If there are none, looks for a better offer.
      *
-     * @param hasTurn whether the application may follow an offer now; asked only if there is one
+     * @param hasTurn whether the application may follow an offer to a cluster now; asked only if there is one
      */
-    public Result choose(BooleanSupplier hasTurn) {
+    public Result choose(Predicate<String> hasTurn) {
         List<Option> due = search(i -> options(members.get(i)), connections);
         boolean rests = due.stream().noneMatch(Option::isMove);
         if (rests && members.stream().anyMatch(m -> m.freedom() == Freedom.ForOffers)) {
             List<Option> offer = search(
                     i -> offers(members.get(i), due.get(i)),
                     connections.stream().map(Connection::cautiously).toList());
-            if (offer.stream().anyMatch(Option::isMove) && hasTurn.getAsBoolean()) {
+            List<String> destinations =
+                    offer.stream().filter(Option::isMove).map(this::name).toList();
+            if (!destinations.isEmpty() && destinations.stream().allMatch(hasTurn)) {
                 return result(offer, offerText(due, offer));
             }
         }

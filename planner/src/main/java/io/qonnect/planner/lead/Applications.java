@@ -164,7 +164,7 @@ final class Applications {
     }
 
     /** Sets the newest decision of an application; null = no decision is left. */
-    void decide(AppState state, @Nullable Decision decision, long nanos) {
+    void decide(AppState state, @Nullable Decision decision, Arrival arrival) {
         Decision old = state.decision;
         if (old != null) {
             clusters(old).forEach(c -> remove(byCluster, c, state.key));
@@ -172,7 +172,7 @@ final class Applications {
         state.decision = decision;
         state.strays.removeIf(state::isDecided);
         maybeDeleted.add(state.key);
-        state.clocks.see(decision, nanos);
+        state.clocks.see(decision, arrival.nanos(), arrival.at());
         if (decision != null) {
             clusters(decision)
                     .forEach(c ->

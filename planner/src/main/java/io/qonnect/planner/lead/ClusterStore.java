@@ -15,8 +15,8 @@ import io.qonnect.planner.connectivity.ReportedLinks;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
 import io.qonnect.planner.copies.ClusterFacts;
 import io.qonnect.planner.copies.ClusterSilence;
-import io.qonnect.planner.copies.MoveReason;
 import io.qonnect.planner.copies.ObservedCopy;
+import io.qonnect.planner.copies.Turn;
 import io.qonnect.planner.joint.Distance;
 import io.qonnect.planner.liveness.ClusterState;
 import io.qonnect.planner.liveness.Liveness;
@@ -44,9 +44,9 @@ final class ClusterStore implements ClusterFacts {
     private final Distances distances = new Distances();
     private long nanos;
 
-    ClusterStore(Liveness liveness, MoveLimiter moveLimiter) {
+    ClusterStore(Liveness liveness, int movesAtOnce) {
         this.liveness = liveness;
-        this.moveLimiter = moveLimiter;
+        moveLimiter = new MoveLimiter(movesAtOnce, ledger::readyNodes);
     }
 
     void at(long now) {
@@ -55,6 +55,10 @@ final class ClusterStore implements ClusterFacts {
 
     Liveness liveness() {
         return liveness;
+    }
+
+    MoveLimiter moveLimiter() {
+        return moveLimiter;
     }
 
     SilenceTracker silences() {
@@ -112,10 +116,6 @@ final class ClusterStore implements ClusterFacts {
         ComponentReport component = report.component();
         if (component != null) {
             of.put(component, read.old(), nanos);
-            moveLimiter.setPaused(
-                    component.component(),
-                    cluster,
-                    component.deadlinePaused() || component.workOrNone().isFinishing());
             ledger.component(cluster, report.incarnation(), report.sequence(), component);
             return Change.Copy;
         }
@@ -308,13 +308,9 @@ final class ClusterStore implements ClusterFacts {
         return directory.forced(cluster);
     }
 
-    boolean isLeft(String cluster) {
-        return leaving(cluster) != null;
-    }
-
     @Override
-    public boolean mayMove(AppKey application, MoveReason reason) {
-        return moveLimiter.mayMove(application, reason);
+    public boolean mayMove(AppKey application, Turn turn) {
+        return moveLimiter.mayMove(application, turn);
     }
 
     @Override

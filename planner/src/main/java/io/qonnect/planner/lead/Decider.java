@@ -12,6 +12,7 @@ import io.qonnect.planner.copies.Plan;
 import io.qonnect.planner.copies.Planner;
 import io.qonnect.planner.copies.PlanningInput;
 import io.qonnect.planner.leadership.Leadership;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,17 +42,12 @@ final class Decider {
     private final TreeSet<Integer> caughtUp = new TreeSet<>();
     private long notBefore;
 
-    Decider(
-            Settings settings,
-            ClusterStore clusters,
-            Applications applications,
-            DecisionEvents decisionEvents,
-            MoveLimiter moveLimiter) {
+    Decider(Settings settings, ClusterStore clusters, Applications applications, DecisionEvents decisionEvents) {
         this.settings = settings;
         this.clusters = clusters;
         this.applications = applications;
         this.decisionEvents = decisionEvents;
-        this.moveLimiter = moveLimiter;
+        moveLimiter = clusters.moveLimiter();
         limits = settings.copies();
     }
 
@@ -75,10 +71,14 @@ final class Decider {
     }
 
     /** Sets the newest decision of an application and updates reservations and move limits. */
-    void decide(AppState state, @Nullable Decision decision, long nanos) {
+    void decide(AppState state, @Nullable Decision decision, Arrival arrival) {
         ReservationUpdates.follow(clusters.ledger(), state, decision).forEach(applications::touchWaiting);
-        applications.decide(state, decision, nanos);
-        moveLimiter.update(state.key, decision, state.failures, clusters::isLeft);
+        applications.decide(state, decision, arrival);
+        countIncoming(state);
+    }
+
+    private void countIncoming(AppState state) {
+        moveLimiter.update(state.key, IncomingCopies.of(state.decision, state.failures, clusters));
     }
 
     /**
@@ -133,7 +133,7 @@ final class Decider {
         for (AppKey key : applications.on(cluster)) {
             AppState state = applications.find(key);
             if (state != null) {
-                moveLimiter.update(key, state.decision, state.failures, clusters::isLeft);
+                countIncoming(state);
             }
         }
         applications.touchOn(cluster);
@@ -148,6 +148,7 @@ final class Decider {
             Map<Long, AppKey> unconfirmed,
             List<Effect> effects) {
         state.clocks.restart(notBefore);
+        countIncoming(state);
         for (int step = 0; step < MAX_STEPS; step++) {
             Plan plan = plan(state, leadership.next());
             failures(arrival, state, plan, effects);
@@ -225,7 +226,7 @@ final class Decider {
             Arrival arrival, AppState state, Leadership leadership, Map<Long, AppKey> unconfirmed, Decision decision) {
         unconfirmed.put(decision.seq(), state.key);
         leadership.appended(arrival.nanos());
-        decide(state, decision.isLast() ? null : decision, arrival.nanos());
+        decide(state, decision.isLast() ? null : decision, arrival);
     }
 
     private Plan plan(AppState state, Stamp stamp) {
@@ -261,6 +262,12 @@ final class Decider {
                 .homes(body.homes())
                 .failures(body.failures())
                 .objects(body.objects())
+                .moves(LastMoves.next(
+                        state.decision,
+                        body,
+                        stamp.epoch(),
+                        arrival.at(),
+                        component -> Duration.ofNanos(arrival.nanos() - state.clocks.placedSince(component))))
                 .build();
     }
 
@@ -276,7 +283,7 @@ final class Decider {
         plan.failures().forEach((component, byCluster) -> copy.put(component, new TreeMap<>(byCluster)));
         if (!copy.equals(state.failures)) {
             state.failures = copy;
-            moveLimiter.update(state.key, state.decision, copy, clusters::isLeft);
+            countIncoming(state);
         }
     }
 

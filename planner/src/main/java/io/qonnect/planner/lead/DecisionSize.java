@@ -40,7 +40,7 @@ final class DecisionSize {
             characters += copy.reason().length();
         }
         for (var choice : decision.choices()) {
-            parts += 1L + choice.why().size();
+            parts += 2L + choice.why().size();
             characters += choice.why().stream().mapToInt(String::length).sum();
         }
         for (var pending : decision.pending()) {

@@ -46,11 +46,10 @@ public final class LeadCore {
     public LeadCore(Settings settings) {
         this.settings = settings;
         leadership = new Leadership(settings.term(), settings.systemId());
-        MoveLimiter moveLimiter = new MoveLimiter(settings.movesAtOnce());
         Liveness liveness = new Liveness(settings.liveness());
-        clusters = new ClusterStore(liveness, moveLimiter);
+        clusters = new ClusterStore(liveness, settings.movesAtOnce());
         decisionEvents = new DecisionEvents(settings.name());
-        decider = new Decider(settings, clusters, applications, decisionEvents, moveLimiter);
+        decider = new Decider(settings, clusters, applications, decisionEvents);
         clusterInputs = new ClusterInputHandler(settings, clusters, applications, decider, decisionEvents);
         logTrimmer = new LogTrimmer(new TrimPlanner(settings.trim()), decider, decisionEvents);
     }
@@ -199,7 +198,7 @@ public final class LeadCore {
         if (own && verdict == Verdict.Effective) {
             unconfirmed.remove(decision.seq());
         } else if (verdict == Verdict.Effective && key != null) {
-            adopt(key, arrival.nanos());
+            adopt(key, arrival);
             emit(clusterInputs.decided(arrival.at(), before, decision));
         }
         endIf(arrival, leadership.folded(decision, verdict));
@@ -207,8 +206,9 @@ public final class LeadCore {
     }
 
     /** Replaces the newest decision of an application by the effective one from the log. */
-    private void adopt(AppKey key, long nanos) {
-        decider.decide(applications.state(key, nanos), fold.decision(key).orElse(null), nanos);
+    private void adopt(AppKey key, Arrival arrival) {
+        decider.decide(
+                applications.state(key, arrival.nanos()), fold.decision(key).orElse(null), arrival);
         applications.touch(key);
     }
 
@@ -265,7 +265,7 @@ public final class LeadCore {
         clusters.silences().forgetQuestions();
         List<AppKey> dropped = new ArrayList<>(unconfirmed.values());
         unconfirmed.clear();
-        dropped.forEach(key -> adopt(key, arrival.nanos()));
+        dropped.forEach(key -> adopt(key, arrival));
         boolean stayOut = refused
                 || end.reason() == TermEnd.Reason.AppendFailed
                 || end.reason() == TermEnd.Reason.LogSilent

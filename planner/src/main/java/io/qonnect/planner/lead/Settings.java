@@ -17,8 +17,8 @@ import java.time.Duration;
  * @param systemId id of the installation; part of every decision
  * @param name name of this replica, for display
  * @param leaseTtl time to live of the lease
- * @param movesAtOnce number of applications that may leave draining clusters at the same time; a better offer moves an
- *     application only while fewer than this number move; at least 1
+ * @param movesAtOnce number of applications that may move to a cluster at the same time, however few nodes it has; at
+ *     least 1
  * @param trim maximum size of the decision log
  */
 public record Settings(

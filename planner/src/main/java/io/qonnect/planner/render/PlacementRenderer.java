@@ -30,7 +30,8 @@ public final class PlacementRenderer {
                 decision.deleted() || !wanted,
                 copies.stream().map(PlacementRenderer::placed).toList(),
                 pending == null ? null : pending.message(),
-                decision.at());
+                decision.at(),
+                decision.lastMove(component).seconds());
     }
 
     private static Placement.PlacedCopy placed(Copy copy) {

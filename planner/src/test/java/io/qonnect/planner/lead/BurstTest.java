@@ -7,10 +7,11 @@ import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.report.Report;
 import io.qonnect.kb.score.Candidate;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
@@ -21,6 +22,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** More wishes at once than the log accepts. */
@@ -58,7 +60,7 @@ class BurstTest {
     @Test
     void plansAllWaitingMovesDespiteSlowLog() {
         stage.cluster("a", new Resources(100_000, 1L << 40, 0, 1_000));
-        Resources small = new Resources(500, 1L << 40, 0, 1_000);
+        Resources small = new Resources(1_000, 1L << 40, 0, 1_000);
         stage.cluster("b", small);
         stage.wish(SpecBuilder.deleted(LeadFixture.APP, 1));
         for (int i = 0; i < APPLICATIONS; i++) {
@@ -72,12 +74,21 @@ class BurstTest {
         List<Decision> moving =
                 newest().stream().filter(d -> d.copies().size() == 2).toList();
         assertThat(moving).hasSize(5);
-        moving.forEach(this::available);
-        stage.node("b", small, Bookinfo.REQUEST.times(moving.size()));
-        stage.pass(stage.steadyFor());
-        stage.pass(stage.drainGrace().minusMillis(200));
+        stage.node("b", small, small);
+        Decision first = moving.get(0);
+        ComponentReport started = new ComponentReport(
+                Objects.requireNonNull(first.application()).component("front"),
+                first.stamp(),
+                1,
+                CopyCondition.Available,
+                true,
+                1,
+                1,
+                null,
+                null);
+        stage.report("b", Report.of(stage.incarnation("b"), stage.next("b"), started));
 
-        Arrival later = new Arrival(stage.nanos() + 200_000_000L, Instant.EPOCH);
+        Arrival later = new Arrival(stage.nanos(), Instant.EPOCH);
         List<Decision> appended = new ArrayList<>(drain(later));
         assertThat(appended).hasSize(AT_ONCE);
 

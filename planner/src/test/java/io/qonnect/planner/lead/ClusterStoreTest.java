@@ -16,8 +16,7 @@ import org.junit.jupiter.api.Test;
 class ClusterStoreTest {
     private static final ComponentKey WEB = ComponentKey.parse("shop/shop/web");
 
-    private final ClusterStore book =
-            new ClusterStore(new Liveness(new LivenessTimes(1, 2, 3, 0.5)), new MoveLimiter(5));
+    private final ClusterStore book = new ClusterStore(new Liveness(new LivenessTimes(1, 2, 3, 0.5)), 5);
 
     @Test
     void dropsOnlyReportsOfGoneCopies() {

@@ -3,9 +3,8 @@ package io.qonnect.planner.lead;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.decision.CopyState;
-import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.CopyCondition;
-import io.qonnect.planner.copies.MoveReason;
+import io.qonnect.planner.liveness.Liveness;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -81,11 +80,9 @@ class FailedReplacementTest {
         backMovesToB(stage);
         stage.settle();
 
-        MoveLimiter turns = new MoveLimiter(1);
-        turns.update(LeadFixture.APP, stage.decision(), Map.of(), cluster -> true);
+        ClusterStore clusters = new ClusterStore(new Liveness(stage.settings.liveness()), 1);
 
-        assertThat(turns.mayMove(AppKey.parse("other"), MoveReason.Offer)).isTrue();
-        assertThat(turns.mayMove(AppKey.parse("other"), MoveReason.Drain)).isTrue();
+        assertThat(IncomingCopies.of(stage.decision(), Map.of(), clusters)).isEmpty();
     }
 
     private static void backMovesToB(LeadFixture stage) {

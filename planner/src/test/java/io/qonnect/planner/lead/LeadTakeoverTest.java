@@ -368,9 +368,8 @@ class LeadTakeoverTest {
     void plansNothingJustBecauseOfPause() {
         Applications applications = new Applications();
         applications.state(LeadFixture.APP, 0);
-        MoveLimiter turns = new MoveLimiter(5);
-        ClusterStore clusters = new ClusterStore(new Liveness(new LivenessTimes(1, 2, 3, 0.5)), turns);
-        Decider decider = new Decider(stage.settings, clusters, applications, new DecisionEvents("lead-1"), turns);
+        ClusterStore clusters = new ClusterStore(new Liveness(new LivenessTimes(1, 2, 3, 0.5)), 5);
+        Decider decider = new Decider(stage.settings, clusters, applications, new DecisionEvents("lead-1"));
 
         decider.restart(7);
 

@@ -2,19 +2,29 @@ package io.qonnect.planner.lead;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.decision.Choice;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.report.NodeReport;
+import io.qonnect.kb.report.Report;
 import io.qonnect.planner.copies.MoveReason;
+import io.qonnect.planner.copies.Turn;
+import io.qonnect.planner.liveness.Liveness;
+import io.qonnect.planner.liveness.LivenessTimes;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class MoveLimiterTest {
@@ -22,16 +32,67 @@ class MoveLimiterTest {
     private static final AppKey TWO = AppKey.parse("two");
     private static final AppKey THREE = AppKey.parse("three");
 
-    private final MoveLimiter limiter = new MoveLimiter(2);
+    private static final Turn DRAIN = new Turn(MoveReason.Drain, "b");
+    private static final Turn OFFER = new Turn(MoveReason.Offer, "b");
+
+    private final ClusterStore clusters = new ClusterStore(new Liveness(new LivenessTimes(1, 2, 3, 0.5)), 2);
+    private final MoveLimiter limiter = clusters.moveLimiter();
+    private long sequence;
+
+    @BeforeEach
+    void drainA() {
+        for (String name : List.of("a", "b", "c")) {
+            ClusterRegistration open = ClusterRegistration.open(name, Tier.edge, null, null, Map.of(), Map.of());
+            clusters.register(name, name.equals("a") ? open.asDraining() : open);
+        }
+    }
+
+    @Test
+    void countsEachDestinationByItself() {
+        update(ONE, CopyState.Serving, "b");
+        update(TWO, CopyState.Serving, "b");
+
+        assertThat(limiter.mayMove(THREE, OFFER)).isFalse();
+        assertThat(limiter.mayMove(THREE, new Turn(MoveReason.Offer, "c"))).isTrue();
+    }
+
+    @Test
+    void takesTwoCopiesForEachReadyNode() {
+        update(ONE, CopyState.Serving, "b");
+        update(TWO, CopyState.Serving, "b");
+        limiter.setWaiting(THREE, Set.of(DRAIN));
+        node("node-1", true);
+        node("node-2", false);
+        assertThat(limiter.takeNext()).isNull();
+
+        node("node-2", true);
+
+        assertThat(limiter.takeNext()).isEqualTo(THREE);
+        limiter.update(THREE, Map.of(DRAIN, 2));
+        assertThat(limiter.mayMove(AppKey.parse("four"), DRAIN)).isFalse();
+    }
+
+    @Test
+    void freesTheTurnOfACopyThatIsAvailable() {
+        update(TWO, CopyState.Serving, "b");
+        reportAndCount(report(new Stamp(1, 0), CopyCondition.Available));
+        assertThat(limiter.mayMove(THREE, DRAIN))
+                .as("an earlier copy was Available")
+                .isFalse();
+
+        reportAndCount(report(new Stamp(1, 1), CopyCondition.Available));
+
+        assertThat(limiter.mayMove(THREE, DRAIN)).isTrue();
+    }
 
     @Test
     void limitsSimultaneousMoves() {
         update(ONE, CopyState.Serving, "b");
-        assertThat(limiter.mayMove(TWO, MoveReason.Drain)).isTrue();
+        assertThat(limiter.mayMove(TWO, DRAIN)).isTrue();
         update(TWO, CopyState.Draining, "b");
 
-        assertThat(limiter.mayMove(THREE, MoveReason.Drain)).isFalse();
-        assertThat(limiter.mayMove(ONE, MoveReason.Drain))
+        assertThat(limiter.mayMove(THREE, DRAIN)).isFalse();
+        assertThat(limiter.mayMove(ONE, DRAIN))
                 .as("one that is on its way goes on")
                 .isTrue();
     }
@@ -40,7 +101,7 @@ class MoveLimiterTest {
     void startsNextMoveWhenOneEnds() {
         update(ONE, CopyState.Serving, "b");
         update(TWO, CopyState.Serving, "b");
-        limiter.setWaiting(THREE, Set.of(MoveReason.Drain));
+        limiter.setWaiting(THREE, Set.of(DRAIN));
         assertThat(limiter.takeNext()).isNull();
 
         update(ONE, CopyState.Retired, "b");
@@ -53,12 +114,12 @@ class MoveLimiterTest {
     void doesNotCountPausedMoves() {
         update(ONE, CopyState.Serving, "b");
         update(TWO, CopyState.Serving, "b");
-        limiter.setWaiting(THREE, Set.of(MoveReason.Drain));
-        limiter.setPaused(ONE.component("front"), "b", true);
+        limiter.setWaiting(THREE, Set.of(DRAIN));
+        reportAndCount(report(new Stamp(1, 1), CopyCondition.Progressing).withDeadlinePaused());
         assertThat(limiter.takeNext()).isEqualTo(THREE);
 
-        limiter.setPaused(ONE.component("front"), "b", false);
-        assertThat(limiter.mayMove(THREE, MoveReason.Drain)).isFalse();
+        reportAndCount(report(new Stamp(1, 1), CopyCondition.Progressing));
+        assertThat(limiter.mayMove(THREE, DRAIN)).isFalse();
     }
 
     @Test
@@ -70,9 +131,9 @@ class MoveLimiterTest {
                 .build();
         update(ONE, CopyState.Serving, "b");
 
-        limiter.update(TWO, decision(TWO, List.of(old), "a", "b"), Map.of(), "a"::equals);
+        count(TWO, decision(TWO, List.of(old), "a", "b"), Map.of());
 
-        assertThat(limiter.mayMove(THREE, MoveReason.Offer)).isTrue();
+        assertThat(limiter.mayMove(THREE, OFFER)).isTrue();
     }
 
     @Test
@@ -81,12 +142,12 @@ class MoveLimiterTest {
         update(TWO, CopyState.Stranded, "b");
         update(THREE, CopyState.Serving, "b");
 
-        assertThat(limiter.mayMove(AppKey.parse("four"), MoveReason.Drain)).isTrue();
+        assertThat(limiter.mayMove(AppKey.parse("four"), DRAIN)).isTrue();
     }
 
     @Test
     void skipsApplicationsThatNoLongerWait() {
-        limiter.setWaiting(ONE, Set.of(MoveReason.Drain));
+        limiter.setWaiting(ONE, Set.of(DRAIN));
         limiter.setWaiting(ONE, Set.of());
 
         assertThat(limiter.takeNext()).isNull();
@@ -95,57 +156,76 @@ class MoveLimiterTest {
     /** The applications leave cluster c, which is not draining. This delays better offers, but not drains. */
     @Test
     void countsAllMovesForBetterOffers() {
-        limiter.update(ONE, decision(ONE, List.of(copy("c", CopyState.Serving)), "c", "b"), Map.of(), "a"::equals);
-        limiter.update(TWO, decision(TWO, List.of(copy("c", CopyState.Draining)), "c", "b"), Map.of(), "a"::equals);
+        count(ONE, decision(ONE, List.of(copy("c", CopyState.Serving)), "c", "b"), Map.of());
+        count(TWO, decision(TWO, List.of(copy("c", CopyState.Draining)), "c", "b"), Map.of());
 
-        assertThat(limiter.mayMove(THREE, MoveReason.Drain)).isTrue();
-        assertThat(limiter.mayMove(THREE, MoveReason.Offer)).isFalse();
-        limiter.setWaiting(THREE, Set.of(MoveReason.Offer));
+        assertThat(limiter.mayMove(THREE, DRAIN)).isTrue();
+        assertThat(limiter.mayMove(THREE, OFFER)).isFalse();
+        limiter.setWaiting(THREE, Set.of(OFFER));
         assertThat(limiter.takeNext()).isNull();
 
-        limiter.update(ONE, null, Map.of(), "a"::equals);
+        count(ONE, null, Map.of());
         assertThat(limiter.takeNext()).isEqualTo(THREE);
     }
 
     /** An exclusive component stops first. The choice made once it is gone names the cluster of the previous choice. */
     @Test
     void countsExclusiveMoveUntilNewCopyServes() {
-        limiter.update(ONE, decision(ONE, List.of(exclusive("a", CopyState.Serving)), "a", "b"), Map.of(), "a"::equals);
+        count(ONE, decision(ONE, List.of(exclusive("a", CopyState.Serving)), "a", "b"), Map.of());
         List<Decision> steps = List.of(
                 decision(TWO, List.of(exclusive("a", CopyState.Retired)), "a", "b"),
                 decision(TWO, List.of(exclusive("b", CopyState.Preparing)), "b", "b"));
         for (Decision step : steps) {
-            limiter.update(TWO, step, Map.of(), "a"::equals);
-            assertThat(limiter.mayMove(THREE, MoveReason.Offer)).isFalse();
+            count(TWO, step, Map.of());
+            assertThat(limiter.mayMove(THREE, OFFER)).isFalse();
         }
-        assertThat(limiter.mayMove(THREE, MoveReason.Drain)).as("it has left a").isTrue();
+        assertThat(limiter.mayMove(THREE, DRAIN)).as("it has left a").isTrue();
 
-        limiter.update(TWO, decision(TWO, List.of(exclusive("b", CopyState.Serving)), "b", "b"), Map.of(), "a"::equals);
-        assertThat(limiter.mayMove(THREE, MoveReason.Offer)).isTrue();
+        count(TWO, decision(TWO, List.of(exclusive("b", CopyState.Serving)), "b", "b"), Map.of());
+        assertThat(limiter.mayMove(THREE, OFFER)).isTrue();
     }
 
     /** With two clusters only, the component keeps failing where it is, because no other cluster is left. */
     @Test
     void ignoresCopyThatFailsOnLastCluster() {
         for (AppKey key : List.of(ONE, TWO)) {
-            limiter.update(
-                    key, decision(key, List.of(copy("b", CopyState.Preparing)), "a", "b"), Map.of(), "a"::equals);
+            count(key, decision(key, List.of(copy("b", CopyState.Preparing)), "a", "b"), Map.of());
         }
-        assertThat(limiter.mayMove(THREE, MoveReason.Drain)).isTrue();
-        assertThat(limiter.mayMove(THREE, MoveReason.Offer)).isTrue();
+        assertThat(limiter.mayMove(THREE, DRAIN)).isTrue();
+        assertThat(limiter.mayMove(THREE, OFFER)).isTrue();
 
         for (AppKey key : List.of(ONE, TWO)) {
             Decision decision = decision(key, List.of(exclusive("b", CopyState.Preparing)), "a", "b");
-            limiter.update(key, decision, Map.of(), "a"::equals);
-            assertThat(limiter.mayMove(THREE, MoveReason.Offer)).isEqualTo(key.equals(ONE));
+            count(key, decision, Map.of());
+            assertThat(limiter.mayMove(THREE, OFFER)).isEqualTo(key.equals(ONE));
         }
         Decision failed = decision(TWO, List.of(exclusive("b", CopyState.Preparing)), "a", "b");
-        limiter.update(TWO, failed, Map.of("web", Map.of("b", "it crashes")), "a"::equals);
-        assertThat(limiter.mayMove(THREE, MoveReason.Offer)).isTrue();
+        count(TWO, failed, Map.of("web", Map.of("b", "it crashes")));
+        assertThat(limiter.mayMove(THREE, OFFER)).isTrue();
+    }
+
+    private void count(AppKey key, @Nullable Decision decision, Map<String, Map<String, String>> failures) {
+        limiter.update(key, IncomingCopies.of(decision, failures, clusters));
+    }
+
+    private void node(String name, boolean ready) {
+        NodeReport node = new NodeReport(name, true, ready, true, LeadFixture.NODE, Resources.ZERO, Map.of(), Map.of());
+        clusters.report(new Input.ReportRead("b", Report.of("agent", ++sequence, node)));
+    }
+
+    private static ComponentReport report(Stamp stamp, CopyCondition condition) {
+        return new ComponentReport(ONE.component("web"), stamp, 1, condition, true, 0, 1, null, null);
+    }
+
+    /** Reports the copy that starts in b while the first application moves there. */
+    private void reportAndCount(ComponentReport report) {
+        clusters.report(new Input.ReportRead("b", Report.of("agent", ++sequence, report)));
+        List<Copy> copies = List.of(copy("a", CopyState.Serving), copy("b", CopyState.Preparing));
+        count(ONE, decision(ONE, copies, "a", "b"), Map.of());
     }
 
     private void update(AppKey key, CopyState state, String chosen) {
-        limiter.update(key, decision(key, List.of(copy("a", state)), null, chosen), Map.of(), "a"::equals);
+        count(key, decision(key, List.of(copy("a", state)), null, chosen), Map.of());
     }
 
     private static Copy copy(String cluster, CopyState state) {

@@ -1,0 +1,134 @@
+package io.qonnect.planner.lead;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.kb.application.Algorithm;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.report.NodeReport;
+import io.qonnect.kb.report.Report;
+import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.kb.score.ScoreSheet;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+
+/** Counts the simulated time in which many applications follow one offer, with the time limits of the default profile. */
+class MovePaceTest {
+    private static final int APPLICATIONS = 1_000;
+    private static final int CLUSTERS = 20;
+    private static final int NODES = 10;
+    private static final int START_SECONDS = 10;
+
+    private final LeadFixture stage = new LeadFixture(Settings.defaults("qonnect", "lead-1"));
+    private final Map<AppKey, Decision> newest = new HashMap<>();
+    private final Map<Integer, List<Runnable>> reportsBySecond = new HashMap<>();
+    private final Set<String> commands = new HashSet<>();
+    private int read;
+    private int second;
+    private long mostStarting;
+    private long starting;
+
+    /** Every application goes to the same cluster, whose ten nodes start twenty copies at a time. */
+    @Test
+    void movesAtThePaceOfTheDestination() {
+        for (int c = 0; c < CLUSTERS; c++) {
+            cluster("c" + c);
+        }
+        stage.wish(SpecBuilder.deleted(LeadFixture.APP, 1));
+        for (int i = 0; i < APPLICATIONS; i++) {
+            stage.give(new Input.WishRead(0, ShopWishes.one().wish(key(i), 1)));
+            sheet(i, 1, home(i), "c0");
+        }
+        runUntil(copy -> copy.state() == CopyState.Serving);
+        int before = second;
+        mostStarting = 0;
+
+        for (int i = 0; i < APPLICATIONS; i++) {
+            sheet(i, 2, "c0", home(i));
+        }
+        runUntil(copy -> copy.cluster().equals("c0"));
+
+        assertThat(mostStarting).isEqualTo(2 * NODES);
+        int rounds = APPLICATIONS / (2 * NODES);
+        assertThat(second - before).isBetween(rounds * START_SECONDS, rounds * START_SECONDS + 30);
+    }
+
+    private void cluster(String name) {
+        Resources size = new Resources(64_000, 256L << 30, 0, 250);
+        stage.cluster(name, size);
+        for (int n = 2; n <= NODES; n++) {
+            NodeReport node = new NodeReport("node-" + n, true, true, true, size, Resources.ZERO, Map.of(), Map.of());
+            stage.report(name, Report.of(stage.incarnation(name), stage.next(name), node));
+        }
+    }
+
+    private static AppKey key(int i) {
+        return AppKey.parse("shop-" + i);
+    }
+
+    private static String home(int i) {
+        return "c" + (1 + i % (CLUSTERS - 1));
+    }
+
+    private void sheet(int i, long profile, String best, String other) {
+        List<Candidate> candidates =
+                List.of(new Candidate(best, 0.9, 0, List.of()), new Candidate(other, 0.5, 0, List.of()));
+        ComponentScores scores = new ComponentScores("front", candidates, 2, Map.of(), List.of());
+        stage.give(new Input.SheetRead(new ScoreSheet(key(i), 1, profile, Algorithm.Borda, false, List.of(scores))));
+    }
+
+    private void runUntil(Predicate<Copy> done) {
+        stage.drain();
+        obey();
+        while (!newest.values().stream().flatMap(d -> d.copies().stream()).allMatch(done)) {
+            stage.pass(Duration.ofSeconds(1));
+            assertThat(++second).as("simulated seconds").isLessThan(10_000);
+            reportsBySecond.getOrDefault(second, List.of()).forEach(Runnable::run);
+            obey();
+        }
+    }
+
+    /** Plays the agents: a copy is Available ten seconds after its command, and gone one second after it. */
+    private void obey() {
+        for (; read < stage.log.size(); read++) {
+            Decision decision = stage.log.get(read);
+            AppKey key = decision.application();
+            if (key != null) {
+                newest.put(key, decision);
+                decision.copies().stream()
+                        .filter(copy -> commands.add(key + copy.cluster() + copy.stamp()))
+                        .forEach(copy -> obey(key.component(copy.component()), copy));
+            }
+        }
+        mostStarting = Math.max(mostStarting, starting);
+    }
+
+    private void obey(ComponentKey component, Copy copy) {
+        boolean runs = copy.state().runs();
+        starting += runs ? 1 : 0;
+        reportsBySecond
+                .computeIfAbsent(second + (runs ? START_SECONDS : 1), s -> new ArrayList<>())
+                .add(() -> {
+                    starting -= runs ? 1 : 0;
+                    stage.saysAt(
+                            component,
+                            copy.cluster(),
+                            copy.stamp(),
+                            runs ? CopyCondition.Available : CopyCondition.Gone);
+                });
+    }
+}
