@@ -13,6 +13,7 @@ import io.qonnect.routes.kafka.DecisionLogWriter;
 import io.qonnect.routes.kafka.InputReader;
 import io.qonnect.routes.kafka.KafkaOutbox;
 import io.qonnect.routes.kafka.KafkaSettings;
+import io.qonnect.routes.kafka.ServiceLevelFeed;
 import io.qonnect.routes.kafka.StreamsLag;
 import io.qonnect.routes.process.Adapters;
 import io.qonnect.routes.process.LeadLoop;
@@ -48,6 +49,7 @@ public final class Replica implements AutoCloseable {
     private final Admin admin;
     private final InputReader reader;
     private final InputReader members;
+    private final ServiceLevelFeed serviceLevels;
     private final DecisionLogWriter log;
     private final KafkaOutbox outbox;
     private final CamelRuntime camel;
@@ -71,6 +73,7 @@ public final class Replica implements AutoCloseable {
         camel = new CamelRuntime(kafka, mailbox, config.routesFolder(), fatal);
         reader = new InputReader(InputReader.Share.REST, kafka, mailbox, admin, fatal);
         members = new InputReader(InputReader.Share.MEMBERS, kafka, mailbox, admin, fatal);
+        serviceLevels = new ServiceLevelFeed(kafka, mailbox, (failed, cause) -> fatal.accept(cause));
         log = new DecisionLogWriter(kafka, mailbox, admin);
         outbox = new KafkaOutbox(kafka);
         lease = new EtcdLease(
@@ -99,6 +102,7 @@ public final class Replica implements AutoCloseable {
         camel.start();
         reader.start();
         members.start();
+        serviceLevels.start();
         awaitHot();
         loop.hot();
         if (Telemetry.hasMetrics()) {
@@ -248,6 +252,7 @@ public final class Replica implements AutoCloseable {
         streamsLag.close();
         reader.close();
         members.close();
+        serviceLevels.close();
         camel.close();
         log.close();
         outbox.close();

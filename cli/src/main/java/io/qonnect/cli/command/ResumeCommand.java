@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Without APP: ends a mass-failure stop, so that the silent clusters count as lost and their "
                     + "components are replaced. With APP: retries the application in clusters where it failed, as a"
-                    + " new version would."
+                    + " new version would, and in those where it missed a service level."
         },
         footer = {"", "Examples:", "  qonnect resume", "  qonnect resume bookinfo"})
 final class ResumeCommand extends BaseCommand {

@@ -52,6 +52,7 @@ public final class AppDescription {
                 .section("Calls", CallTable.lines(view, key))
                 .section("Noted", description.noted())
                 .section("Why there", description.why())
+                .section("Service levels", description.serviceLevels())
                 .section("Exclusive", FencingText.lines(view, key))
                 .section("Moves", description.moves())
                 .section("Left behind", description.left())
@@ -115,6 +116,13 @@ public final class AppDescription {
     private static Stream<String> why(Choice choice) {
         return IntStream.range(0, choice.why().size())
                 .mapToObj(i -> (i == 0 ? "" : "  ") + Texts.plain(choice.why().get(i)));
+    }
+
+    private List<String> serviceLevels() {
+        return view.fold().decision(key).stream()
+                .flatMap(d -> d.trials().values().stream())
+                .flatMap(trial -> trial.steps().stream())
+                .toList();
     }
 
     private List<String> moves() {

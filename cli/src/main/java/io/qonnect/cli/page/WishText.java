@@ -4,6 +4,7 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Constraint;
 import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.application.ServiceLevel;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -38,7 +39,17 @@ final class WishText {
         spec.components().stream()
                 .filter(ComponentSpec::adopt)
                 .forEach(c -> lines.add("Takes over what runs already under the names of " + c.name() + "."));
+        spec.components().forEach(c -> serviceLevel(c).ifPresent(lines::add));
         return lines;
+    }
+
+    private static Optional<String> serviceLevel(ComponentSpec component) {
+        return Optional.ofNullable(component.serviceLevel())
+                .map(level -> "Tries " + component.name() + " elsewhere when it exceeds "
+                        + level.limits().entrySet().stream()
+                                .map(limit -> ServiceLevel.named(limit.getKey(), limit.getValue()))
+                                .collect(Collectors.joining(" or "))
+                        + " for " + level.window() + ".");
     }
 
     private static String weights(Map<Objective, Double> weights) {

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.qonnect.client.SuggestedCommands;
+import io.qonnect.client.view.AppExplanation;
 import io.qonnect.client.view.Moves;
 import io.qonnect.client.view.Progress;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.client.view.View;
 import io.qonnect.kb.application.Constraint;
 import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.application.ServiceLevel;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.Tier;
@@ -18,12 +20,15 @@ import io.qonnect.kb.decision.Citation;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.LastMove;
 import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.decision.Trial;
 import io.qonnect.kb.decision.Trigger;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.reading.ServiceReading;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
@@ -36,6 +41,7 @@ import io.qonnect.qos.sheet.Scorer;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -85,6 +91,36 @@ class AppDescriptionGoldenTest {
                 Waits for
                   details in fog-energy to become Available (- ready).
                 """);
+    }
+
+    @Test
+    void showsServiceLevelAndItsTrial() {
+        ServiceLevel level = new ServiceLevel(Map.of(ServiceReading.LATENCY, 200.0, ServiceReading.ERRORS, 0.01), 300);
+        put(
+                Topics.APPLICATIONS,
+                new SpecBuilder()
+                        .component(Bookinfo.component("details", Tier.fog).withServiceLevel(level))
+                        .only(Objective.cost));
+        List<String> steps = List.of("details missed it.", "details is better.");
+        Trial trial = new Trial(
+                Trial.Phase.Improved, "fog-cost", Map.of(ServiceReading.LATENCY, 450.0), steps, Map.of("fog-cost", AT));
+        put(Topics.DECISIONS, Decision.barrier(new Stamp(5, 0), "t", "s", AT, "lead-1"));
+        Decision decision = Decision.change(new Stamp(5, 1), "t", "s", AT, "lead-1")
+                .application(Bookinfo.KEY, 7)
+                .copies(List.of(copy("fog-energy", CopyState.Serving)))
+                .choices(List.of(placed("fog-energy")))
+                .moves(Map.of("details", new LastMove(AT, 25L, false)))
+                .trials(Map.of("details", trial))
+                .build();
+        put(Topics.DECISIONS, decision);
+
+        assertThat(view.fold().decision(Bookinfo.KEY)).contains(decision);
+        assertThat(AppDescription.text(view, Bookinfo.KEY, COMMANDS))
+                .contains(
+                        "Tries details elsewhere when it exceeds an error rate of 1 % or a p95 latency of 200 ms for 5m.")
+                .contains("Service levels\n  details missed it.\n  details is better.\n");
+        assertThat(ExplanationPage.text(AppExplanation.of(view, Bookinfo.KEY, Optional.empty())))
+                .contains("details missed it.\ndetails is better.\n");
     }
 
     @Test

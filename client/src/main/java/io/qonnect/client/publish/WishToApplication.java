@@ -11,6 +11,7 @@ import io.qonnect.kb.application.EntryField;
 import io.qonnect.kb.application.EntrySplit;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.QosSpec;
+import io.qonnect.kb.application.ServiceLevel;
 import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.name.AppKey;
@@ -85,8 +86,19 @@ public final class WishToApplication {
         if (component.adopt()) {
             at.put("adopt", true);
         }
+        ServiceLevel level = component.serviceLevel();
+        if (level != null) {
+            serviceLevel(at.putObject("serviceLevel"), level);
+        }
         ArrayNode manifests = at.putArray("manifests");
         component.manifests().forEach(manifests::add);
+    }
+
+    private static void serviceLevel(ObjectNode at, ServiceLevel level) {
+        level.limits()
+                .forEach((metric, limit) ->
+                        at.put(ServiceLevel.FIELDS.get(metric), ServiceLevel.exactly(metric, limit)));
+        at.put("window", level.window());
     }
 
     private static void edge(ObjectNode at, Edge edge) {

@@ -96,6 +96,7 @@ public record AppExplanation(
         if (why.isEmpty() && choice.isPresent()) {
             scores.ifPresent(s -> why.addAll(Explanation.of(s, choice.get().cluster())));
         }
+        decision.map(d -> d.trials().get(name)).ifPresent(trial -> why.addAll(trial.steps()));
         // replaces the counts of the sheet, since the lead knows more, such as which clusters are full now
         pending.ifPresent(p -> why.add(p.message()));
         decision.stream()

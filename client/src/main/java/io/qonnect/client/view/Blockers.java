@@ -44,7 +44,8 @@ public final class Blockers {
     }
 
     /**
-     * Returns the failures of components: those that are not tried again automatically, and those in single clusters.
+     * Returns the failures of components: those that are not tried again automatically, those in single clusters,
+     * and missed service levels that keep a component from moving or from a cluster.
      */
     public static List<String> failed(Decision decision) {
         List<String> said = new ArrayList<>();
@@ -57,6 +58,14 @@ public final class Blockers {
             if (!leftAlone.contains(component)) {
                 places.forEach((cluster, reason) -> said.add(component + " in " + cluster + ": " + reason));
             }
+        });
+        decision.trials().forEach((component, trial) -> {
+            if (!trial.phase().isArmed()) {
+                said.add(component + " missed its service level, and is not moved for it again");
+            }
+            trial.slow()
+                    .keySet()
+                    .forEach(cluster -> said.add(component + " in " + cluster + ": it missed its service level there"));
         });
         return said;
     }

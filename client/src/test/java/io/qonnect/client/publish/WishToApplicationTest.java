@@ -27,6 +27,7 @@ class WishToApplicationTest {
             replicas: 2
             startDeadline: 12m
             adopt: true
+            serviceLevel: {latencyP95: 0.12345s, errorRate: 0.07%, window: 90s}
             connectivity: [{target: store, port: 6379, maxLatency: 20 ms, enforcement: Preferred}]
             manifests:
             - apiVersion: apps/v1

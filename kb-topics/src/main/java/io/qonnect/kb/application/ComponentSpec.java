@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param shared objects that it uses and that other components list, see {@link SharedObjects}
  * @param foreignServices the Services of other applications that it calls
  * @param entry what makes it the users' entry; null = it is an ordinary component
+ * @param serviceLevel what its users must get; null = the wish does not say
  */
 public record ComponentSpec(
         String name,
@@ -42,7 +43,8 @@ public record ComponentSpec(
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean adopt,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> shared,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ForeignService> foreignServices,
-        @Nullable Entry entry) {
+        @Nullable Entry entry,
+        @Nullable ServiceLevel serviceLevel) {
     public ComponentSpec {
         tiers = List.copyOf(tiers);
         affinity = affinity == null ? ClusterAffinity.ANY : affinity;
@@ -79,6 +81,7 @@ public record ComponentSpec(
                 adopt,
                 List.of(),
                 List.of(),
+                null,
                 null);
     }
 
@@ -110,23 +113,27 @@ public record ComponentSpec(
 
     /** Returns a copy with another start deadline; null = none. */
     public ComponentSpec withStartDeadline(@Nullable Integer seconds) {
-        return with(manifests, seconds, shared, foreignServices, entry);
+        return with(manifests, seconds, shared, foreignServices, entry, serviceLevel);
     }
 
     public ComponentSpec withManifests(List<JsonNode> others) {
-        return with(others, startDeadlineSeconds, shared, foreignServices, entry);
+        return with(others, startDeadlineSeconds, shared, foreignServices, entry, serviceLevel);
     }
 
     public ComponentSpec withShared(List<String> others) {
-        return with(manifests, startDeadlineSeconds, others, foreignServices, entry);
+        return with(manifests, startDeadlineSeconds, others, foreignServices, entry, serviceLevel);
     }
 
     public ComponentSpec withForeignServices(List<ForeignService> others) {
-        return with(manifests, startDeadlineSeconds, shared, others, entry);
+        return with(manifests, startDeadlineSeconds, shared, others, entry, serviceLevel);
     }
 
     public ComponentSpec withEntry(@Nullable Entry other) {
-        return with(manifests, startDeadlineSeconds, shared, foreignServices, other);
+        return with(manifests, startDeadlineSeconds, shared, foreignServices, other, serviceLevel);
+    }
+
+    public ComponentSpec withServiceLevel(@Nullable ServiceLevel other) {
+        return with(manifests, startDeadlineSeconds, shared, foreignServices, entry, other);
     }
 
     private ComponentSpec with(
@@ -134,7 +141,8 @@ public record ComponentSpec(
             @Nullable Integer deadline,
             List<String> sharedObjects,
             List<ForeignService> services,
-            @Nullable Entry usersEntry) {
+            @Nullable Entry usersEntry,
+            @Nullable ServiceLevel level) {
         return new ComponentSpec(
                 name,
                 tiers,
@@ -149,7 +157,8 @@ public record ComponentSpec(
                 adopt,
                 sharedObjects,
                 services,
-                usersEntry);
+                usersEntry,
+                level);
     }
 
     /** Returns what must be free on a single node. The total may be spread over the cluster. */

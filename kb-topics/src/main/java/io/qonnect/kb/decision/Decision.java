@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  *     not try them again
  * @param objects the objects of the copies and of the claims left behind, ordered by component, then cluster
  * @param moves when each component last changed its cluster, and what its moves take, by component
+ * @param trials what was tried for components that missed their service levels, by component
  */
 public record Decision(
         Kind kind,
@@ -59,7 +60,8 @@ public record Decision(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> homes,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Map<String, String>> failures,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CopyObjects> objects,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, LastMove> moves) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, LastMove> moves,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Trial> trials) {
     /** Kinds of decision records. */
     public enum Kind {
         /** Start of a term, or proof that it can still write. */
@@ -81,6 +83,7 @@ public record Decision(
         objects = objects == null ? List.of() : List.copyOf(objects);
         homes = homes == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(homes));
         moves = moves == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(moves));
+        trials = trials == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(trials));
         failures = failures == null ? Map.of() : sorted(failures);
         if (kind != Kind.UNKNOWN && (kind == Kind.Barrier) != (application == null)) {
             throw new IllegalArgumentException("a decision names an application exactly when it is not a barrier");
@@ -118,6 +121,7 @@ public record Decision(
                 .failures(failures)
                 .objects(objects)
                 .moves(moves)
+                .trials(trials)
                 .build();
     }
 

@@ -28,6 +28,7 @@ public final class DecisionBuilder {
     private Map<String, Map<String, String>> failures = Map.of();
     private List<CopyObjects> objects = List.of();
     private Map<String, LastMove> moves = Map.of();
+    private Map<String, Trial> trials = Map.of();
 
     DecisionBuilder(Decision.Kind kind, Stamp stamp, String term, String systemId, Instant at, String lead) {
         this.kind = kind;
@@ -99,6 +100,11 @@ public final class DecisionBuilder {
         return this;
     }
 
+    public DecisionBuilder trials(Map<String, Trial> trials) {
+        this.trials = trials;
+        return this;
+    }
+
     public Decision build() {
         return new Decision(
                 kind,
@@ -120,6 +126,7 @@ public final class DecisionBuilder {
                 homes,
                 failures,
                 objects,
-                moves);
+                moves,
+                trials);
     }
 }

@@ -5,7 +5,7 @@ package io.qonnect.kb.decision;
  *
  * @param type CamelCase: {@code WishChanged}, {@code BetterOffer}, {@code ConstraintBroken}, {@code ClusterLost}, {@code ClusterDrained},
  *     {@code ClusterReturned}, {@code CopyReported}, {@code Deadline}, {@code Deleted}, {@code AddressChanged},
- *     {@code CapacityFreed}
+ *     {@code CapacityFreed}, {@code ServiceLevel}
  * @param detail one sentence
  */
 public record Trigger(String type, String detail) {}

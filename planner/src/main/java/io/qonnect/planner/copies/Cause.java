@@ -8,6 +8,7 @@ public enum Cause {
     ClusterReturned,
     ConstraintBroken,
     ClusterDrained,
+    ServiceLevel,
     Deadline,
     CopyReported,
     BetterOffer,

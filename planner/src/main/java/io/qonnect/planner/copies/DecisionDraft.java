@@ -7,6 +7,7 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.Extent;
 import io.qonnect.kb.decision.Kept;
 import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.decision.Trial;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.planner.connectivity.CallGraph;
@@ -48,6 +49,12 @@ final class DecisionDraft {
     /** Components that stay as they are, with their homes, because the newest wish would unite claims of several clusters. */
     final Set<String> heldUpByData = new TreeSet<>();
 
+    /** What was tried for components that missed their service levels, by component. */
+    final Map<String, Trial> trials = new TreeMap<>();
+
+    /** Moves that service levels ask for in this step, by component. */
+    final Map<String, Departure> departures = new TreeMap<>();
+
     final ObjectLedger objects;
 
     /** Copies of this step that take over the pods of a copy that was Available. */
@@ -79,6 +86,7 @@ final class DecisionDraft {
             current.copies().forEach(c -> put(new CopyDraft(c)));
             current.kept().forEach(this::keep);
             homes.putAll(current.homes());
+            trials.putAll(input.wish().deleted() ? Map.of() : current.trials());
             current.choices().forEach(c -> choices.put(c.component(), c));
             current.pending().forEach(p -> pending.put(p.component(), p));
             if (!input.newGeneration() && !input.resumed()) {

@@ -88,7 +88,7 @@ final class JointRule {
             }
         }
         JointSelector.Result result = select(opens);
-        while (delaysDrain(opens, result)) {
+        while (postpones(opens, result)) {
             result = select(opens);
         }
         take(opens, result);
@@ -110,14 +110,25 @@ final class JointRule {
                 .choose(destination -> draft.hasTurn(MoveReason.Offer, destination));
     }
 
-    /** Delays every drain of a result whose destination has no turn free. Returns whether there was one. */
-    private boolean delaysDrain(Map<String, Open> opens, JointSelector.Result result) {
-        boolean delayed = false;
-        for (Open open : opens.values()) {
-            Pick pick = result.picks().get(open.component().name());
-            delayed |= pick != null && rule.delaysDrain(open, pick);
+    /**
+     * Postpones the moves of a result that cannot be made now. Returns whether there was one. A service level is no
+     * reason to take the place of another component away.
+     */
+    private boolean postpones(Map<String, Open> opens, JointSelector.Result result) {
+        boolean displaces = opens.keySet().stream()
+                .anyMatch(name -> !result.picks().containsKey(name)
+                        && !draft.pending.containsKey(name)
+                        && !draft.departures.containsKey(name));
+        boolean postponed = false;
+        for (Map.Entry<String, Open> open : opens.entrySet()) {
+            boolean refused = displaces && draft.departures.containsKey(open.getKey());
+            postponed |= rule.postpones(
+                    open.getValue(), refused ? null : result.picks().get(open.getKey()));
         }
-        return delayed;
+        if (postponed) {
+            draft.waitFor(result.waitsFor());
+        }
+        return postponed;
     }
 
     private void take(Map<String, Open> opens, JointSelector.Result result) {
@@ -165,10 +176,10 @@ final class JointRule {
 
     private Member member(Open open, boolean offers) {
         ComponentSpec component = open.component();
-        Set<String> failed = Set.copyOf(draft.failuresOf(component.name()).keySet());
         CopyDraft present = open.present();
         if (present == null) {
-            return new Member(component, open.scores(), failed, null, Freedom.ForScore, true, null);
+            return new Member(
+                    component, open.scores(), rule.barred(open, null).keySet(), null, Freedom.ForScore, true, null);
         }
         CurrentPlace at = rule.place(component, present, true, null);
         String leave = rule.selector(component, open.scores()).broken(at);
@@ -177,7 +188,14 @@ final class JointRule {
         Choice choice = draft.choices.get(component.name());
         String workedBefore = choice == null || rule.relapse(present) == null ? null : choice.previous();
         Freedom freedom = freedom(present, place, offers);
-        return new Member(component, open.scores(), failed, place, freedom, isHeard(present.cluster), workedBefore);
+        return new Member(
+                component,
+                open.scores(),
+                rule.barred(open, place).keySet(),
+                place,
+                freedom,
+                isHeard(present.cluster),
+                workedBefore);
     }
 
     private Freedom freedom(CopyDraft present, CurrentPlace place, boolean offers) {

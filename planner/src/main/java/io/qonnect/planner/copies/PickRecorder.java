@@ -8,6 +8,7 @@ import io.qonnect.planner.selection.Pick;
 import io.qonnect.planner.selection.RemainingCapacity;
 import io.qonnect.qos.explain.Explanation;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +37,9 @@ final class PickRecorder {
                 draft.pending.remove(name);
                 if (cluster != null) {
                     draft.choosePlace(name, cluster, pick.total(), why(component, scores, pick));
-                    draft.addCause(cause(pick, name, present), pick.text());
+                    if (!draft.departures.containsKey(name)) {
+                        draft.addCause(cause(pick, name, present), pick.text());
+                    }
                     room.take(cluster, component.totalRequest());
                 }
             }
@@ -127,8 +130,15 @@ final class PickRecorder {
             return List.of(component.name() + " -> " + cluster + ": its Job " + job
                     + " was running there, so nothing was compared.");
         }
+        Map<String, String> passed = SlowClusters.of(draft, component.name());
+        passed.entrySet().removeIf(entry -> entry.getKey().equals(cluster));
+        Set<String> slow = Set.copyOf(passed.keySet());
+        if (draft.departures.containsKey(component.name())) {
+            passed.remove(draft.target(component.name()));
+        }
+        passed.putAll(draft.failuresOf(component.name()));
         return ChoiceReasons.of(
-                scores, pick, draft.failuresOf(scores.component()), other -> isRival(other, component, pick));
+                scores, pick, passed, other -> !slow.contains(other) && isRival(other, component, pick));
     }
 
     /**

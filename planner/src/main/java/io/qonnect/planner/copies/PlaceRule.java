@@ -18,7 +18,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -133,25 +135,34 @@ final class PlaceRule {
         ComponentSpec component = open.component();
         CopyDraft present = open.present();
         if (present == null) {
-            return selector(component, open.scores()).place(!PresentCopy.isLastResort(draft, component.name()));
+            return selector(component, open.scores(), barred(open, null))
+                    .place(!PresentCopy.isLastResort(draft, component.name()));
         }
         CurrentPlace place = place(component, present, offers, tooFar);
-        Pick pick = keep(component, open.scores(), present, place);
-        return delaysDrain(open, pick) ? pick(open, offers, tooFar) : cooled(component, present, pick);
+        Pick pick = keep(open, present, place);
+        return postpones(open, pick) ? pick(open, offers, tooFar) : cooled(component, present, pick);
     }
 
     /**
-     * Delays the departure from a draining cluster if the destination has no turn free. Returns whether it did, and the
-     * component must then be chosen for again, as if its cluster were not draining.
+     * Takes back the reason to leave, a drain or a service level, if the move cannot be made now. Returns whether it did;
+     * the cluster of the component must then be chosen again.
+     *
+     * @param pick the choice that was made with that reason; null = the component got no place
      */
-    boolean delaysDrain(Open open, Pick pick) {
+    boolean postpones(Open open, @Nullable Pick pick) {
+        return ServiceLevelRule.withdraws(draft, open.component().name(), pick)
+                || (pick != null && delaysDrain(open, pick));
+    }
+
+    private boolean delaysDrain(Open open, Pick pick) {
         CopyDraft present = open.present();
         String destination = pick.cluster();
         return pick.kind() == Pick.Kind.Leave
                 && present != null
                 && destination != null
                 && relapse(present) == null
-                && leave(present) != null
+                && input.facts().leaving(present.cluster) != null
+                && !awaitTurn.contains(present.component)
                 && !RetryExhaustedRule.staysWhereItServes(draft, present)
                 && !isTied(present)
                 && !draft.hasTurn(MoveReason.Drain, destination)
@@ -178,9 +189,14 @@ final class PlaceRule {
         return draft.isTarget(present) ? draft.relapses.get(present.component) : null;
     }
 
-    private Pick keep(ComponentSpec component, ComponentScores scores, CopyDraft present, CurrentPlace place) {
+    private Pick keep(Open open, CopyDraft present, CurrentPlace place) {
+        ComponentSpec component = open.component();
+        ComponentScores scores = open.scores();
         String relapse = relapse(present);
-        Pick pick = selector(component, relapse == null ? scores : previousFirst(component.name(), scores))
+        Pick pick = selector(
+                        component,
+                        relapse == null ? scores : previousFirst(component.name(), scores),
+                        barred(open, place))
                 .keep(place);
         if (relapse != null) {
             if (pick.kind() == Pick.Kind.Stuck) {
@@ -215,6 +231,10 @@ final class PlaceRule {
 
     /** Returns why a copy has to leave although its scores allow the cluster; null = it may stay, or not leave yet. */
     private @Nullable String leave(CopyDraft present) {
+        Departure departure = draft.departures.get(present.component);
+        if (departure != null) {
+            return departure.reason();
+        }
         return awaitTurn.contains(present.component) ? null : input.facts().leaving(present.cluster);
     }
 
@@ -223,22 +243,38 @@ final class PlaceRule {
         return ClaimRule.isTied(draft, present.component) || RunningJobs.awaited(draft, present) != null;
     }
 
+    /**
+     * Returns the clusters that are not chosen, with the reason: those on which the component failed or was slow.
+     *
+     * @param place its present place; null = none
+     */
+    Map<String, String> barred(Open open, @Nullable CurrentPlace place) {
+        BooleanSupplier needsCluster =
+                () -> place == null || selector(open.component(), open.scores()).broken(place) != null;
+        Map<String, String> barred = new TreeMap<>(SlowClusters.barred(draft, open, needsCluster));
+        barred.putAll(draft.failuresOf(open.component().name()));
+        return barred;
+    }
+
     ClusterSelector selector(ComponentSpec component, ComponentScores scores) {
+        return selector(component, scores, draft.failuresOf(component.name()));
+    }
+
+    private ClusterSelector selector(ComponentSpec component, ComponentScores scores, Map<String, String> barred) {
         return new ClusterSelector(
                 component,
                 scores,
                 room,
-                new EarlierAttempts(
-                        draft.failuresOf(component.name()), input.full().getOrDefault(component.name(), Set.of())),
+                new EarlierAttempts(barred, input.full().getOrDefault(component.name(), Set.of())),
                 input.spec().minImprovementPercent());
     }
 
     /**
      * Whether the component may move. A new wish may move any component, and a failed move is retried on a few other
-     * clusters. Otherwise only a serving component without unfinished moves may move.
+     * clusters. Otherwise only a serving component without unfinished moves or trials may move.
      */
     private boolean mayMove(ComponentSpec component, CopyDraft present) {
-        if (draft.exhausted(component.name())) {
+        if (draft.exhausted(component.name()) || SlowClusters.isOnTrial(draft, component.name())) {
             return false;
         }
         return newWish(present) || failedMove(component.name(), present) || settled(component.name(), present);

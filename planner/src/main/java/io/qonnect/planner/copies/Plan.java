@@ -6,6 +6,7 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.Kept;
 import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.decision.Trial;
 import io.qonnect.kb.decision.Trigger;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,7 @@ public record Plan(
      * @param homes clusters that hold the data, by component
      * @param failures clusters on which that generation failed, with the reason, by component
      * @param objects the objects of the copies and of the claims left behind
+     * @param trials what was tried for components that missed their service levels, by component
      * @param trigger cause of the decision
      * @param cited versions of the inputs used
      */
@@ -56,6 +58,7 @@ public record Plan(
             Map<String, String> homes,
             Map<String, Map<String, String>> failures,
             List<CopyObjects> objects,
+            Map<String, Trial> trials,
             Trigger trigger,
             Citation cited) {}
 }

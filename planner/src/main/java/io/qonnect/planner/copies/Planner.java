@@ -63,7 +63,9 @@ public final class Planner {
         ClaimRule.apply(draft);
         DeadlineRule.apply(draft);
         BrokenCopyRule.apply(draft);
+        ServiceLevelRule.apply(draft);
         PlaceRule.apply(draft);
+        ServiceLevelRule.recordDepartures(draft);
         EntryRule.apply(draft);
         if (draft.input.spec().isExclusive()) {
             ExclusiveRule.apply(draft);
@@ -104,6 +106,7 @@ public final class Planner {
                         && current.kept().equals(draft.kept())
                         && current.objects().equals(objects)
                         && current.homes().equals(draft.homes)
+                        && current.trials().equals(draft.trials)
                         && (waits || current.failures().equals(draft.failures));
         Plan.Body body = same
                 ? null
@@ -117,6 +120,7 @@ public final class Planner {
                         draft.homes,
                         waits && current != null ? current.failures() : draft.failures,
                         objects,
+                        draft.trials,
                         trigger(withoutCause(draft, objects), draft),
                         citation(input, generation, copies));
         return new Plan(

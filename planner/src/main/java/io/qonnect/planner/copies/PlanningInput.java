@@ -9,6 +9,8 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.planner.liveness.ClusterState;
+import io.qonnect.planner.servicelevel.ServiceReadings;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param strays copies that clusters report although no decision placed them there
  * @param resumed whether components that were given up are to be retried
  * @param clocks times at which copies and components entered their present state
+ * @param readings what the users of the components got lately
+ * @param wallClock the time of the step, to record it for later leaders; times are compared on the monotonic clock
  * @param facts facts about clusters and copies
  * @param limits times and limits
  */
@@ -36,6 +40,8 @@ public record PlanningInput(
         Set<StrayCopy> strays,
         boolean resumed,
         StateTimes clocks,
+        ServiceReadings readings,
+        Instant wallClock,
         ClusterFacts facts,
         CopyLimits limits) {
     /**

@@ -4,7 +4,6 @@ import io.qonnect.kb.decision.Choice;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.LastMove;
 import io.qonnect.kb.name.Stamp;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,21 +12,25 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records when this process first saw each copy in its present state and stamp, and when each component came to its
- * cluster. Times are monotonic. Those of copies are not in the log, so they start with a leader's term. That of a move
- * is converted from the wall clock once, when the move is first seen, so that setting the clock later changes nothing.
+ * Records when this process first saw each copy in its present state and stamp, when each component came to its
+ * cluster, and when a cluster was found slow. Times are monotonic. Those of copies are not in the log, so they start
+ * with a leader's term. The others are converted from the wall clock of their decision once, when they are first seen,
+ * so that setting the clock later changes nothing.
  */
 public final class StateTimes {
-    /** Keeps the age of a move within the range of nanoseconds, whatever a clock says. */
+    /** Keeps an age within the range of nanoseconds, whatever a clock says. */
     private static final Duration LONGEST_AGE = Duration.ofDays(3650);
 
     private final Map<String, Entry> copies = new TreeMap<>();
     private final Map<String, Place> places = new TreeMap<>();
+    private final Map<String, Slow> slow = new TreeMap<>();
     private long notBefore;
 
     private record Entry(Stamp stamp, CopyState state, long since) {}
 
     private record Place(String cluster, long since) {}
+
+    private record Slow(Instant at, long since) {}
 
     public StateTimes(long nanos) {
         notBefore = nanos;
@@ -37,6 +40,8 @@ public final class StateTimes {
     public void see(@Nullable Decision decision, long nanos, Instant wallClock) {
         Map<String, Entry> oldCopies = new TreeMap<>(copies);
         Map<String, Place> oldPlaces = new TreeMap<>(places);
+        Map<String, Slow> oldSlow = new TreeMap<>(slow);
+        slow.clear();
         copies.clear();
         places.clear();
         if (decision == null) {
@@ -56,13 +61,25 @@ public final class StateTimes {
                     same
                             ? old
                             : new Place(
-                                    choice.cluster(), nanos - age(decision.lastMove(choice.component()), wallClock)));
+                                    choice.cluster(),
+                                    nanos
+                                            - age(
+                                                    decision.lastMove(choice.component())
+                                                            .at(),
+                                                    wallClock)));
         }
+        decision.trials()
+                .forEach((component, trial) -> trial.slow().forEach((cluster, at) -> {
+                    Slow old = oldSlow.get(key(component, cluster));
+                    slow.put(
+                            key(component, cluster),
+                            old != null && old.at.equals(at) ? old : new Slow(at, nanos - age(at, wallClock)));
+                }));
     }
 
-    /** Returns the nanoseconds since a move. A move that another clock dates in the future was just made. */
-    private static long age(LastMove move, Instant wallClock) {
-        Duration age = Duration.between(move.at(), wallClock);
+    /** Returns the nanoseconds since a recorded time. What another clock dates in the future has just happened. */
+    private static long age(Instant at, Instant wallClock) {
+        Duration age = Duration.between(at, wallClock);
         return age.isNegative() ? 0 : (age.compareTo(LONGEST_AGE) > 0 ? LONGEST_AGE : age).toNanos();
     }
 
@@ -86,6 +103,12 @@ public final class StateTimes {
     public long placedSince(String component) {
         Place place = places.get(component);
         return place == null ? notBefore : place.since;
+    }
+
+    /** Returns when a cluster was found to be slow for the component. */
+    public long slowSince(String component, String cluster) {
+        Slow found = slow.get(key(component, cluster));
+        return found == null ? notBefore : found.since;
     }
 
     private static String key(String component, String cluster) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * A component in a joint choice.
  *
  * @param scores the clusters to choose from
- * @param failed clusters on which it failed
+ * @param failed clusters on which it failed or was slow
  * @param present where it is, with any reason why it must leave; null = nowhere
  * @param freedom for what it may leave that place
  * @param heard whether all that its present cluster has measured is known

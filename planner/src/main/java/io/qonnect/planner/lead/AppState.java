@@ -6,6 +6,7 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.planner.copies.StateTimes;
 import io.qonnect.planner.copies.StrayCopy;
+import io.qonnect.planner.servicelevel.ServiceReadings;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class AppState {
     final AppKey key;
     final StateTimes clocks;
+    final ServiceReadings readings = new ServiceReadings();
     int partition = -1;
 
     @Nullable

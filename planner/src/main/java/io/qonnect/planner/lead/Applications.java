@@ -104,6 +104,10 @@ final class Applications {
         dirty.addAll(all.keySet());
     }
 
+    void forgetReadings() {
+        all.values().forEach(state -> state.readings.clear());
+    }
+
     void touchOn(String cluster) {
         dirty.addAll(byCluster.getOrDefault(cluster, new TreeSet<>()));
     }

@@ -13,6 +13,7 @@ import io.qonnect.planner.copies.Planner;
 import io.qonnect.planner.copies.PlanningInput;
 import io.qonnect.planner.leadership.Leadership;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -150,7 +151,7 @@ final class Decider {
         state.clocks.restart(notBefore);
         countIncoming(state);
         for (int step = 0; step < MAX_STEPS; step++) {
-            Plan plan = plan(state, leadership.next());
+            Plan plan = plan(state, leadership.next(), arrival.at());
             failures(arrival, state, plan, effects);
             requestRescore(state, plan, effects);
             plan.silences().stream()
@@ -229,7 +230,7 @@ final class Decider {
         decide(state, decision.isLast() ? null : decision, arrival);
     }
 
-    private Plan plan(AppState state, Stamp stamp) {
+    private Plan plan(AppState state, Stamp stamp, Instant at) {
         if (state.wish == null) {
             throw new IllegalStateException(state.key + " has no wish");
         }
@@ -243,6 +244,8 @@ final class Decider {
                         Set.copyOf(state.strays),
                         state.resumed,
                         state.clocks,
+                        state.readings,
+                        at,
                         clusters,
                         limits),
                 stamp);
@@ -262,6 +265,7 @@ final class Decider {
                 .homes(body.homes())
                 .failures(body.failures())
                 .objects(body.objects())
+                .trials(body.trials())
                 .moves(LastMoves.next(
                         state.decision,
                         body,

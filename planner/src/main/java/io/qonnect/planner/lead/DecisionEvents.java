@@ -6,6 +6,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.Kept;
 import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.decision.Trial;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.name.AppKey;
@@ -37,6 +38,7 @@ final class DecisionEvents {
             old.choices().forEach(c -> before.put(c.component(), c));
             old.pending().forEach(p -> pendingBefore.put(p.component(), p));
         }
+        next.trials().forEach((component, trial) -> trial(events, key, component, old, trial, next));
         next.choices().forEach(c -> choice(events, key, before.get(c.component()), c, next));
         next.pending().stream()
                 .filter(p -> !p.equals(pendingBefore.get(p.component())))
@@ -52,6 +54,24 @@ final class DecisionEvents {
             events.add(event(next.at(), Severity.Normal, "Deleted", key, null, null, "nothing of " + key + " is left"));
         }
         return events;
+    }
+
+    private void trial(
+            List<Event> events, AppKey key, String component, @Nullable Decision old, Trial now, Decision next) {
+        Trial before = old == null ? null : old.trials().get(component);
+        if (now.steps().isEmpty() || (before != null && before.steps().equals(now.steps()))) {
+            return;
+        }
+        String code = switch (now.phase()) {
+            case Trying, CannotMove, UNKNOWN -> "ServiceLevelMissed";
+            case Improved -> "ServiceLevelImproved";
+            case Unmeasured -> "ServiceLevelUnknown";
+            case NoBetter -> "PlaceNotTheCause";
+            case Over -> "ServiceLevelMet";
+        };
+        boolean good = now.phase() == Trial.Phase.Improved || now.phase() == Trial.Phase.Over;
+        String step = now.steps().get(now.steps().size() - 1);
+        events.add(event(next.at(), good ? Severity.Normal : Severity.Warning, code, key, component, null, step));
     }
 
     private static String code(Pending pending) {

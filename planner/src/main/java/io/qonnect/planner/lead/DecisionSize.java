@@ -47,6 +47,10 @@ final class DecisionSize {
             parts += 1;
             characters += pending.message().length();
         }
+        for (var trial : decision.trials().values()) {
+            parts += 1L + trial.steps().size() + trial.slow().size();
+            characters += trial.steps().stream().mapToInt(String::length).sum();
+        }
         for (var places : decision.failures().values()) {
             parts += 1L + places.size();
             characters += places.values().stream().mapToInt(String::length).sum();

@@ -7,6 +7,7 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.reading.ServiceReading;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.score.ScoreSheet;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,9 @@ public sealed interface Input {
 
     /** A record of {@code cluster-profiles}. Every partition holds all profiles, so one is enough. */
     record ProfileRead(ClusterProfile profile) implements Input {}
+
+    /** A record of {@code service-levels}. Only records that are written while this process runs are read. */
+    record ServiceRead(ServiceReading reading) implements Input {}
 
     /** A record of {@code score-sheets}. */
     record SheetRead(ScoreSheet sheet) implements Input {}
@@ -113,7 +117,7 @@ public sealed interface Input {
 
     /**
      * An operator ran {@code qonnect resume}. Without an application, this ends a mass-failure stop. With an
-     * application, its repeatedly failed components are retried.
+     * application, its repeatedly failed components are retried, and its missed service levels are forgotten.
      *
      * @param seen stamp of the decision that the operator saw; null exactly when application is null
      */

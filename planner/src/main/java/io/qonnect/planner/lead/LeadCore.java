@@ -7,6 +7,7 @@ import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.reading.ServiceReading;
 import io.qonnect.planner.leadership.Leadership;
 import io.qonnect.planner.leadership.Leadership.Phase;
 import io.qonnect.planner.leadership.TermEnd;
@@ -86,6 +87,8 @@ public final class LeadCore {
             clusterInputs.forgotten(read);
         } else if (input instanceof Input.ResumeRequested read) {
             resume(arrival, read);
+        } else if (input instanceof Input.ServiceRead read) {
+            reading(arrival, read.reading());
         } else {
             return false;
         }
@@ -148,6 +151,17 @@ public final class LeadCore {
         AppState state = applications.state(read.sheet().application(), arrival.nanos());
         if (state.sheet == null || !read.sheet().isOlderThan(state.sheet)) {
             state.sheet = read.sheet();
+            touch(state, arrival);
+        }
+    }
+
+    private void reading(Arrival arrival, ServiceReading reading) {
+        AppState state = applications.find(reading.component().application());
+        if (leadership.phase() == Phase.Leading
+                && state != null
+                && state.wish != null
+                && state.decision != null
+                && state.readings.add(reading, state.wish, state.decision, arrival.nanos())) {
             touch(state, arrival);
         }
     }
@@ -219,6 +233,7 @@ public final class LeadCore {
             return;
         }
         clusters.termStarts();
+        applications.forgetReadings();
         decider.termStarts(arrival.nanos());
         logTrimmer.termStarts();
         barrier(arrival);

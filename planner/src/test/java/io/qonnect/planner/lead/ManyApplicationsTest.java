@@ -3,11 +3,16 @@ package io.qonnect.planner.lead;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.Algorithm;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Edge;
+import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.CopyCondition;
@@ -142,6 +147,34 @@ class ManyApplicationsTest {
         settle();
         assertThat(in("b", CopyState.Serving)).isEqualTo(APPLICATIONS);
         assertThat(in("a", CopyState.Serving)).isZero();
+    }
+
+    /** The limit on the distance makes the lead choose for both components at once. */
+    @Test
+    void drainsJointChoicesFewAtATime() {
+        ComponentSpec plain = Bookinfo.component("front", Tier.edge, "back");
+        Edge edge = new Edge("back", "back", 9080, new Edge.Limit(20, "20 ms", false));
+        SpecBuilder close = new SpecBuilder()
+                .component(new ComponentSpec(
+                        "front", plain.tiers(), 1, plain.request(), plain.affinity(), List.of(edge), plain.manifests()))
+                .component(Bookinfo.component("back", Tier.edge))
+                .only(Objective.energy);
+        placedOnA();
+        for (AppKey key : keys) {
+            wish(key, 2, close);
+            sheet(key, scores("front", "a", "b"), scores("back", "a", "b"));
+        }
+        stage.drain();
+        settle();
+
+        stage.declare("a", ClusterRegistration::asDraining);
+
+        assertThat(in("b", CopyState.Preparing)).isEqualTo(2 * AT_ONCE);
+        assertThat(stage.log).allMatch(decision -> decision.pending().isEmpty());
+        for (int round = 0; round < APPLICATIONS; round++) {
+            settle();
+        }
+        assertThat(in("b", CopyState.Serving)).isEqualTo(2 * APPLICATIONS);
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.qonnect.routes.kafka;
 
 import io.qonnect.kb.access.LogThrottle;
 import io.qonnect.kb.access.kafka.AccessRefusal;
-import io.qonnect.kb.record.UnreadableRecord;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.kb.topic.kafka.FromStart;
 import io.qonnect.planner.lead.Input;
@@ -322,16 +321,7 @@ public final class InputReader implements Adapters.Inputs, AutoCloseable {
         for (ConsumerRecord<byte[], byte[]> record : records) {
             boolean old = !hot.isDone()
                     && start.isAwaited(new TopicPartition(record.topic(), record.partition()), record.offset());
-            try {
-                RecordDecoder.decode(record, nanos, at, old).ifPresent(items::add);
-            } catch (UnreadableRecord e) {
-                LOG.warn(
-                        "An unreadable record is skipped. topic={} partition={} offset={} why={}",
-                        record.topic(),
-                        record.partition(),
-                        record.offset(),
-                        e.getMessage());
-            }
+            RecordDecoder.decodeOrSkip(record, nanos, at, old).ifPresent(items::add);
         }
         return items;
     }

@@ -84,6 +84,14 @@ public record KafkaSettings(KafkaAccess access, String name, Duration silence, D
         return config;
     }
 
+    /** Returns the settings of a consumer without a group that reads only the records written from now on. */
+    Map<String, Object> tail(String use) {
+        Map<String, Object> config = reader(use);
+        config.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "latest");
+        config.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, 5_000);
+        return config;
+    }
+
     /** Returns the settings of a producer that keeps the order and writes no duplicates. */
     Map<String, Object> producer(String use) {
         Map<String, Object> config = common(use);

@@ -9,6 +9,7 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.order.Order;
+import io.qonnect.kb.reading.ServiceReading;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.RecordHeaders;
 import io.qonnect.kb.record.UnreadableRecord;
@@ -23,10 +24,30 @@ import java.time.Instant;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Decodes Kafka records into items for the loop. */
 final class RecordDecoder {
+    private static final Logger LOG = LoggerFactory.getLogger(RecordDecoder.class);
+
     private RecordDecoder() {}
+
+    /** Like {@link #decode}, but logs and skips an unreadable record. */
+    static Optional<LoopInput> decodeOrSkip(
+            ConsumerRecord<byte[], byte[]> record, long nanos, Instant at, boolean old) {
+        try {
+            return decode(record, nanos, at, old);
+        } catch (UnreadableRecord e) {
+            LOG.warn(
+                    "An unreadable record is skipped. topic={} partition={} offset={} why={}",
+                    record.topic(),
+                    record.partition(),
+                    record.offset(),
+                    e.getMessage());
+            return Optional.empty();
+        }
+    }
 
     /**
      * Returns the item of a record; empty = the record is irrelevant, such as an unexpected tombstone.
@@ -76,6 +97,7 @@ final class RecordDecoder {
             case Topics.CLUSTER_PROFILES -> new Input.ProfileRead(Json.read(value, ClusterProfile.class));
             case Topics.ORDERS -> order(Json.read(value, Order.class));
             case Topics.SCORE_SHEETS -> new Input.SheetRead(Json.read(value, ScoreSheet.class));
+            case Topics.SERVICE_LEVELS -> new Input.ServiceRead(Json.read(value, ServiceReading.class));
             default -> report(record, value, old);
         };
     }

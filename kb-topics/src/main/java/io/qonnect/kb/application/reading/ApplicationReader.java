@@ -270,6 +270,7 @@ public final class ApplicationReader {
                                     .toList(),
                             draft.startDeadline().orElse(startDeadline),
                             draft.adopt().orElse(adopt))
+                    .withServiceLevel(draft.serviceLevel().orElse(null))
                     .withForeignServices(connectivity.foreignServices(draft)));
         }
         return SharedObjects.resolve(new EntryReader(checks).split(drafts, components));

@@ -24,7 +24,8 @@ final class ComponentReader {
             "placement",
             "startDeadline",
             "adopt",
-            "entry");
+            "entry",
+            "serviceLevel");
 
     private final Checks checks;
     private final HelmHooks hooks;
@@ -64,6 +65,7 @@ final class ComponentReader {
                 at.field("placement").map(placement::placement),
                 new TimeSpans(checks).startDeadline(at),
                 adopt(at, checks),
+                new ServiceLevelReader(checks).read(at),
                 objects);
     }
 

@@ -40,7 +40,8 @@ final class TimeSpans {
         return span.map(s -> Math.toIntExact(s.toSeconds()));
     }
 
-    private Optional<Duration> read(LocatedValue at) {
+    /** Returns the span; empty when the text is refused. */
+    Optional<Duration> read(LocatedValue at) {
         ParsedQuantity<Duration> span =
                 Span.parse(at.value().isContainerNode() ? "" : at.value().asText());
         if (!span.isOk()) {

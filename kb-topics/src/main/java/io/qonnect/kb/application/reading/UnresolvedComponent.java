@@ -1,6 +1,7 @@
 package io.qonnect.kb.application.reading;
 
 import io.qonnect.kb.application.ClusterAffinity;
+import io.qonnect.kb.application.ServiceLevel;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.reader.LocatedValue;
 import java.util.List;
@@ -24,4 +25,5 @@ record UnresolvedComponent(
         Optional<ClusterAffinity> affinity,
         Optional<Integer> startDeadline,
         Optional<Boolean> adopt,
+        Optional<ServiceLevel> serviceLevel,
         List<Manifest> manifests) {}

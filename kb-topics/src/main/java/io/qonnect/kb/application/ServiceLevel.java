@@ -1,0 +1,53 @@
+package io.qonnect.kb.application;
+
+import io.qonnect.kb.reading.ServiceReading;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What the users of a component must get.
+ *
+ * @param limits the highest allowed value of each metric of {@link ServiceReading}, by metric
+ * @param windowSeconds for how long a limit must be missed before the component moves
+ */
+public record ServiceLevel(Map<String, Double> limits, long windowSeconds) {
+    /** The field of an application document for each metric. */
+    public static final Map<String, String> FIELDS =
+            Map.of(ServiceReading.LATENCY, "latencyP95", ServiceReading.ERRORS, "errorRate");
+
+    private static final MathContext SHOWN = new MathContext(4);
+
+    public ServiceLevel {
+        limits = Collections.unmodifiableMap(new TreeMap<>(limits));
+    }
+
+    /** Returns a value as a document writes it, without rounding: {@code 200 ms}, {@code 1 %}. */
+    public static String exactly(String metric, double value) {
+        return text(metric, BigDecimal.valueOf(value));
+    }
+
+    /** Returns a value with its name, for sentences: {@code a p95 latency of 200 ms}. */
+    public static String named(String metric, double value) {
+        return (metric.equals(ServiceReading.ERRORS) ? "an error rate of " : "a p95 latency of ")
+                + shown(metric, value);
+    }
+
+    /** Returns a value with at most four digits. */
+    public static String shown(String metric, double value) {
+        return text(metric, BigDecimal.valueOf(value).round(SHOWN));
+    }
+
+    private static String text(String metric, BigDecimal value) {
+        return metric.equals(ServiceReading.ERRORS)
+                ? value.movePointRight(2).stripTrailingZeros().toPlainString() + " %"
+                : value.stripTrailingZeros().toPlainString() + " ms";
+    }
+
+    /** Returns the window as a document writes it: {@code 5m}, {@code 90s}. */
+    public String window() {
+        return windowSeconds % 60 == 0 ? windowSeconds / 60 + "m" : windowSeconds + "s";
+    }
+}

@@ -1,0 +1,78 @@
+package io.qonnect.kb.decision;
+
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * What was tried for a component that missed its service level.
+ *
+ * @param phase how far the trial has come
+ * @param from the cluster in which the level was missed
+ * @param missed the median of the window there, for each metric that missed its limit
+ * @param steps what happened, in order; for people only
+ * @param slow clusters that offers do not lead to for a while, with the wall clock at which each was found slow
+ */
+public record Trial(
+        Phase phase,
+        String from,
+        Map<String, Double> missed,
+        List<String> steps,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Instant> slow) {
+
+    /** The phases of a trial. */
+    public enum Phase {
+        /** The component left the cluster, and a whole window in the new one is awaited. */
+        Trying,
+        /** The component is clearly better in the new cluster. */
+        Improved,
+        /** The readings in the new cluster covered no whole window. The component stays there. */
+        Unmeasured,
+        /** The component was no better in the new cluster, so the place is not the cause. */
+        NoBetter,
+        /** The component cannot move now, and does as soon as it can. */
+        CannotMove,
+        /** The trial is over, and the next missed window starts another. */
+        Over,
+        /** Written by a newer version. */
+        @JsonEnumDefaultValue
+        UNKNOWN;
+
+        /** Whether a missed window moves the component. */
+        @JsonIgnore
+        public boolean isArmed() {
+            return this == CannotMove || this == Over;
+        }
+    }
+
+    public Trial {
+        missed = missed == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(missed));
+        steps = steps == null ? List.of() : List.copyOf(steps);
+        slow = slow == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(slow));
+    }
+
+    /** Returns the trial after another step. */
+    public Trial then(Phase next, String step) {
+        return new Trial(
+                next,
+                from,
+                missed,
+                Stream.concat(steps.stream(), Stream.of(step)).toList(),
+                slow);
+    }
+
+    /** Returns the trial without its steps, as for a component that was never tried elsewhere. Slow clusters stay. */
+    public Trial forgotten() {
+        return new Trial(Phase.Over, from, Map.of(), List.of(), slow);
+    }
+
+    public Trial withSlow(Map<String, Instant> clusters) {
+        return new Trial(phase, from, missed, steps, clusters);
+    }
+}

@@ -1,0 +1,81 @@
+package io.qonnect.planner.servicelevel;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * The readings of one metric of a component over the last window. A window is whole when readings span it without a
+ * gap. A value that is merely valid for long spans nothing, so one reading never moves a component.
+ */
+public final class ReadingWindow {
+    /** Assess holds a reading back for up to this time, which is no gap of the source. */
+    private static final long DELAY_SECONDS = 5;
+
+    private static final long NANOS = 1_000_000_000L;
+
+    private final double limit;
+    private final long windowSeconds;
+    private final Deque<Sample> samples = new ArrayDeque<>();
+    private int aboveLimit;
+    private long validUntil;
+
+    private record Sample(long nanos, double value) {}
+
+    /** What the readings say of the limit. */
+    public enum Verdict {
+        /** They do not span a whole window. */
+        Incomplete,
+        /** All of a whole window keep the limit. */
+        Met,
+        /** Some of a whole window exceed the limit. */
+        Mixed,
+        /** All of a whole window exceed the limit. */
+        Missed
+    }
+
+    ReadingWindow(double limit, long windowSeconds) {
+        this.limit = limit;
+        this.windowSeconds = windowSeconds;
+    }
+
+    /** Adds a reading. Returns whether the verdict changed. */
+    boolean add(double value, long validSeconds, long nanos) {
+        Verdict before = verdict(nanos);
+        if (!isCurrent(nanos)) {
+            samples.clear();
+            aboveLimit = 0;
+        }
+        samples.add(new Sample(nanos, value));
+        aboveLimit += value > limit ? 1 : 0;
+        validUntil = nanos + (Math.min(validSeconds, windowSeconds - DELAY_SECONDS) + DELAY_SECONDS) * NANOS;
+        dropBefore(nanos - windowSeconds * NANOS);
+        return verdict(nanos) != before;
+    }
+
+    /** Drops the readings before the one that was the newest at the start of the window. */
+    private void dropBefore(long start) {
+        Sample first = samples.remove();
+        while (!samples.isEmpty() && samples.element().nanos() <= start) {
+            aboveLimit -= first.value() > limit ? 1 : 0;
+            first = samples.remove();
+        }
+        samples.addFirst(first);
+    }
+
+    /** Whether the newest reading still holds. */
+    boolean isCurrent(long nanos) {
+        return !samples.isEmpty() && nanos <= validUntil;
+    }
+
+    Verdict verdict(long nanos) {
+        if (!isCurrent(nanos) || samples.getLast().nanos() - samples.getFirst().nanos() < windowSeconds * NANOS) {
+            return Verdict.Incomplete;
+        }
+        return aboveLimit == 0 ? Verdict.Met : aboveLimit == samples.size() ? Verdict.Missed : Verdict.Mixed;
+    }
+
+    /** Returns the middle reading, which single outliers do not change. */
+    double median() {
+        return samples.stream().mapToDouble(Sample::value).sorted().toArray()[samples.size() / 2];
+    }
+}

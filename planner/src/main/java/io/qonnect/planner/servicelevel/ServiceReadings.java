@@ -1,0 +1,93 @@
+package io.qonnect.planner.servicelevel;
+
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.ServiceLevel;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.decision.Choice;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.reading.ServiceReading;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The recent readings of the components of one application. They count only for the copy that serves alone, with the
+ * newest wish and its present bindings; any change of that copy starts the window anew.
+ */
+public final class ServiceReadings {
+    private final Map<String, OfCopy> components = new HashMap<>();
+
+    private record OfCopy(String cluster, Stamp stamp, Map<String, ReadingWindow> windows) {
+        boolean isOf(Copy copy) {
+            return cluster.equals(copy.cluster()) && stamp.equals(copy.stamp());
+        }
+    }
+
+    /** Returns the copy that serves that generation of a component alone; null = the component starts or moves. */
+    public static @Nullable Copy settled(Decision decision, String component, long generation) {
+        List<Copy> running = decision.copiesOf(component).stream()
+                .filter(copy -> copy.state() != CopyState.Retired)
+                .toList();
+        Choice choice = decision.choice(component);
+        if (running.size() != 1 || choice == null) {
+            return null;
+        }
+        Copy copy = running.get(0);
+        return copy.state() == CopyState.Serving
+                        && copy.generation() == generation
+                        && copy.cluster().equals(choice.cluster())
+                ? copy
+                : null;
+    }
+
+    /** Adds a reading if the wish sets a limit for it. Returns whether the application must be planned again. */
+    public boolean add(ServiceReading reading, Wish wish, Decision decision, long nanos) {
+        String name = reading.component().component();
+        ServiceLevel level = wish.wanted()
+                .flatMap(spec -> spec.component(name))
+                .map(ComponentSpec::serviceLevel)
+                .orElse(null);
+        Copy copy = level == null ? null : settled(decision, name, wish.generation());
+        if (level == null || copy == null) {
+            components.remove(name);
+            return false;
+        }
+        Double limit = level.limits().get(reading.metric());
+        if (limit == null || (reading.cluster() != null && !reading.cluster().equals(copy.cluster()))) {
+            return false;
+        }
+        return components
+                .compute(
+                        name,
+                        (n, known) -> known != null && known.isOf(copy)
+                                ? known
+                                : new OfCopy(copy.cluster(), copy.stamp(), new TreeMap<>()))
+                .windows()
+                .computeIfAbsent(reading.metric(), metric -> new ReadingWindow(limit, level.windowSeconds()))
+                .add(reading.value(), reading.validSeconds(), nanos);
+    }
+
+    /** Returns what the readings that still hold say of a copy. */
+    public Observation of(Copy copy, long nanos) {
+        Map<String, Observation.Result> results = new TreeMap<>();
+        OfCopy known = components.get(copy.component());
+        if (known != null && known.isOf(copy)) {
+            known.windows().forEach((metric, window) -> {
+                if (window.isCurrent(nanos)) {
+                    results.put(metric, new Observation.Result(window.verdict(nanos), window.median()));
+                }
+            });
+        }
+        return new Observation(results);
+    }
+
+    /** Starts all windows anew. */
+    public void clear() {
+        components.clear();
+    }
+}

@@ -1,0 +1,117 @@
+package io.qonnect.routes.kafka;
+
+import io.qonnect.kb.access.LogThrottle;
+import io.qonnect.kb.access.kafka.AccessRefusal;
+import io.qonnect.kb.topic.Topics;
+import io.qonnect.routes.process.LoopInput;
+import io.qonnect.routes.process.Mailbox;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InterruptException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Passes new records of {@code service-levels} to the loop. It has a consumer and a thread of its own, because the lead
+ * must work without this topic: nothing waits for it, and a missing topic or right is only tried again later.
+ */
+public final class ServiceLevelFeed implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ServiceLevelFeed.class);
+    private static final List<TopicPartition> PARTITIONS = List.of(new TopicPartition(Topics.SERVICE_LEVELS, 0));
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration RETRY = Duration.ofSeconds(5);
+
+    /** Pause between fetches, so that many readings cost one request and one planning pass. */
+    private static final Duration PAUSE = Duration.ofMillis(250);
+
+    private final Consumer<byte[], byte[]> consumer;
+    private final Sink sink;
+    private final LogThrottle throttle = new LogThrottle();
+    private final Thread thread = new Thread(this::run, "inputs-service-levels");
+
+    /** Takes decoded records; may block. */
+    interface Sink {
+        void give(List<LoopInput> items) throws InterruptedException;
+    }
+
+    /** @param fatal called when the reading thread cannot continue */
+    public ServiceLevelFeed(KafkaSettings settings, Mailbox mailbox, Thread.UncaughtExceptionHandler fatal) {
+        this(new KafkaConsumer<>(settings.tail("service-level-reader")), mailbox::giveRecords);
+        thread.setDaemon(true);
+        thread.setUncaughtExceptionHandler(fatal);
+    }
+
+    ServiceLevelFeed(Consumer<byte[], byte[]> consumer, Sink sink) {
+        this.consumer = consumer;
+        this.sink = sink;
+    }
+
+    public void start() {
+        thread.start();
+    }
+
+    private void run() {
+        try {
+            while (true) {
+                Thread.sleep(read().toMillis());
+            }
+        } catch (InterruptedException | InterruptException closed) {
+            // the consumer refuses to close in an interrupted thread
+            Thread.interrupted();
+        } finally {
+            consumer.close(CloseOptions.timeout(Duration.ZERO));
+        }
+    }
+
+    /** Reads what has arrived. Returns how long to wait before the next call. */
+    Duration read() throws InterruptedException {
+        try {
+            if (consumer.assignment().isEmpty()) {
+                if (!consumer.listTopics(TIMEOUT).containsKey(Topics.SERVICE_LEVELS)) {
+                    return RETRY;
+                }
+                consumer.assign(PARTITIONS);
+            }
+            sink.give(decode(consumer.poll(TIMEOUT)));
+            return PAUSE;
+        } catch (InterruptException e) {
+            throw e;
+        } catch (KafkaException e) {
+            String why = AccessRefusal.why(e);
+            if (throttle.isDue(why, System.nanoTime())) {
+                LOG.warn(
+                        "Service levels cannot be read and move nothing; retrying. topic={} why={}",
+                        Topics.SERVICE_LEVELS,
+                        why);
+            }
+            consumer.unsubscribe();
+            return RETRY;
+        }
+    }
+
+    private List<LoopInput> decode(ConsumerRecords<byte[], byte[]> records) {
+        long nanos = System.nanoTime();
+        Instant at = Instant.now();
+        List<LoopInput> items = new ArrayList<>(records.count());
+        records.forEach(
+                record -> RecordDecoder.decodeOrSkip(record, nanos, at, false).ifPresent(items::add));
+        return items;
+    }
+
+    @Override
+    public void close() {
+        if (thread.getState() == Thread.State.NEW) {
+            consumer.close(CloseOptions.timeout(Duration.ZERO));
+        } else {
+            thread.interrupt();
+        }
+    }
+}
