@@ -25,4 +25,5 @@ spec:
         selector: {app: web}
         ports: [{port: 80}]
   qos:
+    algorithm: Proportional
     weights: {energy: 3, cost: 1}

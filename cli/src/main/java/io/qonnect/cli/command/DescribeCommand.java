@@ -8,6 +8,7 @@ import io.qonnect.client.RequestFailed;
 import io.qonnect.client.text.Texts;
 import io.qonnect.client.view.View;
 import io.qonnect.kb.name.AppKey;
+import java.time.Instant;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -72,7 +73,7 @@ final class DescribeCommand extends BaseCommand {
     }
 
     private static String cluster(View view, String name) {
-        return ClusterDescription.text(view, name)
+        return ClusterDescription.text(view, name, Instant.now())
                 .orElseThrow(() -> RequestFailed.notAccepted("There is no cluster \"" + Texts.plain(name) + "\"."));
     }
 }

@@ -7,6 +7,7 @@ import io.qonnect.client.text.Texts;
 import io.qonnect.client.view.AppExplanation;
 import io.qonnect.client.view.View;
 import io.qonnect.kb.name.AppKey;
+import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -52,8 +53,10 @@ final class ExplainCommand extends BaseCommand {
                 Connection.Part.Applications,
                 Connection.Part.Decisions,
                 Connection.Part.Sheets,
+                Connection.Part.Profiles,
+                Connection.Part.Placements,
                 Connection.Part.Reports);
-        AppExplanation explanation = AppExplanation.of(view, key, Optional.ofNullable(component));
+        AppExplanation explanation = AppExplanation.at(Instant.now(), view, key, Optional.ofNullable(component));
         if (explanation.components().isEmpty()) {
             boolean known =
                     !AppExplanation.of(view, key, Optional.empty()).components().isEmpty();

@@ -16,6 +16,7 @@ import picocli.CommandLine.Option;
             LaboratoryCommand.Up.class,
             LaboratoryCommand.Down.class,
             PublishCommand.class,
+            PublishReadingCommand.class,
             GetCommand.class,
             DescribeCommand.class,
             ExplainCommand.class,

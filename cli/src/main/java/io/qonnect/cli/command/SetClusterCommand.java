@@ -16,8 +16,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "cluster",
         description = {
-            "Changes what is declared of a cluster. A declared value wins over a measured one.",
-            "FIELD is price, power, carbon, latency or another metric (with unit), tier, region, gateway, cordoned,"
+            "Changes what is declared of a cluster. A declared value wins over readings and measurements.",
+            "FIELD is price, electricity, rate, power, carbon, latency or another metric (with unit), tier, region, gateway, cordoned,"
                     + " or label.NAME; an empty value takes the declaration back.",
             "max-cpu and max-memory declare a cluster elastic: its autoscaler may add nodes until they have so much for"
                     + " pods. node-cpu and node-memory say how large a pod such a node can take.",

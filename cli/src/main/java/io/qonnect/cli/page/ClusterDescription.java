@@ -9,10 +9,10 @@ import io.qonnect.client.view.View;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.link.LoadBalancerSettings;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 
 /** The page of {@code describe cluster}: state, facts, copies and events. */
 public final class ClusterDescription {
@@ -22,21 +22,21 @@ public final class ClusterDescription {
     private ClusterDescription() {}
 
     /** Returns the whole page; empty when the cluster does not exist. */
-    public static Optional<String> text(View view, String name) {
+    public static Optional<String> text(View view, String name, Instant now) {
         return ClusterStatus.all(view).stream()
                 .filter(c -> c.cluster().equals(name))
                 .findFirst()
-                .map(cluster -> text(view, cluster));
+                .map(cluster -> text(view, cluster, now));
     }
 
-    private static String text(View view, ClusterStatus cluster) {
+    private static String text(View view, ClusterStatus cluster, Instant now) {
         String reason = cluster.reason();
         ClusterCopies copies = ClusterCopies.of(view, cluster.cluster());
         boolean leaving = cluster.state() == ClusterStatus.State.Draining;
         return new Page(cluster.cluster() + ": " + cluster.state()
                         + (reason == null ? "." : ". " + Texts.plain(reason)))
                 .section("Cluster", overview(cluster))
-                .section("Facts", facts(cluster))
+                .section("Facts", FactTable.lines(cluster, now))
                 .section("Connections", connections(view, cluster.cluster()))
                 .section("Copies", leaving ? copies.leaving().sentences() : copies.lines())
                 .events(view, e -> cluster.cluster().equals(e.cluster()))
@@ -84,14 +84,6 @@ public final class ClusterDescription {
                         "to " + Texts.plain(one.peer().cluster()),
                         NetworkView.result(one) + ", by "
                                 + Texts.plain(one.peer().way()))));
-        return table.rowsOnly().lines().toList();
-    }
-
-    private static List<String> facts(ClusterStatus cluster) {
-        Table table = new Table(List.of("", ""));
-        new TreeMap<>(cluster.facts())
-                .keySet()
-                .forEach(metric -> table.row(List.of(Texts.plain(metric), cluster.fact(metric))));
         return table.rowsOnly().lines().toList();
     }
 }

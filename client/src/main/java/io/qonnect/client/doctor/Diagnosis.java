@@ -25,6 +25,7 @@ public record Diagnosis(List<Finding> findings) {
         if (readable) {
             findings.addAll(LeadChecks.of(snapshot));
             findings.addAll(ScoringChecks.of(snapshot));
+            findings.addAll(SignalChecks.of(snapshot));
             findings.addAll(ClusterChecks.of(snapshot));
             findings.addAll(ConnectionChecks.of(snapshot));
             findings.addAll(ApplicationChecks.of(snapshot));

@@ -24,6 +24,7 @@ public record Finding(
         etcd,
         lead,
         scoring,
+        signals,
         clusters,
         connections,
         applications,

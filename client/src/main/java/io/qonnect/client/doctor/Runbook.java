@@ -37,6 +37,8 @@ public enum Runbook {
     NOT_REGISTERED("NotRegistered"),
     NO_BROKER("No broker answers"),
     OPEN_LOAD_BALANCERS("Load balancers are open to anybody"),
+    READING_REFUSED("ReadingRefused"),
+    SOURCE_SILENT("A source is silent"),
     RECORD_UNREADABLE("RecordUnreadable"),
     REPEATEDLY_FAILED(Pending.REPEATEDLY_FAILED),
     DATA_KEPT(Pending.DATA_KEPT),

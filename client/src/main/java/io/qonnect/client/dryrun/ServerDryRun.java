@@ -23,6 +23,7 @@ import io.qonnect.planner.connectivity.CallRemarks;
 import io.qonnect.planner.dryrun.DryRunLead;
 import io.qonnect.qos.sheet.ScoreRequest;
 import io.qonnect.qos.sheet.Scorer;
+import io.qonnect.qos.sheet.Timing;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -134,7 +135,8 @@ public final class ServerDryRun {
                             view.profiles().values(),
                             0,
                             present,
-                            full));
+                            full,
+                            Timing.at(Instant.now())));
                     return newest[0];
                 })
                 .orElseThrow(() -> RequestFailed.notAccepted("The lead cannot decide on this wish now."));

@@ -12,6 +12,7 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.qos.explain.Explanation;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -51,10 +52,21 @@ public record AppExplanation(
             @Nullable ComponentScores scores,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> now) {}
 
+    /**
+     * Explains by the readings of a time. Score writes a sheet only when readings can change a choice, so the sheet is made
+     * anew here, by the same rules, if it rests on readings.
+     */
+    public static AppExplanation at(Instant now, View view, AppKey application, Optional<String> only) {
+        return of(view, application, only, view.sheet(application).map(sheet -> PresentScores.of(view, sheet, now)));
+    }
+
     /** Explains all components, or only the one with the given name. */
     public static AppExplanation of(View view, AppKey application, Optional<String> only) {
+        return of(view, application, only, view.sheet(application));
+    }
+
+    private static AppExplanation of(View view, AppKey application, Optional<String> only, Optional<ScoreSheet> sheet) {
         Optional<Decision> decision = view.fold().decision(application);
-        Optional<ScoreSheet> sheet = view.sheet(application);
         List<ComponentExplanation> all = ComponentStatus.of(view, application).stream()
                 .filter(c -> only.isEmpty() || only.get().equals(c.component()))
                 .map(c -> of(c.component(), decision, sheet, now(c)))
@@ -97,6 +109,10 @@ public record AppExplanation(
             scores.ifPresent(s -> why.addAll(Explanation.of(s, choice.get().cluster())));
         }
         decision.map(d -> d.trials().get(name)).ifPresent(trial -> why.addAll(trial.steps()));
+        if (choice.isPresent() && scores.isPresent()) {
+            why.addAll(PresentScores.remarks(
+                    choice.get(), scores.get(), sheet.orElseThrow().algorithm()));
+        }
         // replaces the counts of the sheet, since the lead knows more, such as which clusters are full now
         pending.ifPresent(p -> why.add(p.message()));
         decision.stream()

@@ -3,6 +3,7 @@ package io.qonnect.kb.cluster;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -85,6 +86,16 @@ public record ClusterProfile(
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     Map<String, Fact> moreFacts() {
         return MoreFacts.select(facts, MoreFacts::has);
+    }
+
+    /** Returns the profile as the calendars of its facts have it at a time. */
+    public ClusterProfile at(Instant time) {
+        if (facts.values().stream().allMatch(fact -> fact.course() == null)) {
+            return this;
+        }
+        Map<String, Fact> then = new TreeMap<>(facts);
+        then.replaceAll((metric, fact) -> fact.at(time));
+        return withFacts(then);
     }
 
     /** Returns a copy with other facts. */

@@ -1,6 +1,9 @@
 package io.qonnect.kb.cluster;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.time.Instant;
+import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param observedAt when it was observed; null when declared or unknown
  * @param problem what is wrong with what was said; null when nothing is
  * @param course null = the value does not come from readings
- * @param hidden the reading that this declared value wins over; null = there is none
+ * @param hidden the reading that this value wins over; null = there is none
  */
 public record Fact(
         @Nullable Double value,
@@ -24,6 +27,9 @@ public record Fact(
         @Nullable String problem,
         @Nullable Course course,
         @Nullable Fact hidden) {
+    /** The sources of facts that do not come from readings. */
+    public static final Set<String> OTHER_SOURCES = Set.of("declared", "measured", "label", "none");
+
     public Fact {
         if (value != null && !Double.isFinite(value)) {
             throw new IllegalArgumentException("value of a fact is " + value + "; it must be finite");
@@ -44,8 +50,42 @@ public record Fact(
         this(value, unit, state, source, observedAt, problem, null, null);
     }
 
-    /** Returns this declared fact with the reading that it wins over. */
-    public Fact hiding(Fact reading) {
+    /** Whether the fact is named after a source of readings. It may have no value yet. */
+    @JsonIgnore
+    public boolean isReading() {
+        return !OTHER_SOURCES.contains(source);
+    }
+
+    /**
+     * Returns the fact as its calendar has it at a time. The profiles of clusters arrive one after the other, but their
+     * prices change at the same moment.
+     */
+    public Fact at(Instant time) {
+        if (course == null
+                || value == null
+                || course.outlook() != Course.Outlook.Calendar
+                || course.steps().isEmpty()
+                || course.steps().get(0).from().isAfter(time)) {
+            return this;
+        }
+        double then = course.valueAt(time, value);
+        List<Course.Step> later = course.steps().stream()
+                .filter(step -> step.from().isAfter(time))
+                .toList();
+        Course.Range exact = Course.Range.of(then);
+        return new Fact(
+                then,
+                unit,
+                state,
+                source,
+                observedAt,
+                problem,
+                new Course(course.until(), exact, exact, null, course.outlook(), later),
+                hidden);
+    }
+
+    /** Returns this fact with the reading that it wins over. */
+    public Fact hiding(@Nullable Fact reading) {
         return new Fact(value, unit, state, source, observedAt, problem, course, reading);
     }
 

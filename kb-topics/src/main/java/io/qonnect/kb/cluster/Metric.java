@@ -62,6 +62,17 @@ public enum Metric {
         return this == COST || this == ENERGY_PRICE || this == EXCHANGE_RATE;
     }
 
+    /** Returns the size, in the base unit, below which values of a metric count as next to nothing. */
+    public static double negligible(String id) {
+        return byId(id).map(metric -> switch (metric) {
+                    case POWER, LATENCY -> 0.1;
+                    case COST, ENERGY_PRICE -> 0.001;
+                    case CARBON -> 1.0;
+                    default -> 0.0;
+                })
+                .orElse(0.0);
+    }
+
     /** Whether nodes report this metric. Every version checks the declared values of these metrics. */
     public boolean isOfNodes() {
         return this != ENERGY_PRICE && this != EXCHANGE_RATE;

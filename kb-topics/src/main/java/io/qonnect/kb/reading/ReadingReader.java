@@ -1,5 +1,6 @@
 package io.qonnect.kb.reading;
 
+import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
@@ -39,9 +40,6 @@ public final class ReadingReader {
             "values",
             "problem",
             "withdrawn");
-
-    /** The sources of facts that do not come from readings. */
-    private static final Set<String> RESERVED = Set.of("declared", "measured", "label", "none");
 
     private final Checks checks = new Checks(new Problems());
 
@@ -145,7 +143,7 @@ public final class ReadingReader {
     }
 
     private Optional<String> source(LocatedValue at) {
-        if (RESERVED.contains(at.value().asText())) {
+        if (Fact.OTHER_SOURCES.contains(at.value().asText())) {
             checks.add(
                     at.wrong(Checks.NAME, "this name is kept for values that are no readings", "Choose another name"));
         }

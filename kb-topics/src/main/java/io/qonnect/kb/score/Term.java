@@ -1,5 +1,6 @@
 package io.qonnect.kb.score;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.cluster.FactState;
 import java.time.Instant;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param observedAt null when declared or unknown
  * @param parts the values that a composite raw value was made of, by {@link io.qonnect.kb.cluster.Metric#id()}; empty
  *     for an objective of one metric
+ * @param negligible size below which values count as next to nothing; 0 = the value is above it
  */
 public record Term(
         Objective objective,
@@ -33,7 +35,24 @@ public record Term(
         FactState state,
         String source,
         @Nullable Instant observedAt,
-        Map<String, Double> parts) {
+        Map<String, Double> parts,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) double negligible) {
+
+    /** Creates a term whose value is not next to nothing. */
+    public Term(
+            Objective objective,
+            @Nullable Double raw,
+            String unit,
+            double normalized,
+            double weight,
+            double contribution,
+            FactState state,
+            String source,
+            @Nullable Instant observedAt,
+            Map<String, Double> parts) {
+        this(objective, raw, unit, normalized, weight, contribution, state, source, observedAt, parts, 0);
+    }
+
     public Term {
         parts = parts == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(parts));
     }

@@ -65,7 +65,7 @@ final class EntryWays {
             }
         }
         int feasible = scores.feasible() - (scores.candidates().size() - candidates.size());
-        return new ComponentScores(scores.component(), candidates, feasible, reasons, rejections);
+        return new ComponentScores(scores.component(), candidates, feasible, reasons, rejections, scores.offers());
     }
 
     /** Whether an entry in one cluster reaches all Services that it calls of a component in another one. */

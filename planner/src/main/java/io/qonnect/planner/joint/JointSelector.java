@@ -1,6 +1,7 @@
 package io.qonnect.planner.joint;
 
 import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.Offers;
 import io.qonnect.planner.connectivity.MissingWays;
 import io.qonnect.planner.joint.Member.Freedom;
 import io.qonnect.planner.selection.ClusterAvailability;
@@ -131,10 +132,20 @@ public final class JointSelector {
             return List.of(due);
         }
         List<Option> options = new ArrayList<>(List.of(new Option(due.cluster(), Cost.ofRank(now), true, true)));
-        options.addAll(moves(
-                member,
-                c -> Cost.ofRank(c) - Cost.of(Math.min(gain(c, now) - minImprovement, c.total() - now.total()))));
+        options.addAll(moves(member, c -> Cost.ofRank(c) - worth(member, c, now)));
         return options;
+    }
+
+    /** Where Score has judged the moves, one that it does not offer is worth nothing, and a tie is worth a little. */
+    private long worth(Member member, Candidate offer, Candidate now) {
+        long worth = Cost.of(Math.min(gain(offer, now) - minImprovement, offer.total() - now.total()));
+        Offers judged = member.scores().offers();
+        if (judged == null) {
+            return worth;
+        }
+        boolean offered =
+                judged.of(now.cluster()).stream().anyMatch(one -> one.cluster().equals(offer.cluster()));
+        return offered ? Math.max(worth, 2 * Cost.TIE) : Math.min(worth, -Cost.of(minImprovement) - Cost.TIE);
     }
 
     /** Returns the gain of a move, -1 to 1. A sheet has values only for its best clusters; others gain nothing. */

@@ -52,6 +52,11 @@ final class ReducedSheet {
             candidates.add(needed ? c : c.with(List.of()));
         }
         return new ComponentScores(
-                scores.component(), candidates, scores.feasible(), scores.reasons(), scores.rejections());
+                scores.component(),
+                candidates,
+                scores.feasible(),
+                scores.reasons(),
+                scores.rejections(),
+                scores.offers());
     }
 }

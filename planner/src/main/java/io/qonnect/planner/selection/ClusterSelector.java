@@ -3,6 +3,7 @@ package io.qonnect.planner.selection;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.score.Candidate;
 import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.kb.score.Offers;
 import io.qonnect.kb.score.Rejection;
 import io.qonnect.planner.selection.Pick.Kind;
 import io.qonnect.qos.explain.Gain;
@@ -87,7 +88,11 @@ public final class ClusterSelector {
      */
     private @Nullable Pick offer(CurrentPlace present) {
         Candidate now = candidate(present.cluster());
+        Offers judged = present.newWish() ? null : scores.offers();
         for (Candidate candidate : scores.candidates()) {
+            if (judged != null && now != null && Candidate.RANK.compare(candidate, now) == 0) {
+                return judgedOffer(judged, now);
+            }
             if (candidate.equals(now)) {
                 return null;
             }
@@ -97,6 +102,28 @@ public final class ClusterSelector {
             }
         }
         return null;
+    }
+
+    /** Returns the first of the moves that Score has found worthwhile whose cluster can take the component. */
+    private @Nullable Pick judgedOffer(Offers judged, Candidate present) {
+        for (Offers.Offer offer : judged.of(present.cluster())) {
+            Candidate candidate = candidate(offer.cluster());
+            if (candidate != null && isOpen(candidate, tried.failed())) {
+                return chosen(
+                        Kind.Offer, candidate, comparison(candidate, present) + ", for " + Gain.text(offer.percent()));
+            }
+        }
+        return null;
+    }
+
+    private static String comparison(Candidate offer, Candidate present) {
+        return String.format(
+                Locale.ROOT,
+                "%s scores %.3f against %.3f of %s",
+                offer.cluster(),
+                offer.total(),
+                present.total(),
+                present.cluster());
     }
 
     /**
@@ -195,14 +222,8 @@ public final class ClusterSelector {
         if (offer.total() <= present.total() || !gainsEnough(offer, present, place)) {
             return null;
         }
-        return String.format(
-                Locale.ROOT,
-                "%s scores %.3f against %.3f of %s%s",
-                offer.cluster(),
-                offer.total(),
-                present.total(),
-                present.cluster(),
-                present.terms().isEmpty() ? "" : ", for " + Gain.text(Gain.percent(offer, present)));
+        return comparison(offer, present)
+                + (present.terms().isEmpty() ? "" : ", for " + Gain.text(Gain.percent(offer, present)));
     }
 
     /**

@@ -33,7 +33,9 @@ class OfferTest {
 
     /** The better one of two clusters scores 1 and the other 0, however small the difference. */
     @ParameterizedTest
-    @EnumSource(mode = Mode.EXCLUDE, names = "UNKNOWN")
+    @EnumSource(
+            mode = Mode.EXCLUDE,
+            names = {"UNKNOWN", "Proportional"})
     void staysForGainBelowThreshold(Algorithm algorithm) {
         stage.wish(ShopWishes.wish(ShopWishes.one().algorithm(algorithm), 1));
         stage.score(with("a", 2.4043), with("b", 3));
@@ -50,8 +52,24 @@ class OfferTest {
                         "Trigger[type=BetterOffer, detail=b scores 1.000 against 0.000 of a, for a gain of 5.2 %]");
     }
 
+    @Test
+    void movesNewWishOnlyForEnoughGainIfScoresAreProportional() {
+        stage.wish(ShopWishes.wish(ShopWishes.one().algorithm(Algorithm.Proportional), 1));
+        stage.score(with("a", 2.4043), with("b", 3));
+        stage.settle();
+
+        stage.wish(ShopWishes.wish(ShopWishes.one().algorithm(Algorithm.Proportional), 2));
+        stage.score(with("a", 2.4043), with("b", 2.29));
+        assertThat(stage.states()).containsExactly("front@a:Serving");
+
+        stage.score(with("a", 2.4043), with("b", 2.28));
+        assertThat(stage.states()).containsExactly("front@a:Serving", "front@b:Preparing");
+    }
+
     @ParameterizedTest
-    @EnumSource(mode = Mode.EXCLUDE, names = "UNKNOWN")
+    @EnumSource(
+            mode = Mode.EXCLUDE,
+            names = {"UNKNOWN", "Proportional"})
     void movesNewWishToBestClusterForAnyGain(Algorithm algorithm) {
         stage.wish(ShopWishes.wish(ShopWishes.one().algorithm(algorithm), 1));
         stage.score(with("a", 2.4043), with("b", 3));

@@ -2,6 +2,7 @@ package io.qonnect.qos.explain;
 
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.Metric;
+import io.qonnect.kb.quantity.Money;
 import io.qonnect.kb.score.Term;
 import io.qonnect.qos.objective.Amounts;
 import java.util.ArrayList;
@@ -37,7 +38,7 @@ final class ComparedValues {
     private static String difference(Term mine, Term other) {
         Double a = mine.raw();
         Double b = other.raw();
-        if (a == null || b == null || b == 0 || other.state() != FactState.Fresh) {
+        if (a == null || b == null || b <= 0 || a < 0 || other.state() != FactState.Fresh) {
             return "";
         }
         double percent = 100 * Math.abs(a - b) / b;
@@ -47,7 +48,11 @@ final class ComparedValues {
     private static String parts(Term mine, Term other) {
         List<String> parts = new ArrayList<>();
         for (Map.Entry<String, Double> part : mine.parts().entrySet()) {
-            String unit = Metric.byId(part.getKey()).map(Metric::unit).orElse("");
+            String unit = Metric.byId(part.getKey())
+                    .map(metric -> metric.isMoney()
+                            ? metric.unit().replace("EUR", Money.currency(mine.unit()))
+                            : metric.unit())
+                    .orElse("");
             Double theirs = other.parts().get(part.getKey());
             double ours = part.getValue();
             parts.add(part.getKey().replace(".allocatable", "").replace("network.", "") + " "

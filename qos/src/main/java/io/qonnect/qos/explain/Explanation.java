@@ -1,7 +1,10 @@
 package io.qonnect.qos.explain;
 
+import io.qonnect.kb.application.Algorithm;
+import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.score.Candidate;
 import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.kb.score.Offers;
 import io.qonnect.kb.score.Term;
 import io.qonnect.qos.objective.Amounts;
 import java.util.ArrayList;
@@ -17,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 /** Explains a placement in sentences made from the component's scores, the most important one first. */
 public final class Explanation {
     private static final double SMALL = 0.01;
+
+    /** Gain in per cent from which a difference that ranks hide is pointed out. */
+    private static final double LARGE_GAIN = 20;
 
     private Explanation() {}
 
@@ -51,6 +57,30 @@ public final class Explanation {
             }
         }
         rejected(scores).ifPresent(sentences::add);
+        return sentences;
+    }
+
+    /** Says what the totals do not show: a move that is held back, a large difference in values, another currency. */
+    public static List<String> remarks(ComponentScores scores, String chosen, Algorithm algorithm) {
+        List<String> sentences = new ArrayList<>();
+        Optional.ofNullable(scores.offers()).map(Offers::heldBack).ifPresent(sentences::add);
+        Candidate present = candidate(scores, chosen);
+        if (present != null && algorithm != Algorithm.Proportional) {
+            scores.candidates().stream()
+                    .filter(c -> Candidate.RANK.compare(c, present) == 0 && c.total() <= present.total())
+                    .max(Comparator.comparingDouble(c -> Gain.percent(c, present)))
+                    .filter(c -> Gain.percent(c, present) >= LARGE_GAIN)
+                    .ifPresent(c -> sentences.add(
+                            "Ranks hide a large difference: " + c.cluster() + " scores no better by " + algorithm
+                                    + ", but its values are better, for " + Gain.text(Gain.percent(c, present))
+                                    + ". The algorithm Proportional compares by how much."));
+        }
+        scores.candidates()
+                .forEach(c -> c.terms().stream()
+                        .filter(term -> term.raw() != null && term.state() == FactState.Unknown)
+                        .forEach(term -> sentences.add(term.objective() + " of " + c.cluster()
+                                + " is not compared, because it is in " + term.unit()
+                                + " and that of other clusters is not. Prices need an exchange.rate.")));
         return sentences;
     }
 
@@ -93,6 +123,10 @@ public final class Explanation {
                     + ".";
         }
         if (winner.total() == rival.total()) {
+            double gain = Gain.percent(winner, rival);
+            if (gain > 0) {
+                return "equal in total to " + rival.cluster() + "; its values are better, for " + Gain.text(gain) + ".";
+            }
             boolean first = winner.cluster().compareTo(rival.cluster()) < 0;
             return "equal in total to " + rival.cluster() + (first ? "; the name decides." : ", so it stays.");
         }

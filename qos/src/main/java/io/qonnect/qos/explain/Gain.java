@@ -14,7 +14,7 @@ import java.util.Map;
  *
  * <pre>
  * gain    = 100 x sum over the objectives of weight x lead
- * lead    = by how much the offer is better, as a share of the greater of the two values; -1 to 1
+ * lead    = by how much the offer is better, as a share of the greater of the two sizes; -1 to 1
  *           of a composite without a unit: the mean over its parts
  *           where a value cannot be counted on: the difference of the normalised ones
  * </pre>
@@ -51,25 +51,36 @@ public final class Gain {
         return "a gain of " + number + " %";
     }
 
-    private static double lead(Term mine, Term theirs) {
+    /** Returns by how much the first term is better, -1 to 1. */
+    public static double lead(Term mine, Term theirs) {
         Double a = mine.raw();
         Double b = theirs.raw();
         if (a == null || b == null || mine.state() != FactState.Fresh || theirs.state() != FactState.Fresh) {
             return mine.normalized() - theirs.normalized();
         }
-        double lead = mine.unit().isEmpty() ? meanShare(mine.parts(), theirs.parts()) : share(a, b);
-        return Objectives.of(mine.objective()).higherIsBetter() ? lead : -lead;
+        double lead = mine.unit().isEmpty() && !mine.objective().isMetric()
+                ? meanShare(mine.parts(), theirs.parts())
+                : share(a, b, Math.min(mine.negligible(), theirs.negligible()));
+        // the scores tell which way is better for a metric of one's own
+        return Objectives.higherIsBetter(mine.objective())
+                .map(higher -> higher ? lead : -lead)
+                .orElseGet(() -> Math.abs(lead) * Math.signum(mine.normalized() - theirs.normalized()));
     }
 
     private static double meanShare(Map<String, Double> mine, Map<String, Double> theirs) {
         return mine.entrySet().stream()
-                .mapToDouble(part -> share(part.getValue(), theirs.getOrDefault(part.getKey(), part.getValue())))
+                .mapToDouble(part -> share(part.getValue(), theirs.getOrDefault(part.getKey(), part.getValue()), 0))
                 .average()
                 .orElse(0);
     }
 
-    /** Returns the difference as a share of the greater value; positive when the first is greater. */
-    private static double share(double a, double b) {
-        return a == b ? 0 : (a - b) / Math.max(a, b);
+    /**
+     * Returns the difference as a share of the greater size, -1 to 1; positive when the first value is greater.
+     *
+     * @param negligible the least size
+     */
+    public static double share(double a, double b, double negligible) {
+        double size = Math.max(negligible, Math.max(Math.abs(a), Math.abs(b)));
+        return a == b ? 0 : Math.max(-1, Math.min(1, (a - b) / size));
     }
 }

@@ -2,6 +2,7 @@ package io.qonnect.qos.filter;
 
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Constraint;
+import io.qonnect.kb.cluster.Course;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.Metric;
@@ -9,7 +10,10 @@ import io.qonnect.qos.objective.Amounts;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Rejects clusters that violate a Required constraint, or whose value for it is stale or unknown. */
+/**
+ * Rejects clusters that violate a Required constraint, or whose value for it is stale or unknown. A reading that swings
+ * around the limit, or whose source is lost, keeps new copies away but drives no copy out.
+ */
 public final class ConstraintFilter implements Filter {
     @Override
     public Feasibility check(FilterInput c) {
@@ -35,28 +39,42 @@ public final class ConstraintFilter implements Filter {
     }
 
     private static Feasibility check(FilterInput c, Constraint constraint) {
-        Optional<Metric> metric = Metric.byId(constraint.metric());
         String wanted = constraint.metric() + " " + constraint.op() + " " + constraint.text();
-        if (metric.isEmpty()) {
+        String unit = Optional.ofNullable(constraint.unit())
+                .or(() -> Metric.byId(constraint.metric()).map(Metric::unit))
+                .orElse(null);
+        if (unit == null) {
             return Feasibility.no(
                     Codes.CONSTRAINT_VIOLATED, "This version does not know the metric in " + wanted + " (Required).");
         }
-        Fact fact = c.cluster().fact(metric.get());
+        Fact fact = c.cluster().fact(constraint.metric());
         Double value = fact.value();
-        if (fact.state() != FactState.Fresh || value == null) {
+        Course course = fact.course();
+        String is = constraint.metric() + " of " + c.name() + " is ";
+        String required = "; Required is " + wanted + ".";
+        if (value == null || !(fact.state() == FactState.Fresh || (course != null && c.present()))) {
             return Feasibility.no(
                     Codes.VALUE_UNKNOWN,
-                    constraint.metric() + " of " + c.name() + " is "
+                    is
                             + fact.state().name().toLowerCase(Locale.ROOT)
-                            + (fact.problem() == null ? "" : " (" + fact.problem() + ")") + "; Required is " + wanted
-                            + ".");
+                            + (fact.problem() == null ? "" : " (" + fact.problem() + ")")
+                            + required);
         }
-        return constraint.op().holds(value, constraint.value())
-                ? Feasibility.FEASIBLE
-                : Feasibility.no(
-                        Codes.CONSTRAINT_VIOLATED,
-                        constraint.metric() + " of " + c.name() + " is "
-                                + Amounts.textBeside(value, metric.get().unit(), constraint.value()) + "; Required is "
-                                + wanted + ".");
+        if (!fact.unit().equals(unit)) {
+            return Feasibility.no(
+                    Codes.VALUE_UNKNOWN, is + Amounts.text(value, fact.unit()) + ", in another unit" + required);
+        }
+        Course.Range lately = course == null ? Course.Range.of(value) : course.lately();
+        boolean lowHolds = constraint.op().holds(lately.low(), constraint.value());
+        boolean highHolds = constraint.op().holds(lately.high(), constraint.value());
+        if (c.present() ? lowHolds || highHolds : lowHolds && highHolds) {
+            return Feasibility.FEASIBLE;
+        }
+        boolean holdsNow = constraint.op().holds(value, constraint.value());
+        String before =
+                holdsNow ? ", but was " + Amounts.text(lowHolds ? lately.high() : lately.low(), unit) + " lately" : "";
+        return Feasibility.no(
+                Codes.CONSTRAINT_VIOLATED,
+                is + Amounts.textBeside(value, unit, constraint.value()) + before + required);
     }
 }

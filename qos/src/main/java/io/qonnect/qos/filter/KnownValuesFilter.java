@@ -5,7 +5,6 @@ import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.WhenUnknown;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
-import io.qonnect.kb.cluster.Metric;
 import io.qonnect.qos.objective.Objectives;
 import java.util.Locale;
 
@@ -17,12 +16,12 @@ final class KnownValuesFilter implements Filter {
             return Feasibility.FEASIBLE;
         }
         for (Objective objective : Objectives.weighted(c.qos())) {
-            for (Metric metric : Objectives.of(objective).needed()) {
+            for (String metric : Objectives.of(objective, c.qos()).needed(c.cluster())) {
                 Fact fact = c.cluster().fact(metric);
                 if (fact.state() != FactState.Fresh) {
                     return Feasibility.no(
                             Codes.VALUE_UNKNOWN,
-                            metric.id() + " of " + c.name() + " is "
+                            metric + " of " + c.name() + " is "
                                     + fact.state().name().toLowerCase(Locale.ROOT)
                                     + (fact.problem() == null ? "" : " (" + fact.problem() + ")") + "; objective "
                                     + objective + " with whenUnknown Exclude needs it.");
@@ -36,7 +35,7 @@ final class KnownValuesFilter implements Filter {
     public boolean mayChange(ProfileChange change, ApplicationSpec spec, LargestRequest most) {
         return spec.qos().whenUnknown() == WhenUnknown.Exclude
                 && Objectives.weighted(spec.qos()).stream()
-                        .flatMap(objective -> Objectives.of(objective).needed().stream())
-                        .anyMatch(metric -> change.isOf(metric.id()));
+                        .flatMap(objective -> Objectives.of(objective, spec.qos()).metrics().stream())
+                        .anyMatch(change::isOf);
     }
 }

@@ -4,11 +4,14 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.QosSpec;
 import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.Course;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.qos.objective.Objectives;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +58,23 @@ public final class ProfileChange {
         return metrics.contains(metric);
     }
 
+    /** Returns the same change without that of the readings. */
+    public ProfileChange withoutReadings() {
+        Map<String, Fact> facts = new TreeMap<>(after.facts());
+        facts.replaceAll((metric, fact) ->
+                fact.course() != null && before.fact(metric).course() != null ? before.fact(metric) : fact);
+        return new ProfileChange(before, after.withFacts(facts));
+    }
+
+    /** Returns the ids of the metrics that have a new value. */
+    public List<String> newValues() {
+        return metrics.stream()
+                .filter(metric -> after.fact(metric).value() != null
+                        && !Objects.equals(
+                                before.fact(metric).value(), after.fact(metric).value()))
+                .toList();
+    }
+
     /** Whether the profiles are equal apart from times of observation and report sequences. */
     public boolean isNone() {
         return !ofTraits && metrics.isEmpty() && before.capacity().equals(after.capacity());
@@ -73,8 +93,8 @@ public final class ProfileChange {
     private boolean isWeighed(QosSpec qos) {
         return !metrics.isEmpty()
                 && (Objectives.weighted(qos).stream()
-                                .flatMap(objective -> Objectives.of(objective).metrics().stream())
-                                .anyMatch(metric -> isOf(metric.id()))
+                                .flatMap(objective -> Objectives.of(objective, qos).metrics().stream())
+                                .anyMatch(this::isOf)
                         || qos.constraints().stream().anyMatch(limit -> limit.preferred() && isOf(limit.metric())));
     }
 
@@ -91,6 +111,14 @@ public final class ProfileChange {
         return Filters.check(new FilterInput(component, spec.qos(), profile, here));
     }
 
+    private static boolean same(@Nullable Course a, @Nullable Course b) {
+        return (a == null || b == null)
+                ? Objects.equals(a, b)
+                : a.recent().equals(b.recent())
+                        && a.lately().equals(b.lately())
+                        && a.steps().equals(b.steps());
+    }
+
     private static boolean same(@Nullable Fact a, @Nullable Fact b) {
         return a != null
                 && b != null
@@ -98,6 +126,7 @@ public final class ProfileChange {
                 && a.unit().equals(b.unit())
                 && a.state() == b.state()
                 && a.source().equals(b.source())
-                && Objects.equals(a.problem(), b.problem());
+                && Objects.equals(a.problem(), b.problem())
+                && same(a.course(), b.course());
     }
 }

@@ -12,6 +12,15 @@ public interface Method {
     double[] scores(double[] values, int unknown);
 
     /**
+     * Returns the method for one objective.
+     *
+     * @param negligible size below which its values count as next to nothing
+     */
+    default Method forObjective(boolean higherIsBetter, double negligible) {
+        return this;
+    }
+
+    /**
      * Combines the scores of all objectives into one total per competitor, 0 to 1. A better score never lowers the
      * total, and an objective in which all are equal does not change the order.
      *

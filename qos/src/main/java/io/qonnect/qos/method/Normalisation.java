@@ -14,6 +14,9 @@ public final class Normalisation {
     /** Distance of an ignored unknown value from the worst known score. */
     static final double BELOW_WORST = 0.001;
 
+    /** The method that compares by how much values differ. It also breaks the ties of the others. */
+    public static final Method PROPORTIONAL = new Proportional(false, 0);
+
     private Normalisation() {}
 
     /** Returns the method for an algorithm; empty when this version does not have it. */
@@ -22,7 +25,7 @@ public final class Normalisation {
             case Borda -> Optional.of(new Borda());
             case WeightedSum -> Optional.of(new WeightedSum());
             case TOPSIS -> Optional.of(new Topsis());
-            case Proportional -> Optional.of(new WeightedSum());
+            case Proportional -> Optional.of(PROPORTIONAL);
             case UNKNOWN -> Optional.empty();
         };
     }

@@ -2,36 +2,58 @@ package io.qonnect.qos.objective;
 
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
-import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.Metric;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Carbon: what a node emits, its power times the carbon intensity of the electricity there, gCO2eq/h.
  *
- * <p>Where both are known of no competitor, their electricity is compared, gCO2eq/kWh. Else a cluster that lacks one of the two is
- * Unknown (or Stale) as a whole.
+ * <p>Where both are known of no competitor, their electricity is compared, gCO2eq/kWh. Else the power that a cluster lacks is
+ * estimated for a component's share and for intensities from readings. In all other cases that cluster is Unknown (or
+ * Stale) as a whole.
  */
 final class CarbonValues implements ObjectiveValues {
+
     private static final double WATTS = 1000;
+    private static final String UNIT = "gCO2eq/h";
 
     @Override
-    public List<RawValue> of(List<ClusterProfile> competitors) {
-        boolean powered = competitors.stream().anyMatch(c -> emission(c).state() == FactState.Fresh);
+    public List<RawValue> of(List<ClusterProfile> competitors, Demand demand) {
+        if (competitors.stream()
+                .noneMatch(c -> Composite.counts(c.fact(Metric.CARBON)) && Composite.counts(c.fact(Metric.POWER)))) {
+            return new MetricValues(Metric.CARBON).of(competitors, demand);
+        }
+        boolean estimates = demand.isOfComponent()
+                || competitors.stream().anyMatch(c -> c.fact(Metric.CARBON).course() != null);
+        NodePower power = estimates ? new NodePower(competitors) : null;
         return competitors.stream()
-                .map(c -> powered ? emission(c) : new MetricValues(Metric.CARBON).one(c))
+                .map(c -> power == null ? emission(c) : emission(c, power, demand.nodes(c)))
                 .toList();
     }
 
     private static RawValue emission(ClusterProfile cluster) {
         Fact intensity = cluster.fact(Metric.CARBON);
         Fact power = cluster.fact(Metric.POWER);
-        Composite both = new Composite();
-        both.add(Metric.CARBON, intensity);
-        both.add(Metric.POWER, power);
-        Double grams = intensity.value();
-        Double watts = power.value();
-        return both.value(grams == null || watts == null ? null : grams * watts / WATTS, "gCO2eq/h");
+        return new Composite()
+                .add(Metric.CARBON.id(), intensity)
+                .add(Metric.POWER.id(), power)
+                .value(
+                        valueOf -> valueOf.applyAsDouble(intensity) * valueOf.applyAsDouble(power) / WATTS,
+                        UNIT,
+                        0,
+                        true);
+    }
+
+    private static RawValue emission(ClusterProfile cluster, NodePower power, double nodes) {
+        Fact intensity = cluster.fact(Metric.CARBON);
+        Composite both = new Composite().add(Metric.CARBON.id(), intensity);
+        Formula kilowatts = power.kilowatts(cluster, both);
+        double negligible = nodes
+                * Metric.negligible(Metric.CARBON.id())
+                * kilowatts.apply(fact -> Objects.requireNonNull(fact.value()));
+        return both.value(
+                valueOf -> nodes * kilowatts.apply(valueOf) * valueOf.applyAsDouble(intensity), UNIT, negligible, true);
     }
 
     @Override
@@ -40,12 +62,12 @@ final class CarbonValues implements ObjectiveValues {
     }
 
     @Override
-    public List<Metric> metrics() {
-        return List.of(Metric.CARBON, Metric.POWER);
+    public List<String> metrics() {
+        return List.of(Metric.CARBON.id(), Metric.POWER.id());
     }
 
     @Override
-    public List<Metric> needed() {
-        return List.of(Metric.CARBON);
+    public List<String> needed(ClusterProfile cluster) {
+        return List.of(Metric.CARBON.id());
     }
 }

@@ -1,32 +1,56 @@
 package io.qonnect.qos.objective;
 
+import io.qonnect.kb.cluster.Course;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
-import io.qonnect.kb.cluster.Metric;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Combines several facts of one cluster into one value. Its age is that of the oldest fact, its state that of the least
- * certain one.
+ * Combines facts of one cluster into one value. Its age is that of the oldest fact, its state that of the least certain
+ * one.
  */
 final class Composite {
+
     private final Map<String, Double> parts = new TreeMap<>();
     private final TreeSet<String> sources = new TreeSet<>();
+    private final List<Instant> changes = new ArrayList<>();
     private FactState state = FactState.Fresh;
     private @Nullable Instant oldest;
+    private boolean live;
+    private boolean comparable = true;
 
-    void add(Metric metric, Fact fact) {
+    /** Whether a fact takes part in comparisons: it is Fresh, or the last value of a reading. */
+    static boolean counts(Fact fact) {
+        return fact.value() != null && (fact.state() == FactState.Fresh || fact.course() != null);
+    }
+
+    Composite add(String metric, Fact fact) {
         state = state.compareTo(fact.state()) >= 0 ? state : fact.state();
+        comparable &= counts(fact);
         Double value = fact.value();
         if (value != null) {
-            parts.put(metric.id(), value);
+            parts.put(metric, value);
             sources.add(fact.source());
             oldest = older(oldest, fact.observedAt());
         }
+        Course course = fact.course();
+        if (course != null) {
+            live = true;
+            course.steps().forEach(step -> changes.add(step.from()));
+        }
+        return this;
+    }
+
+    /** Notes that a part of the value is no fact of this cluster. */
+    void estimates() {
+        sources.add("estimate");
     }
 
     private static @Nullable Instant older(@Nullable Instant a, @Nullable Instant b) {
@@ -36,14 +60,28 @@ final class Composite {
         return a.isBefore(b) ? a : b;
     }
 
-    boolean isFresh() {
-        return state == FactState.Fresh && !parts.isEmpty();
+    boolean isComparable() {
+        return comparable && !parts.isEmpty();
     }
 
-    /** @param value combined value; null = it cannot be computed */
-    RawValue value(@Nullable Double value, String unit) {
-        FactState known = parts.isEmpty() ? FactState.Unknown : state;
-        String source = sources.isEmpty() ? "none" : String.join("+", sources);
-        return new RawValue(value, unit, known, source, oldest, parts);
+    /**
+     * Returns the combined value.
+     *
+     * @param formula NaN = the value cannot be computed
+     * @param withParts whether the facts are listed beside the value
+     */
+    RawValue value(Formula formula, String unit, double negligible, boolean withParts) {
+        double value = formula.apply(fact -> Objects.requireNonNullElse(fact.value(), Double.NaN));
+        boolean known = !parts.isEmpty() && !Double.isNaN(value);
+        boolean lost = parts.isEmpty() || (!known && comparable);
+        return new RawValue(
+                known ? value : null,
+                unit,
+                lost ? FactState.Unknown : state,
+                sources.isEmpty() ? "none" : String.join("+", sources),
+                oldest,
+                withParts ? parts : Map.of(),
+                known ? negligible : 0,
+                known && live && comparable ? new RawValue.Live(formula, changes) : null);
     }
 }

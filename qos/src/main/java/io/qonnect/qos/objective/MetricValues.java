@@ -6,25 +6,41 @@ import io.qonnect.kb.cluster.Metric;
 import java.util.List;
 import java.util.Map;
 
-/** Values of an objective that compares a single metric. */
-record MetricValues(Metric metric) implements ObjectiveValues {
-    @Override
-    public List<RawValue> of(List<ClusterProfile> competitors) {
-        return competitors.stream().map(this::one).toList();
+/** Values of an objective that compares a single metric. The power and price of a node count by the share that is used. */
+record MetricValues(String metric, boolean higherIsBetter) implements ObjectiveValues {
+
+    MetricValues(Metric metric) {
+        this(metric.id(), metric.higherIsBetter());
     }
 
-    RawValue one(ClusterProfile cluster) {
+    @Override
+    public List<RawValue> of(List<ClusterProfile> competitors, Demand demand) {
+        return RawValue.inOneUnit(
+                competitors.stream().map(cluster -> one(cluster, demand)).toList());
+    }
+
+    private RawValue one(ClusterProfile cluster, Demand demand) {
         Fact fact = cluster.fact(metric);
-        return new RawValue(fact.value(), metric.unit(), fact.state(), fact.source(), fact.observedAt(), Map.of());
+        double nodes = metric.equals(Metric.POWER.id()) || metric.equals(Metric.COST.id()) ? demand.nodes(cluster) : 1;
+        if (fact.value() == null) {
+            return new RawValue(null, fact.unit(), fact.state(), fact.source(), fact.observedAt(), Map.of(), 0, null);
+        }
+        return new Composite()
+                .add(metric, fact)
+                .value(
+                        valueOf -> nodes * valueOf.applyAsDouble(fact),
+                        fact.unit(),
+                        nodes * Metric.negligible(metric),
+                        false);
     }
 
     @Override
-    public boolean higherIsBetter() {
-        return metric.higherIsBetter();
+    public boolean isConsumed() {
+        return !higherIsBetter && !metric.equals(Metric.LATENCY.id());
     }
 
     @Override
-    public List<Metric> metrics() {
+    public List<String> metrics() {
         return List.of(metric);
     }
 }

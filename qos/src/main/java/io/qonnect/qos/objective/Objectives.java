@@ -3,24 +3,38 @@ package io.qonnect.qos.objective;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.QosSpec;
 import io.qonnect.kb.cluster.ClusterProfile;
-import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.Metric;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
-/** Maps objectives to their values. Energy, cost and latency each compare one metric, the others combine several. */
+/** Maps objectives to their values. Energy, latency and a metric by its id each compare one metric, the others combine several. */
 public final class Objectives {
     private static final Map<Objective, ObjectiveValues> ALL = Map.of(
             Objective.energy, new MetricValues(Metric.POWER),
-            Objective.cost, new MetricValues(Metric.COST),
+            Objective.cost, new CostValues(),
             Objective.performance, new PerformanceValues(),
             Objective.carbon, new CarbonValues(),
             Objective.latency, new MetricValues(Metric.LATENCY));
 
     private Objectives() {}
 
-    public static ObjectiveValues of(Objective objective) {
+    public static ObjectiveValues of(Objective objective, QosSpec qos) {
+        if (objective.isMetric()) {
+            return new MetricValues(
+                    objective.name(),
+                    Metric.byId(objective.name())
+                            .map(Metric::higherIsBetter)
+                            .orElseGet(() -> qos.moreIsBetter().contains(objective.name())));
+        }
         return ALL.getOrDefault(objective, new NoValues());
+    }
+
+    /** Whether a greater value is better. The direction of a metric of one's own is not known here: empty. */
+    public static Optional<Boolean> higherIsBetter(Objective objective) {
+        return objective.isMetric()
+                ? Metric.byId(objective.name()).map(Metric::higherIsBetter)
+                : Optional.ofNullable(ALL.get(objective)).map(ObjectiveValues::higherIsBetter);
     }
 
     /** Returns the objectives with a weight above 0, in their order. */
@@ -33,11 +47,9 @@ public final class Objectives {
 
     /** Values of an objective that only a newer version knows: Unknown for every cluster. */
     private static final class NoValues implements ObjectiveValues {
-        private static final RawValue UNKNOWN = new RawValue(null, "", FactState.Unknown, "none", null, Map.of());
-
         @Override
-        public List<RawValue> of(List<ClusterProfile> competitors) {
-            return competitors.stream().map(c -> UNKNOWN).toList();
+        public List<RawValue> of(List<ClusterProfile> competitors, Demand demand) {
+            return competitors.stream().map(c -> RawValue.UNKNOWN).toList();
         }
 
         @Override
@@ -46,7 +58,7 @@ public final class Objectives {
         }
 
         @Override
-        public List<Metric> metrics() {
+        public List<String> metrics() {
             return List.of();
         }
     }

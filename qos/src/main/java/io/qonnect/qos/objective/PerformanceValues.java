@@ -2,7 +2,6 @@ package io.qonnect.qos.objective;
 
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
-import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.Metric;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +14,7 @@ import java.util.List;
  * value(c)   = mean of part(c, m) over the metrics m that at least one competitor has fresh
  * </pre>
  *
- * A metric without any fresh value is left out for all clusters. A cluster that lacks a metric which others have is
+ * For a component, min is 0, so that a small difference stays small. A metric without any fresh value is left out for all clusters. A cluster that lacks a metric which others have is
  * Unknown (or Stale) as a whole, so that it cannot win with incomplete data.
  */
 final class PerformanceValues implements ObjectiveValues {
@@ -23,9 +22,9 @@ final class PerformanceValues implements ObjectiveValues {
     private static final double STEP = 1e9;
 
     @Override
-    public List<RawValue> of(List<ClusterProfile> competitors) {
+    public List<RawValue> of(List<ClusterProfile> competitors, Demand demand) {
         List<Scale> scales = METRICS.stream()
-                .map(m -> Scale.of(m, competitors))
+                .map(m -> Scale.of(m, competitors, demand.isOfComponent()))
                 .filter(Scale::isKnown)
                 .toList();
         List<RawValue> values = new ArrayList<>(competitors.size());
@@ -37,15 +36,16 @@ final class PerformanceValues implements ObjectiveValues {
 
     private static RawValue one(ClusterProfile cluster, List<Scale> scales) {
         Composite all = new Composite();
-        double sum = 0;
-        for (Scale scale : scales) {
-            Fact fact = cluster.fact(scale.metric);
-            all.add(scale.metric, fact);
-            Double value = fact.value();
-            sum += value == null ? 0 : scale.part(value);
-        }
-        // rounded, so that equal machines stay equal whatever the order of additions
-        return all.value(all.isFresh() ? Math.rint(sum / scales.size() * STEP) / STEP : null, "");
+        scales.forEach(scale -> all.add(scale.metric.id(), cluster.fact(scale.metric)));
+        Formula mean = valueOf -> {
+            double sum = 0;
+            for (Scale scale : scales) {
+                sum += scale.part(valueOf.applyAsDouble(cluster.fact(scale.metric)));
+            }
+            // rounded, so that equal machines stay equal whatever the order of additions
+            return Math.rint(sum / scales.size() * STEP) / STEP;
+        };
+        return all.value(all.isComparable() ? mean : valueOf -> Double.NaN, "", 0, true);
     }
 
     @Override
@@ -54,28 +54,28 @@ final class PerformanceValues implements ObjectiveValues {
     }
 
     @Override
-    public List<Metric> metrics() {
-        return METRICS;
+    public List<String> metrics() {
+        return METRICS.stream().map(Metric::id).toList();
     }
 
     @Override
-    public List<Metric> needed() {
+    public List<String> needed(ClusterProfile cluster) {
         return List.of();
     }
 
     private record Scale(Metric metric, double min, double max) {
-        static Scale of(Metric metric, List<ClusterProfile> competitors) {
+        static Scale of(Metric metric, List<ClusterProfile> competitors, boolean fromZero) {
             double min = Double.POSITIVE_INFINITY;
             double max = Double.NEGATIVE_INFINITY;
             for (ClusterProfile cluster : competitors) {
                 Fact fact = cluster.fact(metric);
                 Double value = fact.value();
-                if (fact.state() == FactState.Fresh && value != null) {
+                if (value != null && Composite.counts(fact)) {
                     min = Math.min(min, value);
                     max = Math.max(max, value);
                 }
             }
-            return new Scale(metric, min, max);
+            return new Scale(metric, fromZero ? Math.min(0, min) : min, max);
         }
 
         boolean isKnown() {

@@ -3,6 +3,8 @@ package io.qonnect.qos.objective;
 import io.qonnect.kb.cluster.FactState;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -10,12 +12,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The value of one cluster for one objective.
  *
- * @param value value in {@link #unit}; null when Unknown, the last known value when Stale
- * @param unit its unit
- * @param state only a Fresh value takes part in the comparison
+ * @param value value in {@link #unit}; null when nothing is known, the last known value when Stale
+ * @param state only a Fresh value takes part in the comparison, and the last value of a reading
  * @param source where it came from
  * @param observedAt time of observation, for a composite that of its oldest part; null when declared or unknown
- * @param parts values of a composite's parts by {@link io.qonnect.kb.cluster.Metric#id()}; otherwise empty
+ * @param parts values of a composite's parts by the ids of their metrics; otherwise empty
+ * @param negligible size below which such values count as next to nothing
+ * @param live the readings behind the value; null = there are none, or the value cannot be compared
  */
 public record RawValue(
         @Nullable Double value,
@@ -23,13 +26,57 @@ public record RawValue(
         FactState state,
         String source,
         @Nullable Instant observedAt,
-        Map<String, Double> parts) {
+        Map<String, Double> parts,
+        double negligible,
+        @Nullable Live live) {
+
+    static final RawValue UNKNOWN = new RawValue(null, "", FactState.Unknown, "none", null, Map.of(), 0, null);
+
+    /**
+     * The readings behind a value.
+     *
+     * @param changes the coming times at which one of the readings changes
+     */
+    public record Live(Formula formula, List<Instant> changes) {}
+
     public RawValue {
         parts = Collections.unmodifiableMap(new TreeMap<>(parts));
     }
 
-    /** Returns the value to compare; NaN when it is not fresh. */
+    /**
+     * Returns the value to compare; NaN = there is none. A reading keeps its last value when its source is lost, so that
+     * the loss changes no rank.
+     */
     public double comparable() {
-        return state == FactState.Fresh && value != null ? value : Double.NaN;
+        return value != null && (state == FactState.Fresh || live != null) ? value : Double.NaN;
+    }
+
+    /** Whether the value is known, but in another unit or currency than those of the other clusters. */
+    public boolean isInOtherUnit() {
+        return value != null && state == FactState.Unknown;
+    }
+
+    /**
+     * Makes the values that are not in the most frequent unit Unknown. Of equally frequent units, the euro and then the
+     * first by name counts.
+     */
+    static List<RawValue> inOneUnit(List<RawValue> values) {
+        Map<String, Integer> counts = new TreeMap<>();
+        values.stream()
+                .filter(raw -> !Double.isNaN(raw.comparable()))
+                .forEach(raw -> counts.merge(raw.unit, 1, Integer::sum));
+        if (counts.size() < 2) {
+            return values;
+        }
+        String usual = Collections.max(
+                counts.keySet(),
+                Comparator.comparing((String unit) -> counts.getOrDefault(unit, 0))
+                        .thenComparing(unit -> unit.startsWith("EUR")));
+        return values.stream()
+                .map(raw -> raw.unit.equals(usual)
+                        ? raw
+                        : new RawValue(
+                                raw.value, raw.unit, FactState.Unknown, raw.source, raw.observedAt, raw.parts, 0, null))
+                .toList();
     }
 }

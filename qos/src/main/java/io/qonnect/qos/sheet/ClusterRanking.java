@@ -5,6 +5,7 @@ import io.qonnect.kb.application.QosSpec;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.qos.method.Method;
 import io.qonnect.qos.method.Normalisation;
+import io.qonnect.qos.objective.Demand;
 import io.qonnect.qos.objective.ObjectiveValues;
 import io.qonnect.qos.objective.Objectives;
 import io.qonnect.qos.objective.RawValue;
@@ -33,24 +34,35 @@ final class ClusterRanking {
         return byRank.values();
     }
 
-    static List<ScoredCluster> run(List<Competitor> feasible, QosSpec qos, Method method) {
+    static List<ScoredCluster> run(List<Competitor> feasible, QosSpec qos, Demand demand, Method method) {
         List<ScoredCluster> scored = new ArrayList<>(feasible.size());
-        groups(feasible).forEach(group -> scored.addAll(group(group, qos, method)));
+        groups(feasible).forEach(group -> scored.addAll(group(group, qos, demand, method)));
         scored.sort(ScoredCluster.ORDER);
         return scored;
     }
 
-    private static List<ScoredCluster> group(List<Competitor> group, QosSpec qos, Method method) {
+    private static List<ScoredCluster> group(List<Competitor> group, QosSpec qos, Demand demand, Method method) {
         List<ClusterProfile> clusters = group.stream().map(Competitor::profile).toList();
         List<List<Part>> parts = new ArrayList<>(clusters.size());
         clusters.forEach(c -> parts.add(new ArrayList<>()));
+        double[] byValues = new double[clusters.size()];
         for (Objective objective : Objectives.weighted(qos)) {
-            ObjectiveValues model = Objectives.of(objective);
-            List<RawValue> raws = model.of(clusters);
+            ObjectiveValues model = Objectives.of(objective, qos);
+            List<RawValue> raws = model.of(clusters, demand);
             double[] values = raws.stream().mapToDouble(RawValue::comparable).toArray();
-            double[] normalized = Normalisation.of(method, values, model.higherIsBetter(), qos.whenUnknown());
+            double negligible = raws.stream()
+                    .mapToDouble(RawValue::negligible)
+                    .filter(size -> size > 0)
+                    .min()
+                    .orElse(0);
+            boolean higher = model.higherIsBetter();
+            double[] normalized =
+                    Normalisation.of(method.forObjective(higher, negligible), values, higher, qos.whenUnknown());
+            double[] shares = Normalisation.of(
+                    Normalisation.PROPORTIONAL.forObjective(higher, negligible), values, higher, qos.whenUnknown());
             for (int i = 0; i < normalized.length; i++) {
-                parts.get(i).add(new Part(objective, qos.weight(objective), normalized[i], raws.get(i)));
+                byValues[i] += qos.weight(objective) * shares[i];
+                parts.get(i).add(new Part(objective, model, qos.weight(objective), normalized[i], raws.get(i)));
             }
         }
         double[] totals = method.totals(
@@ -60,7 +72,7 @@ final class ClusterRanking {
                         .toArray(double[][]::new));
         List<ScoredCluster> scored = new ArrayList<>(clusters.size());
         for (int i = 0; i < parts.size(); i++) {
-            scored.add(ScoredCluster.of(group.get(i), parts.get(i), totals[i]));
+            scored.add(ScoredCluster.of(group.get(i), parts.get(i), totals[i], byValues[i]));
         }
         return scored;
     }

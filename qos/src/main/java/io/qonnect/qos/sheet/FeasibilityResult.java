@@ -6,7 +6,6 @@ import io.qonnect.kb.application.QosSpec;
 import io.qonnect.kb.application.WhenUnknown;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.FactState;
-import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.score.Rejection;
 import io.qonnect.qos.filter.Codes;
 import io.qonnect.qos.filter.ConstraintFilter;
@@ -15,12 +14,12 @@ import io.qonnect.qos.filter.FilterInput;
 import io.qonnect.qos.filter.Filters;
 import io.qonnect.qos.filter.Filters.Verdict;
 import io.qonnect.qos.filter.TierFilter;
+import io.qonnect.qos.objective.Demand;
 import io.qonnect.qos.objective.Objectives;
 import io.qonnect.qos.objective.RawValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * The feasible and the rejected clusters for one component.
@@ -60,7 +59,7 @@ record FeasibilityResult(List<Competitor> feasible, List<Rejected> rejected) {
             }
         }
         if (request.spec().qos().whenUnknown() == WhenUnknown.Exclude) {
-            compared(feasible, request.spec().qos(), rejected);
+            compared(feasible, request.spec().qos(), Demand.of(request.spec().qos(), component), rejected);
         }
         return new FeasibilityResult(feasible, rejected);
     }
@@ -69,30 +68,28 @@ record FeasibilityResult(List<Competitor> feasible, List<Rejected> rejected) {
      * Rejects clusters without a value for an objective when their competitors have one. This can happen after the
      * filters: carbon compares the electricity alone only when no competitor has a power value.
      */
-    private static void compared(List<Competitor> feasible, QosSpec qos, List<Rejected> rejected) {
+    private static void compared(List<Competitor> feasible, QosSpec qos, Demand demand, List<Rejected> rejected) {
         for (Objective objective : Objectives.weighted(qos)) {
             for (List<Competitor> group : ClusterRanking.groups(feasible)) {
-                List<RawValue> values = Objectives.of(objective)
-                        .of(group.stream().map(Competitor::profile).toList());
+                List<RawValue> values = Objectives.of(objective, qos)
+                        .of(group.stream().map(Competitor::profile).toList(), demand);
                 for (int i = 0; i < values.size(); i++) {
                     if (values.get(i).state() != FactState.Fresh) {
                         feasible.remove(group.get(i));
-                        rejected.add(new Rejected(unknown(group.get(i), objective), Filters.count()));
+                        rejected.add(new Rejected(unknown(group.get(i), objective, qos), Filters.count()));
                     }
                 }
             }
         }
     }
 
-    private static Rejection unknown(Competitor competitor, Objective objective) {
+    private static Rejection unknown(Competitor competitor, Objective objective, QosSpec qos) {
         String name = competitor.profile().cluster();
         return new Rejection(
                 name,
                 Codes.VALUE_UNKNOWN.text(),
                 "Of " + name + " not all is known that " + objective + " is made of for others ("
-                        + Objectives.of(objective).metrics().stream()
-                                .map(Metric::id)
-                                .collect(Collectors.joining(", "))
+                        + String.join(", ", Objectives.of(objective, qos).metrics())
                         + "); objective " + objective + " with whenUnknown Exclude needs it.");
     }
 }

@@ -3,7 +3,9 @@ package io.qonnect.qos.sheet;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.name.AppKey;
+import java.time.Instant;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -18,6 +20,7 @@ import java.util.stream.Collectors;
  * @param profileOffset highest offset of {@code cluster-profiles} that the profiles include
  * @param present clusters that have a copy or prepare one, by component
  * @param full clusters that the lead tried without success, by component; they are scored but not listed
+ * @param timing what the judgement of moves needs beyond the profiles
  */
 public record ScoreRequest(
         AppKey application,
@@ -26,7 +29,27 @@ public record ScoreRequest(
         Collection<ClusterProfile> profiles,
         long profileOffset,
         Map<String, Set<String>> present,
-        Map<String, Set<String>> full) {
+        Map<String, Set<String>> full,
+        Timing timing) {
+
+    /** Creates a request for which no time is known, as for profiles without readings. */
+    public ScoreRequest(
+            AppKey application,
+            long generation,
+            ApplicationSpec spec,
+            Collection<ClusterProfile> profiles,
+            long profileOffset,
+            Map<String, Set<String>> present,
+            Map<String, Set<String>> full) {
+        this(application, generation, spec, profiles, profileOffset, present, full, Timing.at(Instant.EPOCH));
+    }
+    /** Returns the request with the values that the calendars have now. */
+    ScoreRequest byCalendars() {
+        List<ClusterProfile> now =
+                profiles.stream().map(profile -> profile.at(timing.now())).toList();
+        return new ScoreRequest(application, generation, spec, now, profileOffset, present, full, timing);
+    }
+
     Set<String> presentOf(String component) {
         return present.getOrDefault(component, Set.of());
     }

@@ -3,6 +3,7 @@ package io.qonnect.qos.sheet;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.score.Candidate;
 import io.qonnect.kb.score.Term;
+import io.qonnect.qos.objective.ObjectiveValues;
 import io.qonnect.qos.objective.RawValue;
 import io.qonnect.qos.sheet.FeasibilityResult.Competitor;
 import java.util.ArrayList;
@@ -16,19 +17,21 @@ import java.util.List;
  * @param tierRank position of its tier in the component's order
  * @param broken how many Preferred limits it breaks
  * @param total of all objectives, 0 to 1, rounded to six decimals
+ * @param byValues the total if values are compared by how much they differ, which breaks ties
  * @param parts one per weighted objective
  */
-record ScoredCluster(String cluster, int tierRank, int broken, double total, List<Part> parts) {
-    /** Order of candidates: tierRank and broken ascending, total descending, cluster name ascending. */
+record ScoredCluster(String cluster, int tierRank, int broken, double total, double byValues, List<Part> parts) {
+    /** Order of candidates: tierRank and broken ascending, total and then byValues descending, cluster name ascending. */
     static final Comparator<ScoredCluster> ORDER = Comparator.comparingInt(ScoredCluster::tierRank)
             .thenComparingInt(ScoredCluster::broken)
             .thenComparing(Comparator.comparingDouble(ScoredCluster::total).reversed())
+            .thenComparing(Comparator.comparingDouble(ScoredCluster::byValues).reversed())
             .thenComparing(ScoredCluster::cluster);
 
     private static final double STEP = 1e6;
 
     /** Contribution of one objective to the total. */
-    record Part(Objective objective, double weight, double normalized, RawValue raw) {
+    record Part(Objective objective, ObjectiveValues model, double weight, double normalized, RawValue raw) {
         Term term() {
             return new Term(
                     objective,
@@ -40,13 +43,19 @@ record ScoredCluster(String cluster, int tierRank, int broken, double total, Lis
                     raw.state(),
                     raw.source(),
                     raw.observedAt(),
-                    raw.parts());
+                    raw.parts(),
+                    Math.abs(raw.comparable()) < raw.negligible() ? raw.negligible() : 0);
         }
     }
 
-    static ScoredCluster of(Competitor competitor, List<Part> parts, double total) {
+    static ScoredCluster of(Competitor competitor, List<Part> parts, double total, double byValues) {
         return new ScoredCluster(
-                competitor.profile().cluster(), competitor.tierRank(), competitor.broken(), round(total), parts);
+                competitor.profile().cluster(),
+                competitor.tierRank(),
+                competitor.broken(),
+                round(total),
+                round(byValues),
+                parts);
     }
 
     Candidate candidate(boolean withTerms) {

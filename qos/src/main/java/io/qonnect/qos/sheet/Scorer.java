@@ -8,6 +8,7 @@ import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.qos.method.Method;
 import io.qonnect.qos.method.Normalisation;
+import io.qonnect.qos.objective.Demand;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,7 +16,8 @@ import java.util.Optional;
 public final class Scorer {
     private Scorer() {}
 
-    public static ScoreSheet score(ScoreRequest request) {
+    public static ScoreSheet score(ScoreRequest asked) {
+        ScoreRequest request = asked.byCalendars();
         ApplicationSpec spec = request.spec();
         Optional<Method> method = Normalisation.method(spec.qos().algorithm());
         List<ComponentScores> components = spec.components().stream()
@@ -37,14 +39,18 @@ public final class Scorer {
 
     private static ComponentScores score(ScoreRequest request, ComponentSpec component, Optional<Method> method) {
         FeasibilityResult selection = FeasibilityResult.of(request, component, method.isPresent());
-        List<ScoredCluster> ranked = method.map(m ->
-                        ClusterRanking.run(selection.feasible(), request.spec().qos(), m))
+        List<ScoredCluster> ranked = method.map(m -> ClusterRanking.run(
+                        selection.feasible(),
+                        request.spec().qos(),
+                        Demand.of(request.spec().qos(), component),
+                        m))
                 .orElse(List.of());
         return SheetListing.of(
-                component.name(),
-                ranked,
-                selection.rejected(),
-                request.listedFor(component.name()),
-                request.fullOf(component.name()));
+                        component.name(),
+                        ranked,
+                        selection.rejected(),
+                        request.listedFor(component.name()),
+                        request.fullOf(component.name()))
+                .with(OfferJudge.offers(request, component.name(), ranked));
     }
 }

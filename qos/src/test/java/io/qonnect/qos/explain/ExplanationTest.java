@@ -123,7 +123,7 @@ class ExplanationTest {
         ComponentScores scores = fog(0.5, 0.5);
         assertThat(Explanation.of(scores, "fog-cost").subList(0, 2))
                 .containsExactly(
-                        "reviews -> fog-cost: equal in total to fog-energy; the name decides.",
+                        "reviews -> fog-cost: equal in total to fog-energy; its values are better, for a gain of 46.8 %.",
                         "Nearest: fog-energy, 0.00 behind.");
         assertThat(Explanation.of(scores, "fog-energy").get(0))
                 .isEqualTo("reviews -> fog-energy: equal in total to fog-cost, so it stays.");

@@ -3,13 +3,16 @@ package io.qonnect.qos.objective;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.fixture.Bookinfo;
 import org.junit.jupiter.api.Test;
 
 class ObjectivesTest {
     @Test
     void everyObjectiveComparesMetrics() {
         assertThat(Objective.byName().values())
-                .allSatisfy(objective ->
-                        assertThat(Objectives.of(objective).metrics()).isNotEmpty());
+                .allSatisfy(objective -> assertThat(
+                                Objectives.of(objective, Bookinfo.spec().build().qos())
+                                        .metrics())
+                        .isNotEmpty());
     }
 }

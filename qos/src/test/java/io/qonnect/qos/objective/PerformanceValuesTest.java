@@ -2,7 +2,6 @@ package io.qonnect.qos.objective;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.Metric;
@@ -49,6 +48,6 @@ class PerformanceValuesTest {
     }
 
     private static List<RawValue> of(ClusterProfile... profiles) {
-        return Objectives.of(Objective.performance).of(List.of(profiles));
+        return new PerformanceValues().of(List.of(profiles), Demand.NODE);
     }
 }

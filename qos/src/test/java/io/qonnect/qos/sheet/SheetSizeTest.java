@@ -11,7 +11,7 @@ class SheetSizeTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 100})
     void estimateIsAnUpperBound(int broken) {
-        ScoredCluster scored = new ScoredCluster("fog-1", 2, broken, 0.333333, List.of());
+        ScoredCluster scored = new ScoredCluster("fog-1", 2, broken, 0.333333, 0.5, List.of());
         int comma = 1;
         assertThat(Json.bytes(scored.candidate(false)).length + comma).isLessThanOrEqualTo(SheetSize.of(scored));
     }

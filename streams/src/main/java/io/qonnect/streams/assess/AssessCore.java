@@ -3,10 +3,13 @@ package io.qonnect.streams.assess;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Fact;
+import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.reading.ClusterReader;
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.reading.ServiceReading;
+import io.qonnect.kb.reading.Subject;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecord;
 import io.qonnect.kb.report.Heartbeat;
@@ -15,6 +18,7 @@ import io.qonnect.kb.report.Report;
 import io.qonnect.streams.core.Effect;
 import io.qonnect.streams.core.IncomingRecord;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +65,12 @@ public final class AssessCore {
 
     private final RestoredMembers remembered = new RestoredMembers();
 
+    private final ReadingStore readings = new ReadingStore();
+    private final ServiceReadings serviceReadings = new ServiceReadings();
+
+    /** Wall time of the last call of {@link #readings}; their intervals are in wall time. */
+    private Instant wallTime = Instant.EPOCH;
+
     public AssessCore(AssessSettings settings) {
         this.settings = settings;
         this.deadBand = new DeadBand(settings.band());
@@ -73,6 +84,10 @@ public final class AssessCore {
     public void restore(String key, byte[] value, long now) throws UnreadableRecord {
         if (key.equals(RestoredMembers.READ)) {
             remembered.restoreRead(Json.read(value, Long.class));
+            return;
+        }
+        if (key.startsWith(ReadingStore.PREFIX)) {
+            readings.restore(key, value);
             return;
         }
         String[] parts = key.split("/", 3);
@@ -139,6 +154,9 @@ public final class AssessCore {
     private List<Effect> register(String cluster, @Nullable ClusterRegistration registration, long now) {
         ClusterState state = state(cluster);
         state.register(registration);
+        if (registration == null) {
+            readings.forget(cluster);
+        }
         List<Effect> effects = new ArrayList<>();
         effects.add(new Effect.Keep(REGISTRATION + cluster, registration));
         effects.addAll(assess(state, now));
@@ -206,6 +224,52 @@ public final class AssessCore {
         return effects;
     }
 
+    /** Returns the offset from which {@code readings} must be read, once all values are restored. */
+    public long nextReading() {
+        return readings.nextOffset();
+    }
+
+    /** Folds new readings, and follows calendars and validities up to a time. Called before each {@link #tick}. */
+    public List<Effect> readings(List<ReadingGate.Checked> records, Instant time) {
+        wallTime = time;
+        List<Effect> effects = new ArrayList<>();
+        records.forEach(record ->
+                effects.addAll(readings.add(record, this::isMember, reading -> serviceReadings.add(reading, time))));
+        for (Subject subject : readings.takeChanged(time)) {
+            clusters.values().stream()
+                    .filter(state -> Optional.ofNullable(state.sent())
+                            .map(subject::matches)
+                            .orElse(true))
+                    .forEach(ClusterState::assessLater);
+        }
+        effects.addAll(readings.store(time));
+        return effects;
+    }
+
+    private boolean isMember(String cluster) {
+        return Optional.ofNullable(clusters.get(cluster))
+                .map(ClusterState::registration)
+                .isPresent();
+    }
+
+    /** Returns the readings of components that the lead has not got yet. */
+    public List<ServiceReading> takeServiceReadings() {
+        return serviceReadings.take();
+    }
+
+    /** Returns whether a source lacks a valid value for some subject, by source and metric. */
+    public Map<List<String>, Boolean> silentSources() {
+        return readings.all().stream()
+                .collect(Collectors.toMap(
+                        series -> List.of(series.source(), series.metric()),
+                        series -> series.fact(wallTime).state() != FactState.Fresh,
+                        Boolean::logicalOr));
+    }
+
+    private ClusterProfile profile(ClusterState state, long now) {
+        return ReadingFold.of(ProfileFold.of(state, settings, now), readings.all(), wallTime);
+    }
+
     /** Detects silent clusters and stale values, and forgets clusters that are long gone. Called periodically. */
     public List<Effect> tick(long now) {
         Set<ClusterState> changed = new LinkedHashSet<>(silence.tick(now, clusters.values()));
@@ -239,7 +303,7 @@ public final class AssessCore {
     public List<Effect> again(long now) {
         List<Effect> effects = new ArrayList<>();
         for (ClusterState state : clusters.values()) {
-            ClusterProfile profile = ProfileFold.of(state, settings, now);
+            ClusterProfile profile = profile(state, now);
             effects.addAll(send(state, profile));
         }
         return effects;
@@ -257,7 +321,7 @@ public final class AssessCore {
     private List<Effect> assess(ClusterState state, long now) {
         state.assessed();
         ClusterProfile before = state.sent();
-        ClusterProfile next = ProfileFold.of(state, settings, now);
+        ClusterProfile next = profile(state, now);
         if (before != null) {
             state.opens(DeadBand.opens(before.capacity(), next.capacity()), now);
         }
@@ -274,12 +338,13 @@ public final class AssessCore {
         now.facts().forEach((metric, fact) -> {
             String problem = fact.problem();
             if (problem != null && !problem.equals(problemOf(before, metric))) {
+                String result = fact.course() == null ? " is not counted on: " : " keeps its last value: ";
                 effects.add(new Effect.Tell(
                         Severity.Warning,
-                        "ValueUnknown",
+                        fact.isReading() ? "SourceSilent" : "ValueUnknown",
                         null,
                         now.cluster(),
-                        metric + " of " + now.cluster() + " is not counted on: " + problem + "."));
+                        metric + " of " + now.cluster() + result + problem + "."));
             }
         });
         return effects;

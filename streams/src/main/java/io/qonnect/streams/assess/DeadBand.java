@@ -2,16 +2,21 @@ package io.qonnect.streams.assess;
 
 import io.qonnect.kb.cluster.Capacity;
 import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.Course;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
+import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.Resources;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a profile differs enough from the last published one to be published. Any change counts, except that
- * a measured value must change by more than the band. For capacity, the band is a share of the allocatable amount,
+ * a measurement or reading must change by more than the band. For capacity, the band is a share of the allocatable amount,
  * limited to {@link #SMALL}; a change from or to nothing free always counts, and a smaller increase counts after {@link
  * #OPEN_FOR}. Sequences and times of observation are ignored.
  */
@@ -24,6 +29,9 @@ final class DeadBand {
      * profile.
      */
     static final Duration OPEN_FOR = Duration.ofSeconds(5);
+
+    /** A reading that repeats its value is published again after this time, so that people see its true age. */
+    private static final Duration AGE = Duration.ofMinutes(1);
 
     private final double band;
 
@@ -49,21 +57,63 @@ final class DeadBand {
     private boolean facts(Map<String, Fact> before, Map<String, Fact> now) {
         return !before.keySet().equals(now.keySet())
                 || now.entrySet().stream()
-                        .anyMatch(e -> fact(Objects.requireNonNull(before.get(e.getKey())), e.getValue()));
+                        .anyMatch(e -> fact(e.getKey(), Objects.requireNonNull(before.get(e.getKey())), e.getValue()));
     }
 
-    private boolean fact(Fact before, Fact now) {
+    private boolean fact(String metric, Fact before, Fact now) {
         if (before.state() != now.state()
+                || !before.unit().equals(now.unit())
+                || hidden(metric, before.hidden(), now.hidden())
                 || !before.source().equals(now.source())
                 || !Objects.equals(before.problem(), now.problem())) {
             return true;
         }
         Double a = before.value();
         Double b = now.value();
-        if (a == null || b == null || !now.source().equals("measured") || now.state() != FactState.Fresh) {
+        if (a == null
+                || b == null
+                || !(now.source().equals(FactFold.MEASURED) || now.isReading())
+                || now.state() != FactState.Fresh) {
             return !Objects.equals(a, b);
         }
-        return Math.abs(b - a) > band * a;
+        return strays(metric, a, b)
+                || (now.isReading() && (isOld(before, now) || course(metric, before.course(), now.course())));
+    }
+
+    private boolean hidden(String metric, @Nullable Fact before, @Nullable Fact now) {
+        return (before == null || now == null) ? !Objects.equals(before, now) : fact(metric, before, now);
+    }
+
+    private static boolean isOld(Fact before, Fact now) {
+        Instant shown = before.observedAt();
+        Instant heard = now.observedAt();
+        return shown != null && heard != null && shown.plus(AGE).isBefore(heard);
+    }
+
+    /** A forecast from the past week follows the present value, so only its times are compared. */
+    private boolean course(String metric, @Nullable Course before, @Nullable Course now) {
+        if (before == null || now == null) {
+            return !Objects.equals(before, now);
+        }
+        boolean steps = now.outlook() == Course.Outlook.PastWeek
+                ? !times(before).equals(times(now))
+                : !before.steps().equals(now.steps());
+        return steps
+                || (before.unconfirmed() == null) != (now.unconfirmed() == null)
+                || strays(metric, before.recent(), now.recent())
+                || strays(metric, before.lately(), now.lately());
+    }
+
+    private static List<Instant> times(Course course) {
+        return course.steps().stream().map(Course.Step::from).toList();
+    }
+
+    private boolean strays(String metric, Course.Range before, Course.Range now) {
+        return strays(metric, before.low(), now.low()) || strays(metric, before.high(), now.high());
+    }
+
+    private boolean strays(String metric, double before, double now) {
+        return Math.abs(now - before) > band * Math.max(Math.abs(before), Metric.negligible(metric));
     }
 
     private boolean capacity(Capacity before, Capacity now) {

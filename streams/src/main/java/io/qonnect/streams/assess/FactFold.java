@@ -5,6 +5,8 @@ import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.Metric;
+import io.qonnect.kb.quantity.Amount;
+import io.qonnect.kb.quantity.MetricText;
 import io.qonnect.kb.quantity.MetricValue;
 import io.qonnect.kb.quantity.ParsedQuantity;
 import io.qonnect.kb.report.NodeReport;
@@ -47,10 +49,16 @@ final class FactFold {
     /** Returns the facts by metric id. A metric without any value is absent. */
     Map<String, Fact> facts() {
         Map<String, Fact> facts = new TreeMap<>();
+        if (registration != null) {
+            registration.facts().forEach((metric, text) -> {
+                if (Metric.isId(metric)) {
+                    facts.put(metric, declared(metric, text));
+                }
+            });
+        }
         for (Metric metric : Metric.values()) {
-            Fact fact = fact(metric);
-            if (fact != null) {
-                facts.put(metric.id(), fact);
+            if (metric.isOfNodes()) {
+                facts.computeIfAbsent(metric.id(), id -> fact(metric));
             }
         }
         return facts;
@@ -61,22 +69,22 @@ final class FactFold {
         return unsaid;
     }
 
+    private static Fact declared(String metric, String text) {
+        ParsedQuantity<Amount> parsed = MetricText.parse(metric, text);
+        return parsed.value()
+                .map(amount -> new Fact(amount.value(), amount.unit(), FactState.Fresh, DECLARED, null, null))
+                .orElseGet(() -> Fact.unknown(
+                        Metric.byId(metric).map(Metric::unit).orElse(""),
+                        DECLARED,
+                        "declared " + metric + " " + parsed.problem()));
+    }
+
     private @Nullable Fact fact(Metric metric) {
-        ClusterRegistration declared = registration;
-        String text = declared == null ? null : declared.facts().get(metric.id());
-        if (text != null) {
-            ParsedQuantity<Double> parsed = MetricValue.parse(metric, text);
-            return parsed.value()
-                    .map(v -> new Fact(v, metric.unit(), FactState.Fresh, DECLARED, null, null))
-                    .orElseGet(() ->
-                            Fact.unknown(metric.unit(), DECLARED, "declared " + metric.id() + " " + parsed.problem()));
-        }
         return switch (metric) {
             case CPU -> mean(metric, capacity.allocatable().cpuMillis());
             case MEMORY -> mean(metric, capacity.allocatable().memoryBytes());
             case STORAGE -> mean(metric, capacity.allocatable().storageBytes());
             case LATENCY -> latency(newest(metric));
-            case ENERGY_PRICE, EXCHANGE_RATE -> null;
             default -> read(metric, nodes);
         };
     }

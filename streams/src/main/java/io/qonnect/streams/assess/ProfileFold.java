@@ -102,7 +102,8 @@ final class ProfileFold {
     private static Map<String, Fact> stillKnown(ClusterProfile sent, boolean measuredAreStale) {
         Map<String, Fact> known = new TreeMap<>(sent.facts());
         known.values()
-                .removeIf(fact -> fact.source().equals(FactFold.DECLARED)
+                .removeIf(fact -> fact.isReading()
+                        || fact.source().equals(FactFold.DECLARED)
                         || (measuredAreStale
                                 && fact.observedAt() != null
                                 && fact.source().equals(FactFold.MEASURED)));
@@ -117,8 +118,9 @@ final class ProfileFold {
         }
         last.keySet().retainAll(unsaid);
         last.values()
-                .removeIf(
-                        fact -> fact.state() != FactState.Fresh || fact.source().equals(FactFold.DECLARED));
+                .removeIf(fact -> fact.state() != FactState.Fresh
+                        || fact.isReading()
+                        || fact.source().equals(FactFold.DECLARED));
         return last;
     }
 

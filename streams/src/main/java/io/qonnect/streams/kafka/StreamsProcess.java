@@ -61,6 +61,7 @@ public final class StreamsProcess implements AutoCloseable {
                 settings.assessTick(),
                 System::nanoTime,
                 clusters,
+                offset -> new ReadingsTopicReader(settings.kafka(), settings.name(), offset),
                 topics.leftOut());
         Topology score = new Topology();
         IntakeTopology.addTo(score, settings.name(), new TopicEndQuery(admin, Topics.SPECS));

@@ -4,6 +4,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.placement.Placement;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -14,7 +15,9 @@ import java.util.stream.Collectors;
 final class CopyLocations {
     private final Map<AppKey, Map<String, Set<String>>> clusters = new HashMap<>();
 
-    /** Records a placement. Returns whether any location changed. */
+    private final Map<AppKey, Map<String, Duration>> moveTimes = new HashMap<>();
+
+    /** Records a placement. Returns whether any location changed, or the duration of a move. */
     boolean put(Placement placement) {
         Set<String> now = placement.copies().stream()
                 .filter(copy -> copy.state() != CopyState.Retired)
@@ -26,7 +29,13 @@ final class CopyLocations {
         }
         Set<String> before = clusters.computeIfAbsent(component.application(), a -> new TreeMap<>())
                 .put(component.component(), now);
-        return !now.equals(before);
+        Long seconds = placement.moveSeconds();
+        Duration moveTime = seconds == null ? null : Duration.ofSeconds(seconds);
+        boolean measured = moveTime != null
+                && !moveTime.equals(moveTimes
+                        .computeIfAbsent(component.application(), a -> new TreeMap<>())
+                        .put(component.component(), moveTime));
+        return measured || !now.equals(before);
     }
 
     /** Removes a component. Returns whether it was known. */
@@ -37,6 +46,7 @@ final class CopyLocations {
         }
         if (components.isEmpty()) {
             clusters.remove(component.application());
+            moveTimes.remove(component.application());
         }
         return true;
     }
@@ -44,5 +54,10 @@ final class CopyLocations {
     /** Returns the clusters of an application's copies, by component. */
     Map<String, Set<String>> of(AppKey application) {
         return clusters.getOrDefault(application, Map.of());
+    }
+
+    /** Returns how long the last planned move of each component took. */
+    Map<String, Duration> moveTimes(AppKey application) {
+        return moveTimes.getOrDefault(application, Map.of());
     }
 }

@@ -17,15 +17,20 @@ import io.qonnect.qos.filter.Filters;
 import io.qonnect.qos.filter.ProfileChange;
 import io.qonnect.qos.sheet.ScoreRequest;
 import io.qonnect.qos.sheet.Scorer;
+import io.qonnect.qos.sheet.Timing;
 import io.qonnect.streams.core.Effect;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Scores the applications of one task against all clusters. A new generation is scored at once. A changed profile marks
@@ -52,6 +57,12 @@ public final class ScoreCore {
     private final CopyLocations copyLocations = new CopyLocations();
     private final LinkedHashSet<AppKey> marked = new LinkedHashSet<>();
     private final LinkedHashSet<AppKey> toRepublish = new LinkedHashSet<>();
+    private final ReadingSweep sweep = new ReadingSweep();
+
+    /** The ids of the metrics whose value has changed, by cluster. */
+    private final Map<String, Set<String>> changed = new HashMap<>();
+
+    private Instant now = Instant.EPOCH;
     private long profileOffset = -1;
 
     /** Restores a value written by {@link Effect.Keep}. */
@@ -62,12 +73,19 @@ public final class ScoreCore {
         } else if (key.startsWith(PROFILE)) {
             KeptProfile kept = Json.read(value, KeptProfile.class);
             profiles.put(kept.profile().cluster(), kept.profile());
+            changed.put(kept.profile().cluster(), new TreeSet<>(Objects.requireNonNullElse(kept.changed(), Set.of())));
             profileOffset = Math.max(profileOffset, kept.offset());
         } else if (key.startsWith(PLACEMENT)) {
             copyLocations.put(Json.read(value, Placement.class));
         } else if (key.equals(PROFILE_OFFSET)) {
             profileOffset = Math.max(profileOffset, Json.read(value, Long.class));
         }
+    }
+
+    /** Sets the wall time, by which calendars are read and readings are followed. Called before all else. */
+    public void advance(Instant time) {
+        now = time;
+        sweep.advance(time);
     }
 
     /** Handles a wish. One whose generation is not newer than the known one is ignored. */
@@ -108,7 +126,11 @@ public final class ScoreCore {
             return List.of(new Effect.Keep(PROFILE_OFFSET, profileOffset));
         }
         List<Effect> effects = new ArrayList<>();
-        effects.add(new Effect.Keep(PROFILE + profile.cluster(), new KeptProfile(offset, profile)));
+        Set<String> newValues = changed.computeIfAbsent(profile.cluster(), cluster -> new TreeSet<>());
+        newValues.addAll(change == null ? List.of() : change.newValues());
+        effects.add(new Effect.Keep(
+                PROFILE + profile.cluster(), new KeptProfile(offset, profile, new TreeSet<>(newValues))));
+        ProfileChange other = change == null ? null : change.withoutReadings();
         boolean moreRoom = before == null
                 || !profile.capacity().free().fitsIn(before.capacity().free())
                 || !profile.capacity().freeWhenGrown().fitsIn(before.capacity().freeWhenGrown());
@@ -119,7 +141,14 @@ public final class ScoreCore {
                 return;
             }
             boolean roomAgain = moreRoom && held.hasRoomAgain(profile.cluster());
-            if (change != null && !roomAgain && !change.concerns(spec, held.mostNeeded(), copyLocations.of(key))) {
+            if (other != null
+                    && !roomAgain
+                    && (other.isNone() || !other.concerns(spec, held.mostNeeded(), copyLocations.of(key)))) {
+                if (change != null
+                        && !sweep.has(key)
+                        && change.concerns(spec, held.mostNeeded(), copyLocations.of(key))) {
+                    sweep.add(key);
+                }
                 return;
             }
             marked.add(key);
@@ -137,6 +166,7 @@ public final class ScoreCore {
             return List.of();
         }
         profileOffset = Math.max(profileOffset, offset);
+        changed.remove(cluster);
         marked.addAll(applications.keySet()); // their sheets count the cluster among the infeasible ones
         return List.of(new Effect.Keep(PROFILE_OFFSET, profileOffset), new Effect.Keep(PROFILE + cluster, null));
     }
@@ -185,17 +215,20 @@ public final class ScoreCore {
 
     /** Whether a changed input marked any application. */
     public boolean isMarked() {
-        return !marked.isEmpty();
+        return !marked.isEmpty() || sweep.next().isPresent();
     }
 
     /** Whether {@link #next} has work to do. */
     public boolean isWaiting() {
-        return !marked.isEmpty() || !toRepublish.isEmpty();
+        return isMarked() || !toRepublish.isEmpty();
     }
 
     /** Scores the next waiting application; empty = none is waiting. */
     public Optional<List<Effect>> next() {
         boolean again = marked.isEmpty();
+        if (again && sweep.next().isPresent()) {
+            return sweep.next().map(this::followReadings);
+        }
         LinkedHashSet<AppKey> from = again ? toRepublish : marked;
         if (from.isEmpty()) {
             return Optional.empty();
@@ -235,6 +268,7 @@ public final class ScoreCore {
     /** Scores an application. The sheet is published when it changed, or always on request. */
     private List<Effect> score(AppKey key, boolean always) {
         marked.remove(key);
+        sweep.remove(key);
         ScoredApplication held = applications.get(key);
         if (held == null) {
             toRepublish.remove(key);
@@ -252,13 +286,33 @@ public final class ScoreCore {
         return List.of(new Effect.Publish(key.toString(), sheet));
     }
 
+    /** Scores an application whose readings have changed. The sheet is published only if a choice can change. */
+    private List<Effect> followReadings(AppKey key) {
+        sweep.remove(key);
+        ScoredApplication held = applications.get(key);
+        if (held == null) {
+            return List.of();
+        }
+        ScoreSheet sheet = sheet(key, held);
+        return held.mayChangeChoice(sheet) && held.show(sheet)
+                ? List.of(new Effect.Publish(key.toString(), sheet))
+                : List.of();
+    }
+
     private ScoreSheet sheet(AppKey key, ScoredApplication held) {
         ApplicationSpec spec = held.wish().spec();
         long generation = held.wish().generation();
         return spec == null
                 ? Scorer.deleted(key, generation, profileOffset)
                 : Scorer.score(new ScoreRequest(
-                        key, generation, spec, profiles.values(), profileOffset, copyLocations.of(key), held.full()));
+                        key,
+                        generation,
+                        spec,
+                        profiles.values(),
+                        profileOffset,
+                        copyLocations.of(key),
+                        held.full(),
+                        new Timing(now, copyLocations.moveTimes(key), changed)));
     }
 
     /** Returns the applications that are not deleted. */

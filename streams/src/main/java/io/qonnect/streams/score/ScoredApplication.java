@@ -6,6 +6,7 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.score.Candidate;
 import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.kb.score.Offers;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.kb.score.Term;
 import io.qonnect.qos.filter.LargestRequest;
@@ -14,6 +15,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** State of one application in Score. */
@@ -96,6 +99,34 @@ final class ScoredApplication {
         return news;
     }
 
+    /** Whether the lead may choose otherwise by a sheet than by the last one that was published. */
+    boolean mayChangeChoice(ScoreSheet sheet) {
+        return shown == null || !choices(sheet).equals(choices(shown));
+    }
+
+    private static List<Choices> choices(ScoreSheet sheet) {
+        return sheet.components().stream().map(Choices::of).toList();
+    }
+
+    /**
+     * What a choice for one component rests on, apart from the order of clusters that are no offers.
+     *
+     * @param ranks the tier rank and the broken limits of each candidate
+     * @param wanted the clusters to which it should go
+     */
+    private record Choices(Map<String, List<Integer>> ranks, Map<String, Integer> reasons, List<String> wanted) {
+
+        static Choices of(ComponentScores scores) {
+            Map<String, List<Integer>> ranks = scores.candidates().stream()
+                    .collect(Collectors.toMap(Candidate::cluster, c -> List.of(c.tierRank(), c.broken())));
+            Offers offers = scores.offers();
+            Stream<String> wanted = offers == null || offers.from().isEmpty()
+                    ? scores.candidates().stream().map(Candidate::cluster)
+                    : offers.worthwhile().stream().map(Offers.Offer::cluster);
+            return new Choices(ranks, scores.reasons(), wanted.limit(1).toList());
+        }
+    }
+
     private static ScoreSheet bare(ScoreSheet sheet) {
         return new ScoreSheet(
                 sheet.application(),
@@ -112,7 +143,8 @@ final class ScoredApplication {
                 scores.candidates().stream().map(ScoredApplication::bare).toList(),
                 scores.feasible(),
                 scores.reasons(),
-                scores.rejections());
+                scores.rejections(),
+                scores.offers());
     }
 
     private static Candidate bare(Candidate candidate) {
@@ -131,6 +163,7 @@ final class ScoredApplication {
                 t.state(),
                 t.source(),
                 null,
-                t.parts());
+                t.parts(),
+                t.negligible());
     }
 }

@@ -11,7 +11,9 @@ import io.qonnect.streams.kafka.EffectRunner;
 import io.qonnect.streams.kafka.OutputNodes;
 import io.qonnect.streams.kafka.StartupTask;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -27,12 +29,18 @@ import org.jspecify.annotations.Nullable;
 final class AssessProcessor extends ContextualProcessor<byte[], byte[], byte[], byte[]> {
     private static final Duration REPUBLISH_INTERVAL = Duration.ofMinutes(10);
 
+    private static final Duration GAUGE_INTERVAL = Duration.ofSeconds(5);
+
     private final OutputNodes outputs;
     private final String source;
     private final AssessSettings settings;
     private final Duration tick;
     private final LongSupplier nanoClock;
     private final Supplier<CompletableFuture<RegisteredClusters>> clusters;
+    private final ReadingsFeed.Opener opener;
+    private final SourceGauges gauges = new SourceGauges();
+    private ReadingsFeed readings;
+    private EffectRunner serviceLevels;
     private AssessCore core;
     private EffectRunner runner;
 
@@ -46,7 +54,9 @@ final class AssessProcessor extends ContextualProcessor<byte[], byte[], byte[], 
             AssessSettings settings,
             Duration tick,
             LongSupplier nanoClock,
-            Supplier<CompletableFuture<RegisteredClusters>> clusters) {
+            Supplier<CompletableFuture<RegisteredClusters>> clusters,
+            ReadingsFeed.Opener opener) {
+        this.opener = opener;
         this.outputs = outputs;
         this.source = source;
         this.settings = settings;
@@ -61,6 +71,10 @@ final class AssessProcessor extends ContextualProcessor<byte[], byte[], byte[], 
         core = new AssessCore(settings);
         runner = new EffectRunner(context, outputs, source);
         runner.restoreAll((key, value) -> core.restore(key, value, nanoClock.getAsLong()));
+        serviceLevels = new EffectRunner(context, AssessTopology.SERVICE_LEVELS, source);
+        runner.runTimed(() -> core.readings(List.of(), wallTime()));
+        readings = opener.from(core.nextReading());
+        context.schedule(GAUGE_INTERVAL, PunctuationType.WALL_CLOCK_TIME, at -> gauges.show(core.silentSources()));
         members = clusters.get();
         StartupTask.soon(context, this::again);
         context.schedule(tick, PunctuationType.WALL_CLOCK_TIME, at -> tick());
@@ -91,7 +105,23 @@ final class AssessProcessor extends ContextualProcessor<byte[], byte[], byte[], 
                 runner.runTimed(() -> core.members(asked.join(), nanoClock.getAsLong()));
             }
         }
+        runner.runTimed(() -> core.readings(readings.take(), wallTime()));
+        serviceLevels.runTimed(() -> core.takeServiceReadings().stream()
+                .<Effect>map(reading -> new Effect.Publish(reading.component().toString(), reading))
+                .toList());
         runner.runTimed(() -> core.tick(nanoClock.getAsLong()));
+    }
+
+    private Instant wallTime() {
+        return Instant.ofEpochMilli(context().currentSystemTimeMs());
+    }
+
+    @Override
+    public void close() {
+        if (readings != null) {
+            readings.close();
+        }
+        gauges.show(Map.of());
     }
 
     private void again() {

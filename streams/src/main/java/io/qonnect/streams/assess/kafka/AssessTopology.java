@@ -20,6 +20,13 @@ public final class AssessTopology {
     private static final OutputNodes OUTPUTS = new OutputNodes(
             "assess-state", "assess-profiles", "io.qonnect.cluster-profile.v1", "assess-events", "assess-dead-letters");
 
+    static final OutputNodes SERVICE_LEVELS = new OutputNodes(
+            OUTPUTS.store(),
+            "assess-service-levels",
+            "io.qonnect.service-reading.v1",
+            OUTPUTS.events(),
+            OUTPUTS.deadLetters());
+
     /**
      * Returns the pattern of all input topics. Registrations and reports share one source: Kafka Streams leaves a
      * pattern source without matching topics out of the task, and the first report topic would then kill the thread.
@@ -45,15 +52,17 @@ public final class AssessTopology {
             Duration tick,
             LongSupplier nanoClock,
             Supplier<CompletableFuture<RegisteredClusters>> clusters,
+            ReadingsFeed.Opener readings,
             Set<String> leftOut) {
         return new Topology()
                 .addSource("assess-inputs", inputs(leftOut))
                 .addProcessor(
                         "assess",
-                        () -> new AssessProcessor(OUTPUTS, source, settings, tick, nanoClock, clusters),
+                        () -> new AssessProcessor(OUTPUTS, source, settings, tick, nanoClock, clusters, readings),
                         "assess-inputs")
                 .addStateStore(Stores.store(OUTPUTS.store()), "assess")
                 .addSink(OUTPUTS.publish(), Topics.CLUSTER_PROFILES, new AllPartitions(), "assess")
+                .addSink(SERVICE_LEVELS.publish(), Topics.SERVICE_LEVELS, "assess")
                 .addSink(OUTPUTS.events(), Topics.EVENTS, "assess")
                 .addSink(OUTPUTS.deadLetters(), new DeadLetterTopic(), "assess");
     }

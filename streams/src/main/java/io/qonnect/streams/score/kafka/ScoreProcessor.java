@@ -17,6 +17,7 @@ import io.qonnect.streams.kafka.StartupTask;
 import io.qonnect.streams.score.ProfileReader;
 import io.qonnect.streams.score.ScoreCore;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.apache.kafka.streams.processor.PunctuationType;
 import org.apache.kafka.streams.processor.api.ContextualProcessor;
@@ -65,6 +66,7 @@ final class ScoreProcessor extends ContextualProcessor<byte[], byte[], byte[], b
 
     @Override
     public void process(Record<byte[], byte[]> record) {
+        advance();
         IncomingRecord incoming = runner.incoming(record);
         String trace = RecordHeaders.trace(record.headers()).orElse(null);
         if (incoming.topic().equals(Topics.APPLICATIONS)) {
@@ -127,7 +129,12 @@ final class ScoreProcessor extends ContextualProcessor<byte[], byte[], byte[], b
         }
     }
 
+    private void advance() {
+        core.advance(Instant.ofEpochMilli(context().currentSystemTimeMs()));
+    }
+
     private void sliceIfWaiting() {
+        advance();
         if (core.isWaiting()) {
             slice();
         }

@@ -31,8 +31,8 @@ class AssessTopologyTest {
 
     private long nanos;
     private final CompletableFuture<RegisteredClusters> members = new CompletableFuture<>();
-    private final Driver driver = new Driver(
-            AssessTopology.of("streams-1", AssessSettings.fast(), TICK, () -> nanos, () -> members, Set.of()));
+    private final Driver driver = new Driver(AssessTopology.of(
+            "streams-1", AssessSettings.fast(), TICK, () -> nanos, () -> members, offset -> List::of, Set.of()));
 
     @AfterEach
     void close() {

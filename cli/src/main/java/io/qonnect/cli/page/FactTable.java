@@ -1,0 +1,84 @@
+package io.qonnect.cli.page;
+
+import io.qonnect.cli.render.Table;
+import io.qonnect.client.text.Texts;
+import io.qonnect.client.view.ClusterStatus;
+import io.qonnect.kb.cluster.Course;
+import io.qonnect.kb.cluster.Fact;
+import io.qonnect.kb.cluster.FactState;
+import io.qonnect.qos.objective.Amounts;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The section of {@code describe cluster} with each value, its source and age, and what comes next. */
+final class FactTable {
+
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("HH:mm:ss'Z'").withZone(ZoneOffset.UTC);
+    private static final int STEPS_SHOWN = 3;
+
+    private FactTable() {}
+
+    /** Returns the lines. A cluster without readings has no columns for them. */
+    static List<String> lines(ClusterStatus cluster, Instant now) {
+        Map<String, Fact> facts = new TreeMap<>(cluster.facts());
+        if (facts.values().stream().noneMatch(fact -> fact.isReading() || fact.hidden() != null)) {
+            Table table = new Table(List.of("", ""));
+            facts.keySet()
+                    .forEach(metric -> table.row(List.of(Texts.plain(metric), Texts.plain(cluster.fact(metric)))));
+            return table.rowsOnly().lines().toList();
+        }
+        Table table = new Table(List.of("METRIC", "VALUE", "SOURCE", "AGE", "NEXT"));
+        List<String> notes = new ArrayList<>();
+        facts.forEach((metric, fact) -> {
+            Instant observed = fact.observedAt();
+            String age = observed == null || !fact.isReading() ? "-" : Texts.span(Duration.between(observed, now));
+            table.row(Stream.of(metric, cluster.fact(metric), fact.source(), age, next(fact))
+                    .map(Texts::plain)
+                    .toList());
+            note(fact).ifPresent(note -> notes.add(Texts.plain(metric + ": " + note + ".")));
+        });
+        return Stream.concat(table.text().lines(), notes.stream()).toList();
+    }
+
+    private static String next(Fact fact) {
+        Course course = fact.course();
+        if (course == null || fact.state() != FactState.Fresh) {
+            return "-";
+        }
+        if (course.steps().isEmpty()) {
+            return "the same";
+        }
+        return course.steps().stream()
+                .limit(STEPS_SHOWN)
+                .map(step -> Amounts.number(step.value()) + " at " + TIME.format(step.from()))
+                .collect(Collectors.joining(
+                        ", ", "", course.outlook() == Course.Outlook.PastWeek ? " (by the past week)" : ""));
+    }
+
+    private static Optional<String> note(Fact fact) {
+        Fact hidden = fact.hidden();
+        if (hidden != null) {
+            Double value = hidden.value();
+            return Optional.ofNullable(
+                    value == null
+                            ? hidden.problem()
+                            : "the declared value hides the reading " + Amounts.text(value, hidden.unit())
+                                    + " of source " + hidden.source());
+        }
+        return Optional.ofNullable(fact.course())
+                .map(Course::unconfirmed)
+                .map(value -> "the measurement " + Amounts.text(value, fact.unit())
+                        + " differs so much that it waits for a second one")
+                .or(() -> Optional.ofNullable(fact.problem()));
+    }
+}

@@ -1,0 +1,30 @@
+package io.qonnect.kb.score;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The moves of a component that are worth making. Score judges them where the lead cannot: it knows how readings have run
+ * and how they go on, and whether a tie is news.
+ *
+ * @param from the cluster that has the component; empty = it has none or several
+ * @param worthwhile the best first
+ * @param heldBack why the best cluster is not among them although its values are better; null = there is no such reason
+ */
+public record Offers(
+        String from, List<Offer> worthwhile, @Nullable String heldBack) {
+
+    public static final Offers NONE = new Offers("", List.of(), null);
+
+    /** A move to a cluster, with its gain in per cent. */
+    public record Offer(String cluster, double percent) {}
+
+    public Offers {
+        worthwhile = List.copyOf(worthwhile);
+    }
+
+    /** Returns the moves from a cluster; none if they were judged while the component was elsewhere. */
+    public List<Offer> of(String present) {
+        return from.equals(present) ? worthwhile : List.of();
+    }
+}

@@ -1,0 +1,69 @@
+package io.qonnect.planner.lead;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.kb.application.Algorithm;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.kb.score.Offers;
+import io.qonnect.kb.score.ScoreSheet;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Where Score has judged the moves of a component, the lead makes only those. */
+class JudgedOfferTest {
+
+    private final LeadFixture lead = new LeadFixture();
+    private long profileOffset = 100;
+
+    @BeforeEach
+    void runsInA() {
+        List.of("a", "b", "c").forEach(lead::cluster);
+        lead.wish(ShopWishes.wish(ShopWishes.one().cooldownSeconds(0), 1));
+        lead.sheet("front a=0.9 b=0.5 c=0.1");
+        lead.settle();
+    }
+
+    private void offers(String from, String... clusters) {
+        List<Candidate> candidates = List.of(
+                new Candidate("b", 1, 0, List.of()),
+                new Candidate("c", 0.5, 0, List.of()),
+                new Candidate("a", 0.5, 0, List.of()));
+        Offers offers = new Offers(
+                from,
+                Stream.of(clusters)
+                        .map(cluster -> new Offers.Offer(cluster, 40))
+                        .toList(),
+                null);
+        ComponentScores scores = new ComponentScores("front", candidates, 3, Map.of(), List.of(), offers);
+        lead.give(new Input.SheetRead(
+                new ScoreSheet(LeadFixture.APP, 1, ++profileOffset, Algorithm.Borda, false, List.of(scores))));
+        lead.drain();
+    }
+
+    @Test
+    void staysWithoutAnOfferFromItsCluster() {
+        offers("a");
+        offers("c", "b");
+        assertThat(lead.states()).containsExactly("front@a:Serving");
+    }
+
+    @Test
+    void takesTheFirstOfferAlsoInATie() {
+        offers("a", "c", "b");
+        assertThat(lead.states()).containsExactly("front@a:Serving", "front@c:Preparing");
+        assertThat(lead.decision().choices().get(0).why())
+                .contains("c scores 0.500 against 0.500 of a, for a gain of 40.0 %");
+    }
+
+    @Test
+    void passesOverAnOfferThatIsClosed() {
+        lead.declare("c", ClusterRegistration::asCordoned);
+        offers("a", "c", "b");
+        assertThat(lead.states()).containsExactly("front@a:Serving", "front@b:Preparing");
+    }
+}

@@ -1,0 +1,71 @@
+package io.qonnect.qos.objective;
+
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.Fact;
+import io.qonnect.kb.cluster.Metric;
+import io.qonnect.kb.quantity.Money;
+import java.util.List;
+import java.util.Objects;
+
+/** Cost: the price of a node plus that of its electricity, per hour. Either may be missing, as on owned or rented nodes. */
+final class CostValues implements ObjectiveValues {
+
+    private final ObjectiveValues nodePrices = new MetricValues(Metric.COST);
+
+    @Override
+    public List<RawValue> of(List<ClusterProfile> competitors, Demand demand) {
+        if (competitors.stream().noneMatch(CostValues::paysForElectricity)) {
+            return nodePrices.of(competitors, demand);
+        }
+        NodePower power = new NodePower(competitors);
+        return RawValue.inOneUnit(competitors.stream()
+                .map(cluster -> paysForElectricity(cluster)
+                        ? withElectricity(cluster, power, demand.nodes(cluster))
+                        : nodePrices.of(List.of(cluster), demand).get(0))
+                .toList());
+    }
+
+    private static boolean paysForElectricity(ClusterProfile cluster) {
+        return cluster.fact(Metric.ENERGY_PRICE).value() != null;
+    }
+
+    private static RawValue withElectricity(ClusterProfile cluster, NodePower power, double nodes) {
+        Fact price = cluster.fact(Metric.ENERGY_PRICE);
+        Fact node = cluster.fact(Metric.COST);
+        String unit = Money.currency(price.unit()) + "/h";
+        boolean rented = node.value() != null;
+        if (rented && !node.unit().equals(unit)) {
+            return RawValue.UNKNOWN;
+        }
+        Composite all = new Composite().add(Metric.ENERGY_PRICE.id(), price);
+        if (rented) {
+            all.add(Metric.COST.id(), node);
+        }
+        Formula kilowatts = power.kilowatts(cluster, all);
+        double negligible = nodes
+                * Metric.negligible(Metric.ENERGY_PRICE.id())
+                * kilowatts.apply(fact -> Objects.requireNonNull(fact.value()));
+        return all.value(
+                valueOf -> nodes
+                        * ((rented ? valueOf.applyAsDouble(node) : 0)
+                                + kilowatts.apply(valueOf) * valueOf.applyAsDouble(price)),
+                unit,
+                negligible,
+                true);
+    }
+
+    @Override
+    public boolean higherIsBetter() {
+        return false;
+    }
+
+    @Override
+    public List<String> metrics() {
+        return List.of(Metric.COST.id(), Metric.ENERGY_PRICE.id(), Metric.POWER.id());
+    }
+
+    @Override
+    public List<String> needed(ClusterProfile cluster) {
+        return List.of((paysForElectricity(cluster) ? Metric.ENERGY_PRICE : Metric.COST).id());
+    }
+}

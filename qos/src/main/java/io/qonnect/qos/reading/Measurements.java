@@ -1,0 +1,194 @@
+package io.qonnect.qos.reading;
+
+import io.qonnect.kb.cluster.Course.Range;
+import io.qonnect.kb.reading.Reading.Interval;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The latest measurements of one series. A measurement that is several times the last one, or a small part of it, counts
+ * only once a second one confirms it, or once it has stood for much longer than the source usually takes.
+ */
+final class Measurements {
+
+    /** How long a value of a frequent source must last before it moves a component. */
+    private static final Duration SETTLE = Duration.ofMinutes(1);
+
+    /** How long a limit must be broken before a copy leaves. Sources that are slower than this need not settle. */
+    private static final Duration LATELY = Duration.ofMinutes(5);
+
+    /** A series swings if it has turned three times within this time. */
+    private static final Duration SWINGS = Duration.ofMinutes(15);
+
+    /** A jump is a difference of this many times the smaller value. */
+    private static final double JUMP = 3;
+
+    /** A difference of this share is a turn; a smaller one between two slow measurements may be a swing. */
+    private static final double TURN = 0.2;
+
+    private static final int MAX_KEPT = 200;
+
+    /** Measurements that follow each other faster are thinned out to their extremes. */
+    private static final Duration DENSE = Duration.ofSeconds(10);
+
+    private final double negligible;
+    private final List<Interval> accepted;
+    private @Nullable Interval unconfirmed;
+
+    Measurements(double negligible, List<Interval> accepted, @Nullable Interval unconfirmed) {
+        this.negligible = negligible;
+        this.accepted = new ArrayList<>(accepted);
+        this.unconfirmed = unconfirmed;
+    }
+
+    List<Interval> accepted() {
+        return List.copyOf(accepted);
+    }
+
+    @Nullable
+    Interval unconfirmed() {
+        return unconfirmed;
+    }
+
+    /** Returns the measurement that counts; null = there is none. An unconfirmed one prolongs it. */
+    @Nullable
+    Interval current() {
+        Interval last = accepted.isEmpty() ? null : accepted.get(accepted.size() - 1);
+        return last == null || unconfirmed == null
+                ? last
+                : new Interval(last.from(), unconfirmed.until(), last.value());
+    }
+
+    /** Adds a measurement. Returns those that count from now on. */
+    List<Interval> add(Interval next) {
+        Interval last = current();
+        Interval held = unconfirmed;
+        if (last != null && next.from().isBefore(held == null ? last.from() : held.from())) {
+            return List.of();
+        }
+        if (last == null || !isJump(last.value(), next.value())) {
+            return accept(List.of(next));
+        }
+        if (held == null || held.from().equals(next.from())) {
+            unconfirmed = next;
+            return List.of();
+        }
+        return accept(isJump(held.value(), next.value()) ? List.of(next) : List.of(held, next));
+    }
+
+    /** Accepts an unconfirmed measurement that nothing has contradicted for long, and returns it. */
+    List<Interval> age(Instant now) {
+        Interval last = current();
+        Interval held = unconfirmed;
+        if (last == null || held == null) {
+            return List.of();
+        }
+        Duration wait = Duration.between(last.from(), held.from()).multipliedBy(4);
+        Instant due = held.from().plus(wait.compareTo(SETTLE) > 0 ? wait : SETTLE);
+        return !now.isBefore(due) && due.isBefore(held.until()) ? accept(List.of(held)) : List.of();
+    }
+
+    private List<Interval> accept(List<Interval> measurements) {
+        unconfirmed = null;
+        for (Interval next : measurements) {
+            accepted.removeIf(old -> old.from().equals(next.from()));
+            accepted.add(next);
+            thinOut();
+            while (accepted.size() > MAX_KEPT
+                    || (accepted.size() > 2
+                            && accepted.get(1).from().isBefore(next.from().minus(SWINGS)))) {
+                accepted.remove(0);
+            }
+        }
+        return measurements;
+    }
+
+    /** Drops one of the last four measurements that is neither their lowest nor their highest, if they are dense. */
+    private void thinOut() {
+        int size = accepted.size();
+        if (size < 4
+                || accepted.get(size - 4)
+                        .from()
+                        .plus(DENSE)
+                        .isBefore(accepted.get(size - 1).from())) {
+            return;
+        }
+        List<Interval> dense = accepted.subList(size - 4, size - 1);
+        dense.remove(dense.stream()
+                .sorted(Comparator.comparingDouble(Interval::value))
+                .toList()
+                .get(1));
+    }
+
+    boolean isJump(double a, double b) {
+        return Math.abs(a - b) > JUMP * Math.max(Math.min(Math.abs(a), Math.abs(b)), 10 * negligible);
+    }
+
+    /** Returns the values by which a move is judged. */
+    Range recent(Instant now) {
+        int size = accepted.size();
+        if (swings(now)) {
+            return since(now.minus(SWINGS));
+        }
+        boolean slow = size < 2 || gap().compareTo(LATELY) > 0;
+        return slow ? Range.of(accepted.get(size - 1).value()) : since(now.minus(SETTLE));
+    }
+
+    /** Returns the values by which a limit is judged. Of a slow source, the last but one counts while it is near. */
+    Range lately(Instant now) {
+        Range range = since(now.minus(swings(now) ? SWINGS : LATELY));
+        int size = accepted.size();
+        if (size < 2) {
+            return range;
+        }
+        Interval last = accepted.get(size - 1);
+        double before = accepted.get(size - 2).value();
+        return now.isBefore(last.from().plus(gap().multipliedBy(2))) && !isTurn(before, last.value())
+                ? range.with(before)
+                : range;
+    }
+
+    private Duration gap() {
+        return Duration.between(
+                accepted.get(accepted.size() - 2).from(),
+                accepted.get(accepted.size() - 1).from());
+    }
+
+    /** Returns the range of the values that have counted since a time. */
+    private Range since(Instant time) {
+        int i = accepted.size() - 1;
+        Range range = Range.of(accepted.get(i).value());
+        for (; i > 0 && accepted.get(i).from().isAfter(time); i--) {
+            range = range.with(accepted.get(i - 1).value());
+        }
+        return range;
+    }
+
+    /** Whether the series has gone up, down, up and down again, or the other way round. */
+    private boolean swings(Instant now) {
+        double extreme = Double.NaN;
+        double direction = 0;
+        int legs = 0;
+        for (Interval one : accepted) {
+            double step = Math.signum(one.value() - extreme);
+            if (Double.isNaN(extreme)
+                    || one.from().isBefore(now.minus(SWINGS))
+                    || (direction != 0 && step == direction)) {
+                extreme = one.value();
+            } else if (isTurn(extreme, one.value())) {
+                legs++;
+                direction = step;
+                extreme = one.value();
+            }
+        }
+        return legs > 3;
+    }
+
+    private boolean isTurn(double a, double b) {
+        return Math.abs(a - b) > TURN * Math.max(negligible, Math.max(Math.abs(a), Math.abs(b)));
+    }
+}

@@ -1,0 +1,261 @@
+package io.qonnect.qos.reading;
+
+import io.qonnect.kb.cluster.Course;
+import io.qonnect.kb.cluster.Course.Outlook;
+import io.qonnect.kb.cluster.Course.Range;
+import io.qonnect.kb.cluster.Course.Step;
+import io.qonnect.kb.cluster.Fact;
+import io.qonnect.kb.cluster.FactState;
+import io.qonnect.kb.cluster.Metric;
+import io.qonnect.kb.reading.Reading;
+import io.qonnect.kb.reading.Reading.Interval;
+import io.qonnect.kb.reading.Subject;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All that one source has said of one metric of one subject. Calendars are believed as they are; {@link Measurements} are
+ * not. When the source falls silent, the fact becomes Stale and keeps its last value. Not thread safe.
+ */
+public final class ReadingSeries {
+
+    /** How far ahead calendars and forecasts count. */
+    public static final Duration HORIZON = Duration.ofHours(12);
+
+    private static final int MAX_STEPS = 48;
+    private static final int MAX_INTERVALS = 2_500;
+
+    /** Interval at which the ranges of a series are computed again while they may narrow. */
+    private static final Duration NARROWING = Duration.ofSeconds(2);
+
+    private final Subject subject;
+    private final String metric;
+    private final String unit;
+    private final String source;
+    private final TreeMap<Instant, Interval> calendar = new TreeMap<>();
+    private final Measurements measurements;
+    private final PastWeek past;
+    private @Nullable String problem;
+    private Instant heard;
+
+    /** A series as it is stored. */
+    public record Stored(
+            Subject subject,
+            String metric,
+            String unit,
+            String source,
+            List<Interval> calendar,
+            List<Interval> measurements,
+            @Nullable Interval unconfirmed,
+            Map<Long, Double> pastHours,
+            @Nullable String problem,
+            Instant heard) {}
+
+    /** Creates an empty series for readings like this one. */
+    public ReadingSeries(Reading like) {
+        this(new Stored(
+                like.subject(),
+                like.metric(),
+                like.unit(),
+                like.source(),
+                List.of(),
+                List.of(),
+                null,
+                Map.of(),
+                null,
+                Instant.EPOCH));
+    }
+
+    public ReadingSeries(Stored stored) {
+        subject = stored.subject();
+        metric = stored.metric();
+        unit = stored.unit();
+        source = stored.source();
+        stored.calendar().forEach(interval -> calendar.put(interval.from(), interval));
+        measurements = new Measurements(Metric.negligible(metric), stored.measurements(), stored.unconfirmed());
+        past = new PastWeek(stored.pastHours());
+        problem = stored.problem();
+        heard = stored.heard();
+    }
+
+    /** Whether a measurement differs so much from the last one that it needs a confirmation. */
+    public static boolean isJump(String metric, double last, double next) {
+        return new Measurements(Metric.negligible(metric), List.of(), null).isJump(last, next);
+    }
+
+    public Stored stored() {
+        return new Stored(
+                subject,
+                metric,
+                unit,
+                source,
+                List.copyOf(calendar.values()),
+                measurements.accepted(),
+                measurements.unconfirmed(),
+                past.hours(),
+                problem,
+                heard);
+    }
+
+    public Subject subject() {
+        return subject;
+    }
+
+    public String metric() {
+        return metric;
+    }
+
+    public String source() {
+        return source;
+    }
+
+    /** Whether the source has never given a value. */
+    public boolean isEmpty() {
+        return calendar.isEmpty() && measurements.current() == null;
+    }
+
+    /** Whether a reading continues this series. One in another unit or currency begins a new series. */
+    public boolean takes(Reading reading) {
+        return reading.intervals().isEmpty() || reading.unit().equals(unit);
+    }
+
+    public void add(Reading reading, Instant arrival) {
+        problem = reading.problem();
+        for (Interval interval : reading.intervals()) {
+            heard = arrival;
+            if (reading.measured()) {
+                measurements.add(interval).forEach(counted -> past.add(counted, arrival));
+            } else {
+                plan(interval);
+            }
+        }
+        advance(arrival);
+        while (calendar.size() > MAX_INTERVALS) {
+            calendar.pollLastEntry();
+        }
+    }
+
+    /** Puts an interval into the calendar, in place of what was there for that time. */
+    private void plan(Interval next) {
+        Map.Entry<Instant, Interval> last = calendar.lowerEntry(next.until());
+        if (last != null && last.getValue().until().isAfter(next.until())) {
+            calendar.put(
+                    next.until(),
+                    new Interval(
+                            next.until(),
+                            last.getValue().until(),
+                            last.getValue().value()));
+        }
+        calendar.subMap(next.from(), next.until()).clear();
+        calendar.put(next.from(), next);
+    }
+
+    /** Moves the intervals that later ones have followed into the past. */
+    private void advance(Instant now) {
+        measurements.age(now).forEach(counted -> past.add(counted, now));
+        Instant present = calendar.floorKey(now);
+        if (present != null) {
+            Map<Instant, Interval> over = calendar.headMap(present);
+            over.values().forEach(interval -> past.add(interval, now));
+            over.clear();
+        }
+    }
+
+    /** Returns the fact at a time, which must not be before that of an earlier call. */
+    public Fact fact(Instant now) {
+        advance(now);
+        Interval measured = measurements.current();
+        Map.Entry<Instant, Interval> entry = calendar.floorEntry(now);
+        Interval planned = entry == null ? null : entry.getValue();
+        boolean byMeasurement = measured != null && (planned == null || outranks(measured, planned, now));
+        Interval present = byMeasurement ? measured : planned;
+        if (present == null) {
+            return Fact.unknown(
+                    unit,
+                    source,
+                    problem != null || calendar.isEmpty()
+                            ? said("no value")
+                            : "the values of source " + source + " begin at " + calendar.firstKey());
+        }
+        Range exact = Range.of(present.value());
+        Range recent =
+                byMeasurement ? measurements.recent(now.isBefore(present.until()) ? now : present.from()) : exact;
+        Range lately =
+                byMeasurement ? measurements.lately(now.isBefore(present.until()) ? now : present.from()) : exact;
+        if (!now.isBefore(present.until())) {
+            Course over = new Course(present.until(), recent, lately, null, Outlook.None, List.of());
+            return new Fact(
+                    present.value(),
+                    unit,
+                    FactState.Stale,
+                    source,
+                    heard,
+                    said("no value since " + present.until().truncatedTo(ChronoUnit.SECONDS)),
+                    over,
+                    null);
+        }
+        List<Step> steps = calendar.subMap(now, false, now.plus(HORIZON), false).values().stream()
+                .limit(MAX_STEPS)
+                .map(interval -> new Step(interval.from(), interval.value()))
+                .toList();
+        Outlook outlook = steps.isEmpty() && byMeasurement ? Outlook.None : Outlook.Calendar;
+        if (steps.isEmpty() && present.until().isBefore(now.plus(HORIZON))) {
+            steps = past.forecast(now, present.value(), HORIZON);
+            outlook = steps.isEmpty() ? outlook : Outlook.PastWeek;
+        }
+        Interval held = measurements.unconfirmed();
+        Instant until = calendar.isEmpty()
+                ? present.until()
+                : Collections.max(
+                        List.of(present.until(), calendar.lastEntry().getValue().until()));
+        return new Fact(
+                present.value(),
+                unit,
+                FactState.Fresh,
+                source,
+                heard,
+                null,
+                new Course(until, recent, lately, held == null ? null : held.value(), outlook, steps),
+                null);
+    }
+
+    /** Whether a measurement counts instead of the calendar: the valid one does, and of two valid ones the later. */
+    private static boolean outranks(Interval measured, Interval planned, Instant now) {
+        boolean valid = now.isBefore(measured.until());
+        return valid == now.isBefore(planned.until()) ? !measured.from().isBefore(planned.from()) : valid;
+    }
+
+    private String said(String what) {
+        return "source " + source + " has " + what + (problem == null ? "" : ": " + problem);
+    }
+
+    /** Returns the next time at which the fact may change without a new reading. */
+    public Instant nextChange(Instant now) {
+        Course course = fact(now).course();
+        Stream.Builder<Instant> times = Stream.<Instant>builder().add(PastWeek.start(PastWeek.hour(now) + 1));
+        Optional.ofNullable(measurements.current()).map(Interval::until).ifPresent(times::add);
+        Optional.ofNullable(calendar.floorEntry(now))
+                .map(entry -> entry.getValue().until())
+                .ifPresent(times::add);
+        Optional.ofNullable(calendar.higherKey(now)).ifPresent(times::add);
+        if (course != null
+                && now.isBefore(course.until())
+                && (course.unconfirmed() != null
+                        || course.lately().low() < course.lately().high())) {
+            times.add(now.plus(NARROWING));
+        }
+        return times.build()
+                .filter(now::isBefore)
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+}

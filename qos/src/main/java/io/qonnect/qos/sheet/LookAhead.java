@@ -1,0 +1,132 @@
+package io.qonnect.qos.sheet;
+
+import io.qonnect.kb.cluster.Course;
+import io.qonnect.qos.objective.RawValue;
+import io.qonnect.qos.reading.ReadingSeries;
+import io.qonnect.qos.sheet.ScoredCluster.Part;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeSet;
+
+/**
+ * Finds out whether moving now pays, by planning the coming hours backwards. The cost of a cluster in each period is the
+ * weighted sum of its values, each as a share of the usual size of that objective. A move costs what the old copy consumes
+ * while both run; a negative price does not make a move earn.
+ */
+final class LookAhead {
+
+    private static final int MAX_PERIODS = 150;
+
+    /** Savings below this size are rounding errors. */
+    private static final double NOTHING = 1e-9;
+
+    private final List<Instant> starts;
+
+    /** Cost per hour, by period and cluster. */
+    private final double[][] running;
+
+    /** The part of that cost which a second copy causes again. */
+    private final double[][] consumed;
+
+    private LookAhead(List<ScoredCluster> clusters, ScoredCluster present, Instant now) {
+        TreeSet<Instant> changes = new TreeSet<>(List.of(now));
+        clusters.stream()
+                .flatMap(cluster -> cluster.parts().stream())
+                .map(part -> part.raw().live())
+                .filter(Objects::nonNull)
+                .forEach(live -> changes.addAll(live.changes()));
+        starts = changes.subSet(now, now.plus(ReadingSeries.HORIZON)).stream()
+                .limit(MAX_PERIODS)
+                .toList();
+        running = new double[starts.size()][clusters.size()];
+        consumed = new double[starts.size()][clusters.size()];
+        for (int objective = 0; objective < present.parts().size(); objective++) {
+            add(clusters, clusters.indexOf(present), objective);
+        }
+    }
+
+    /** Returns for each cluster how much less the best plan costs if it begins with a move there; 0 = not less. */
+    static Map<String, Double> savings(
+            List<ScoredCluster> clusters, ScoredCluster present, Instant now, Duration moveTime) {
+        LookAhead plan = new LookAhead(clusters, present, now);
+        double moveHours = hours(moveTime);
+        double[] cost = plan.costs(now.plus(ReadingSeries.HORIZON), moveHours);
+        int here = clusters.indexOf(present);
+        Map<String, Double> savings = new HashMap<>();
+        for (int c = 0; c < cost.length; c++) {
+            double saving = cost[here] - cost[c] - moveHours * plan.consumed[0][here];
+            savings.put(clusters.get(c).cluster(), saving > NOTHING ? saving : 0);
+        }
+        return savings;
+    }
+
+    /** Returns for each cluster the cost of the best plan that spends the first period there. */
+    private double[] costs(Instant end, double moveHours) {
+        double[] cost = new double[running[0].length];
+        for (int period = starts.size() - 1; period >= 0; period--) {
+            boolean last = period == starts.size() - 1;
+            double length = hours(Duration.between(starts.get(period), last ? end : starts.get(period + 1)));
+            double least = Arrays.stream(cost).min().orElse(0);
+            for (int c = 0; c < cost.length; c++) {
+                double afterwards = last ? 0 : Math.min(cost[c], least + moveHours * consumed[period + 1][c]);
+                cost[c] = length * running[period][c] + afterwards;
+            }
+        }
+        return cost;
+    }
+
+    private void add(List<ScoredCluster> clusters, int present, int objective) {
+        Part own = clusters.get(present).parts().get(objective);
+        if (Double.isNaN(own.raw().comparable())) {
+            return;
+        }
+        double[][] values = new double[starts.size()][clusters.size()];
+        for (int c = 0; c < clusters.size(); c++) {
+            RawValue raw = clusters.get(c).parts().get(objective).raw();
+            for (int period = 0; period < starts.size(); period++) {
+                // a cluster without a value is taken to be no better and no worse
+                values[period][c] = valueAt(Double.isNaN(raw.comparable()) ? own.raw() : raw, starts.get(period));
+            }
+        }
+        double size = Math.max(
+                own.raw().negligible(),
+                Arrays.stream(values)
+                        .mapToDouble(of -> Math.abs(of[present]))
+                        .average()
+                        .orElse(0));
+        size = size > 0
+                ? size
+                : Arrays.stream(values)
+                        .flatMapToDouble(Arrays::stream)
+                        .map(Math::abs)
+                        .max()
+                        .orElse(0);
+        double factor = size == 0 ? 0 : own.weight() / size;
+        for (int period = 0; period < starts.size(); period++) {
+            for (int c = 0; c < clusters.size(); c++) {
+                running[period][c] += (own.model().higherIsBetter() ? -factor : factor) * values[period][c];
+                consumed[period][c] += own.model().isConsumed() ? factor * Math.max(0, values[period][c]) : 0;
+            }
+        }
+    }
+
+    private static double valueAt(RawValue raw, Instant time) {
+        RawValue.Live live = raw.live();
+        return live == null
+                ? raw.comparable()
+                : live.formula().apply(fact -> {
+                    double value = Objects.requireNonNull(fact.value());
+                    Course course = fact.course();
+                    return course == null ? value : course.valueAt(time, value);
+                });
+    }
+
+    private static double hours(Duration duration) {
+        return duration.toMillis() / 3_600_000.0;
+    }
+}

@@ -1,0 +1,208 @@
+package io.qonnect.streams.assess;
+
+import io.qonnect.kb.cluster.Metric;
+import io.qonnect.kb.event.Event.Severity;
+import io.qonnect.kb.reading.Reading;
+import io.qonnect.kb.reading.Subject;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.record.Sha256;
+import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.topic.Topics;
+import io.qonnect.qos.reading.ReadingSeries;
+import io.qonnect.streams.core.Effect;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * The series of all readings of clusters. Changes are stored every few seconds together with the offset that they include,
+ * and records after that offset are read again after a restart. Its keys have no slash, so older versions ignore them.
+ */
+final class ReadingStore {
+
+    static final String PREFIX = "readings:";
+
+    private static final String OFFSET = PREFIX + "offset";
+    private static final Duration STORE_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration REFUSAL_INTERVAL = Duration.ofMinutes(1);
+    private static final int MAX_REFUSALS = 20;
+    private static final int MAX_SERIES = 10_000;
+
+    /** Every metric lengthens the profiles of the clusters that have it. */
+    private static final int MAX_METRICS = 32;
+
+    private final Map<String, ReadingSeries> series = new TreeMap<>();
+    private final Map<String, Instant> nextChanges = new HashMap<>();
+    private final Map<String, Integer> seriesByMetric = new HashMap<>();
+    private final Set<String> unstored = new TreeSet<>();
+    private final Set<Subject> changed = new HashSet<>();
+    private final Map<String, Instant> refusedAt = new HashMap<>();
+    private long nextOffset;
+    private long storedOffset;
+    private Instant storedAt = Instant.EPOCH;
+
+    void restore(String key, byte[] value) throws UnreadableRecord {
+        if (key.equals(OFFSET)) {
+            nextOffset = Json.read(value, Long.class);
+            storedOffset = nextOffset;
+        } else {
+            put(key, new ReadingSeries(Json.read(value, ReadingSeries.Stored.class)));
+            nextChanges.put(key, Instant.EPOCH);
+        }
+    }
+
+    long nextOffset() {
+        return nextOffset;
+    }
+
+    /** Folds a record; returns the event of a refusal. Readings of components are only checked. */
+    List<Effect> add(ReadingGate.Checked record, Predicate<String> isMember, Consumer<Reading> ofComponent) {
+        nextOffset = record.offset() + 1;
+        Reading reading = record.reading();
+        if (reading == null) {
+            return refusal(record, Objects.requireNonNull(record.refusal()));
+        }
+        String cluster = reading.subject().cluster();
+        if (cluster != null && !isMember.test(cluster) && !reading.isWithdrawal()) {
+            return refusal(
+                    record, "no cluster " + cluster + " has joined. Correct the name, or join the cluster first.");
+        }
+        if (reading.subject().component() != null) {
+            ofComponent.accept(reading);
+            return List.of();
+        }
+        String key = key(reading.subject(), reading);
+        ReadingSeries held = series.get(key);
+        if (reading.isWithdrawal()) {
+            remove(key);
+            return List.of();
+        }
+        if (held == null
+                && (series.size() >= MAX_SERIES
+                        || (seriesByMetric.size() >= MAX_METRICS
+                                && !seriesByMetric.containsKey(reading.metric())
+                                && Metric.byId(reading.metric()).isEmpty()))) {
+            return refusal(
+                    record,
+                    "at most " + MAX_METRICS + " metrics and " + MAX_SERIES
+                            + " series are kept. Withdraw those that are not needed.");
+        }
+        if (held == null || !held.takes(reading)) {
+            held = new ReadingSeries(reading);
+            put(key, held);
+        }
+        held.add(reading, record.arrival());
+        if (cluster != null && !reading.intervals().isEmpty()) {
+            endProblemOfAll(reading);
+        }
+        nextChanges.put(key, Instant.EPOCH);
+        unstored.add(key);
+        return List.of();
+    }
+
+    private static String key(Subject subject, Reading reading) {
+        return PREFIX
+                + Sha256.hex(Json.bytes(List.of(subject, reading.metric(), reading.source())))
+                        .substring(0, 32);
+    }
+
+    /** A source that does not know its clusters yet reports its problem for all. Its first value ends that problem. */
+    private void endProblemOfAll(Reading reading) {
+        String key = key(new Subject(null, Map.of(), null), reading);
+        ReadingSeries ofAll = series.get(key);
+        if (ofAll != null && ofAll.isEmpty()) {
+            remove(key);
+        }
+    }
+
+    private void put(String key, ReadingSeries one) {
+        if (series.put(key, one) == null) {
+            seriesByMetric.merge(one.metric(), 1, Integer::sum);
+        }
+    }
+
+    private void remove(String key) {
+        ReadingSeries gone = series.remove(key);
+        if (gone != null) {
+            seriesByMetric.computeIfPresent(gone.metric(), (metric, count) -> count == 1 ? null : count - 1);
+            nextChanges.remove(key);
+            unstored.add(key);
+            changed.add(gone.subject());
+        }
+    }
+
+    /** Removes the series that name a cluster. */
+    void forget(String cluster) {
+        series.entrySet().stream()
+                .filter(one -> cluster.equals(one.getValue().subject().cluster()))
+                .map(Map.Entry::getKey)
+                .toList()
+                .forEach(this::remove);
+    }
+
+    /** Tells of each kind of refusal once a minute, so that a broken producer does not fill the events. */
+    private List<Effect> refusal(ReadingGate.Checked record, String why) {
+        refusedAt.values().removeIf(at -> at.plus(REFUSAL_INTERVAL).isBefore(record.arrival()));
+        if (refusedAt.size() >= MAX_REFUSALS
+                || refusedAt.putIfAbsent(record.source() + why.replaceAll("\"[^\"]*\"|[0-9]", ""), record.arrival())
+                        != null) {
+            return List.of();
+        }
+        String of = record.source().isEmpty() ? "" : " of source " + record.source();
+        return List.of(new Effect.Tell(
+                Severity.Warning,
+                "ReadingRefused",
+                null,
+                null,
+                "The reading" + of + " at offset " + record.offset() + " of " + Topics.READINGS + " is refused: "
+                        + why));
+    }
+
+    /** Returns the subjects whose facts may have changed since the last call. */
+    Set<Subject> takeChanged(Instant now) {
+        nextChanges.replaceAll((key, due) -> {
+            if (due.isAfter(now)) {
+                return due;
+            }
+            ReadingSeries one = Objects.requireNonNull(series.get(key));
+            changed.add(one.subject());
+            return one.nextChange(now);
+        });
+        Set<Subject> subjects = Set.copyOf(changed);
+        changed.clear();
+        return subjects;
+    }
+
+    /** Returns the effects that store what has changed, if that is due. */
+    List<Effect> store(Instant now) {
+        if ((unstored.isEmpty() && storedOffset == nextOffset)
+                || Duration.between(storedAt, now).abs().compareTo(STORE_INTERVAL) < 0) {
+            return List.of();
+        }
+        List<Effect> effects = new ArrayList<>();
+        unstored.forEach(key -> effects.add(new Effect.Keep(
+                key,
+                Optional.ofNullable(series.get(key)).map(ReadingSeries::stored).orElse(null))));
+        effects.add(new Effect.Keep(OFFSET, nextOffset));
+        unstored.clear();
+        storedOffset = nextOffset;
+        storedAt = now;
+        return effects;
+    }
+
+    Collection<ReadingSeries> all() {
+        return series.values();
+    }
+}

@@ -1,0 +1,28 @@
+package io.qonnect.streams.assess.kafka;
+
+import io.micrometer.core.instrument.Metrics;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Shows which sources of readings are silent. Only the instance that runs Assess has these gauges. */
+final class SourceGauges {
+
+    private final MultiGauge silent = MultiGauge.builder("qonnect.source.silent")
+            .description("Whether a source of readings lacks a valid value for some cluster")
+            .register(Metrics.globalRegistry);
+    private Map<List<String>, Boolean> shown = Map.of();
+
+    /** @param sources whether it is silent, by source and metric */
+    void show(Map<List<String>, Boolean> sources) {
+        if (!sources.equals(shown)) {
+            shown = sources;
+            List<MultiGauge.Row<?>> rows = new ArrayList<>();
+            sources.forEach((key, isSilent) ->
+                    rows.add(MultiGauge.Row.of(Tags.of("source", key.get(0), "metric", key.get(1)), isSilent ? 1 : 0)));
+            silent.register(rows, true);
+        }
+    }
+}

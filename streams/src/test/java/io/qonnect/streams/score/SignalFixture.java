@@ -1,0 +1,246 @@
+package io.qonnect.streams.score;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.application.WishHash;
+import io.qonnect.kb.application.reading.ApplicationReader;
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.Fact;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.placement.Placement;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.report.Heartbeat;
+import io.qonnect.kb.report.NodeReport;
+import io.qonnect.kb.report.Report;
+import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.kb.score.Offers;
+import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.kb.topic.Topics;
+import io.qonnect.streams.assess.AssessCore;
+import io.qonnect.streams.assess.AssessSettings;
+import io.qonnect.streams.assess.ReadingGate;
+import io.qonnect.streams.core.Effect;
+import io.qonnect.streams.core.IncomingRecord;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Assess and Score in simulated time, with an application {@code shop} whose component {@code web} a test places. */
+final class SignalFixture {
+
+    static final Instant START = Instant.parse("2026-05-04T10:00:00Z");
+    static final AppKey APP = AppKey.parse("shop");
+
+    final List<String> events = new ArrayList<>();
+    final List<ScoreSheet> sheets = new ArrayList<>();
+    final Map<String, ClusterProfile> profiles = new TreeMap<>();
+    final Map<String, byte[]> assessState = new TreeMap<>();
+    AssessCore assess = new AssessCore(AssessSettings.defaults());
+    Instant now = START;
+
+    private final Map<String, byte[]> scoreState = new TreeMap<>();
+    private final ReadingGate gate = new ReadingGate();
+    private final List<ReadingGate.Checked> unread = new ArrayList<>();
+    private ScoreCore score = new ScoreCore();
+    private long offset;
+
+    /** Joins a cluster with one node of 4 cores, or declares its facts anew. */
+    void cluster(String name, String facts) {
+        cluster(name, 4, facts);
+    }
+
+    void cluster(String name, long cores, String facts) {
+        String yaml =
+                "{name: %s, tier: edge, labels: {grid: %s}, facts: {%s}}".formatted(name, name.substring(0, 1), facts);
+        assessed(assess.registration(record(Topics.CLUSTERS, name, yaml.getBytes(UTF_8)), 0));
+        NodeReport node = new NodeReport(
+                "node",
+                true,
+                true,
+                true,
+                new Resources(cores * 1000, cores << 32, 1L << 36, 100),
+                Resources.ZERO,
+                Map.of(),
+                Map.of());
+        for (Report report : List.of(
+                Report.of("agent", ++offset, new Heartbeat(1000, true, false)), Report.of("agent", ++offset, node))) {
+            assessed(assess.report(
+                    name,
+                    record(
+                            Topics.reports(name),
+                            report.node() == null ? Report.HEARTBEAT_KEY : Report.NODE_KEY + "node",
+                            Json.bytes(report)),
+                    0));
+        }
+        tick();
+    }
+
+    private IncomingRecord record(String topic, String key, byte[] value) {
+        return new IncomingRecord(topic, 0, ++offset, key.getBytes(UTF_8), value);
+    }
+
+    /** Publishes the application with these fields under {@code qos}. */
+    void wish(String qos) {
+        String yaml = """
+                apiVersion: qonnect.io/v1alpha1
+                kind: Application
+                metadata: {name: shop}
+                spec:
+                  qos: {%s}
+                  components:
+                  - name: web
+                    manifests:
+                    - apiVersion: apps/v1
+                      kind: Deployment
+                      metadata: {name: web}
+                      spec:
+                        selector: {matchLabels: {app: web}}
+                        template:
+                          metadata: {labels: {app: web}}
+                          spec: {containers: [{name: web, image: "web:1", resources: {requests: {cpu: 1, memory: 1Gi}}}]}
+                """.formatted(qos);
+        ApplicationSpec spec =
+                ApplicationReader.read(yaml.getBytes(UTF_8)).orElseThrow().spec();
+        scored(score.wish(roundTrip(new Wish(APP, ++offset, WishHash.of(spec), false, spec), Wish.class)));
+    }
+
+    /** Places the component; its last move took that many seconds. */
+    void place(String cluster, long moveSeconds) {
+        Stamp stamp = new Stamp(1, ++offset);
+        List<Placement.PlacedCopy> copies =
+                List.of(new Placement.PlacedCopy(cluster, CopyState.Serving, stamp, 1, 1, ""));
+        scored(score.placement(new Placement(APP.component("web"), stamp, 1, false, copies, null, now, moveSeconds)));
+        tick();
+    }
+
+    /** Writes a record to the readings; Assess takes it with the next tick. */
+    void write(String record) {
+        gate.check(++offset, now, record.getBytes(UTF_8)).ifPresent(unread::add);
+    }
+
+    /** Publishes a measurement that holds for 45 s. */
+    void measure(String cluster, String metric, String value) {
+        write("{cluster: %s, metric: %s, source: meter, value: \"%s\", validFor: 45s}"
+                .formatted(cluster, metric, value));
+    }
+
+    /** Publishes a calendar of prices in EUR/MWh from now on. */
+    void prices(String cluster, Duration each, double... values) {
+        String intervals = IntStream.range(0, values.length)
+                .mapToObj(i -> "{from: \"%s\", validFor: %ds, value: %s}"
+                        .formatted(now.plus(each.multipliedBy(i)), each.toSeconds(), values[i]))
+                .collect(Collectors.joining(", "));
+        write("{cluster: %s, metric: energy.price, unit: EUR/MWh, source: market, values: [%s]}"
+                .formatted(cluster, intervals));
+    }
+
+    void tick() {
+        assessed(assess.readings(List.copyOf(unread), now));
+        unread.clear();
+        assessed(assess.tick(0));
+        score.advance(now);
+        while (score.isWaiting()) {
+            scored(score.next().orElseThrow());
+        }
+    }
+
+    void pass(Duration time) {
+        tick();
+        for (Instant end = now.plus(time); now.isBefore(end); ) {
+            now = now.plusSeconds(5);
+            tick();
+        }
+    }
+
+    /** Starts both cores again from their stores. */
+    void restart() throws UnreadableRecord {
+        assess = new AssessCore(AssessSettings.defaults());
+        score = new ScoreCore();
+        for (Map.Entry<String, byte[]> kept : assessState.entrySet()) {
+            assess.restore(kept.getKey(), kept.getValue(), 0);
+        }
+        for (Map.Entry<String, byte[]> kept : scoreState.entrySet()) {
+            score.restore(kept.getKey(), kept.getValue());
+        }
+        score.showAgain(true);
+        tick();
+        assessed(assess.again(0));
+        tick();
+    }
+
+    private void assessed(List<Effect> effects) {
+        for (Object value : run(effects, assessState)) {
+            ClusterProfile profile = roundTrip(value, ClusterProfile.class);
+            profiles.put(profile.cluster(), profile);
+            scored(score.profile(profile, ++offset));
+        }
+    }
+
+    private void scored(List<Effect> effects) {
+        run(effects, scoreState).forEach(sheet -> sheets.add(roundTrip(sheet, ScoreSheet.class)));
+    }
+
+    private List<Object> run(List<Effect> effects, Map<String, byte[]> state) {
+        List<Object> published = new ArrayList<>();
+        for (Effect effect : effects) {
+            if (effect instanceof Effect.Keep keep) {
+                state.compute(keep.key(), (key, old) -> keep.value() == null ? null : Json.bytes(keep.value()));
+            } else if (effect instanceof Effect.Tell tell) {
+                events.add(tell.reason() + ": " + tell.message());
+            } else if (effect instanceof Effect.Publish publish) {
+                published.add(publish.value());
+            }
+        }
+        return published;
+    }
+
+    private static <T> T roundTrip(Object value, Class<T> type) {
+        return Json.tryRead(Json.bytes(value), type).orElseThrow();
+    }
+
+    Fact fact(String cluster, String metric) {
+        return Objects.requireNonNull(profiles.get(cluster)).fact(metric);
+    }
+
+    ComponentScores scores() {
+        return sheets.get(sheets.size() - 1).components().get(0);
+    }
+
+    List<String> ranking() {
+        return scores().candidates().stream().map(Candidate::cluster).toList();
+    }
+
+    /** Returns the clusters that the newest sheet offers. */
+    List<String> offered() {
+        return offered(scores());
+    }
+
+    private static List<String> offered(ComponentScores scores) {
+        return Stream.ofNullable(scores.offers())
+                .flatMap(offers -> offers.worthwhile().stream())
+                .map(Offers.Offer::cluster)
+                .toList();
+    }
+
+    /** Returns the clusters that any sheet has offered. */
+    List<String> everOffered() {
+        return sheets.stream()
+                .flatMap(sheet -> offered(sheet.components().get(0)).stream())
+                .distinct()
+                .toList();
+    }
+}
