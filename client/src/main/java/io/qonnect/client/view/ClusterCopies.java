@@ -137,11 +137,17 @@ public final class ClusterCopies {
     }
 
     private boolean awaitsJob(Entry entry) {
-        boolean finishes = entry.copy.state() == CopyState.Draining
-                && view.report(cluster, entry.application.component(entry.copy.component()))
-                        .filter(report -> !report.workOrNone().runs().isEmpty())
-                        .isPresent();
-        return finishes || pending(entry).filter(p -> p.has(Pending.JOB_RUNS)).isPresent();
+        return awaitedJob(entry).isPresent();
+    }
+
+    /** Returns the Jobs that keep a copy here. A new command ends no Job, so a report of an older one counts. */
+    private Optional<String> awaitedJob(Entry entry) {
+        return pending(entry)
+                .filter(p -> p.has(Pending.JOB_RUNS))
+                .map(p -> Texts.plain(p.message()))
+                .or(() -> view.report(cluster, entry.application.component(entry.copy.component()))
+                        .flatMap(report -> ComponentStatus.awaitedJobs(entry.copy, report))
+                        .map(Texts::plain));
     }
 
     /** Whether no other cluster can take the copy now. */
@@ -172,12 +178,9 @@ public final class ClusterCopies {
                                             : ""))
                             .orElse("");
         }
-        if (awaitsJob(entry)) {
-            return entry.name() + " waits for a Job: "
-                    + pending(entry)
-                            .map(p -> Texts.plain(p.message()))
-                            .orElseGet(
-                                    () -> status(entry.application, entry.copy).trouble());
+        Optional<String> job = awaitedJob(entry);
+        if (job.isPresent()) {
+            return entry.name() + " waits for a Job: " + job.get();
         }
         return target(entry)
                 .filter(t -> !t.equals(cluster))

@@ -282,7 +282,7 @@ public record ComponentStatus(
     }
 
     /** Returns the Jobs for which an old copy stays. */
-    private static Optional<String> awaitedJobs(Copy copy, ComponentReport report) {
+    static Optional<String> awaitedJobs(Copy copy, ComponentReport report) {
         List<String> jobs = report.workOrNone().runs().stream()
                 .map(run -> "Job " + run.name() + (run.stuck() ? ", which cannot start," : ""))
                 .toList();

@@ -24,6 +24,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterCopiesTest {
     private static final Instant AT = Instant.parse("2026-01-02T03:04:05Z");
@@ -62,8 +64,10 @@ class ClusterCopiesTest {
                                 "zoo web is being removed")));
     }
 
-    @Test
-    void namesTheJobsThatItWaitsFor() {
+    /** A report of epoch 1 is older than the copy's command, as it is for a moment when a CronJob is suspended. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 5})
+    void namesTheJobsThatItWaitsFor(int reportedEpoch) {
         profile();
         barrier();
         decide(
@@ -79,7 +83,7 @@ class ClusterCopiesTest {
                         "batch stays in fog-cost until its Job load has finished")));
         ComponentReport report = new ComponentReport(
                         AppKey.parse("shop").component("bill"),
-                        new Stamp(5, 1),
+                        new Stamp(reportedEpoch, 1),
                         1,
                         CopyCondition.Available,
                         true,
