@@ -102,14 +102,19 @@ final class ScheduleRule {
         }
     }
 
-    /** Whether a run in this copy keeps the CronJob from starting another one. */
+    /** Whether a run in this copy keeps the CronJob from starting another one. A forced drain must end the run first. */
     private boolean forbids(CronJobCopies cronJob, CopyDraft copy) {
-        return cronJob.hasPolicy("Forbid") && awaitedRuns(copy).anyMatch(run -> cronJob.name.equals(run.cronJob()));
+        return cronJob.hasPolicy("Forbid") && runs(copy).anyMatch(run -> cronJob.name.equals(run.cronJob()));
     }
 
-    /** Returns the runs of a copy that are waited for. One that cannot start is waited for until the start deadline. */
+    /** Returns the runs for which a copy stays. */
     private Stream<Work.Run> awaitedRuns(CopyDraft copy) {
-        if (isGivenUp(draft, copy) || draft.input.facts().forced(copy.cluster)) {
+        return draft.input.facts().forced(copy.cluster) ? Stream.empty() : runs(copy);
+    }
+
+    /** Returns the runs that go on in a copy. One that cannot start counts until the start deadline. */
+    private Stream<Work.Run> runs(CopyDraft copy) {
+        if (isGivenUp(draft, copy)) {
             return Stream.empty();
         }
         long deadline = draft.input.limits().startDeadline();

@@ -203,15 +203,29 @@ class CronJobMoveTest {
     }
 
     @Test
-    void endsARunWhenTheDrainIsForced() {
+    void endsARunBeforeTheNextOneWhenTheDrainIsForced() {
         suspendInA("Forbid");
         reports("a", LAST_RUN, RUN);
         stage.declare("a", ClusterRegistration::asForced);
-        assertThat(active()).containsExactly("b");
+        assertThat(active()).isEmpty();
 
-        reports("b", LAST_RUN);
         passGrace();
         assertThat(stage.state("front", "a")).isEqualTo(CopyState.Retired);
+        assertThat(active()).isEmpty();
+
+        reports("a", LAST_RUN);
+        assertThat(active()).containsExactly("b");
+        assertThat(lastRuns("b")).containsExactly(Map.entry("bill", LAST_RUN));
+    }
+
+    @Test
+    void doesNotWaitForAForcedDrainWhoseClusterIsLost() {
+        suspendInA("Forbid");
+        reports("a", LAST_RUN, RUN);
+        stage.declare("a", ClusterRegistration::asForced);
+        stage.silence("a");
+        stage.pass(stage.lostAfter());
+        assertThat(stage.the("front", "b").suspended()).isEmpty();
     }
 
     @Test
