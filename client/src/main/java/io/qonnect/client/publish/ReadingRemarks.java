@@ -57,8 +57,9 @@ public final class ReadingRemarks {
                                 reading.metric(),
                                 last,
                                 reading.intervals().get(0).value())
-                ? Optional.of("It differs so much from the last value of " + cluster
-                        + " that it waits for a second measurement. Publish it again, or with --calendar.")
+                ? Optional.of(
+                        "It differs much from the last value of " + cluster
+                                + ". If that was measured for the same subject, this one waits for a second measurement: publish it again, or with --calendar.")
                 : Optional.empty();
     }
 }

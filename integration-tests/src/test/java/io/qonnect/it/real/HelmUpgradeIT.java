@@ -88,10 +88,10 @@ class HelmUpgradeIT {
                 System.out.println("[users] " + seen.text());
 
                 load.assertNothingLostOrMoved();
+                assertThat(Operator.pods(federation, "bookinfo")).hasSize(4).isEqualTo(pods);
+                untouched.assertUnchanged();
                 assertThat(seen.failed()).isEmpty();
             }
-            assertThat(Operator.pods(federation, "bookinfo")).hasSize(4).isEqualTo(pods);
-            untouched.assertUnchanged();
         }
     }
 

@@ -22,6 +22,7 @@ class MetricTextTest {
             carbon.intensity    | 312 gCO₂eq/kWh     | 312 gCO2eq/kWh
             carbon.intensity    | 1000 lb/MWh        | 453.59237 gCO2eq/kWh
             power.node          | 1,5 kW             | 1500 W
+            power.node          | 2.4\u00a0W         | 2.4 W
             water.usage         | 1.8 l/kWh          | 1.8 l/kWh
             room.temperature    | -4 °C              | -4 °C
             queue.length        | 7                  | 7

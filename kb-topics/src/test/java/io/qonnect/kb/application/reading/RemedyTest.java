@@ -27,17 +27,10 @@ class RemedyTest {
                 "qos: {weights: {energy: '0,5'}} | Write energy: 0.5.",
                 "qos: {constraints: [{metric: power.node, op: lt, value: '2,400 mW'}]} | or \"2400 mW\" if it"
                         + " separates thousands.",
-                "qos: {constraints: [{metric: memory.allocatable, op: gt, value: '1,5Gi'}]} | Write \"1.5Gi\", with a"
-                        + " point for the comma.",
                 "failover: {fencing: true} | it must be None or Strict. Write fencing: Strict.",
                 "failover: {fencing: strict} | Write \"Strict\" if you meant that.",
                 "qos: {constraints: [{metric: power.node, op: <=, value: 3 W}]} | Write op: lte.",
-                "qos: {constraints: [{metric: power.node, op: ge, value: 3 W}]} | Write op: gte.",
-                "qos: {constraints: [{metric: power.node, op: lt, value: '2,4 W'}]} | Write \"2.4 W\", with a point"
-                        + " for the comma.",
-                "qos: {constraints: [{metric: power.node, op: lt, value: \"2.4\u00a0W\"}]} | is \"2.4\\u00a0W\"; it"
-                        + " must be a number of at least 0 with its unit (W, mW, kW, MW, Wh/h, kWh/h), such as \"2.4 W\"."
-                        + " Write a space for U+00A0, which only looks like one."
+                "qos: {constraints: [{metric: power.node, op: ge, value: 3 W}]} | Write op: gte."
             })
     void saysWhatWasMeant(String spec, String end) {
         assertThat(read(Texts.minimal().replace("#spec", spec)).sentences())

@@ -12,14 +12,18 @@ import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.fixture.Seeds;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reading.ReadingReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +36,25 @@ class SchemaTest {
     void describesTheGoldenRecord(String schema, String golden) {
         assertThat(errors(schema, tree(Path.of("src/test/resources/golden", golden + ".json"))))
                 .isEmpty();
+    }
+
+    @Test
+    void describesTheReadingsOfTheManual() {
+        String manual = new String(bytes(Path.of("../docs/signals.md")), StandardCharsets.UTF_8);
+        List<String> examples = Pattern.compile("```json\\n([^`]*)```")
+                .matcher(manual)
+                .results()
+                .map(block -> block.group(1))
+                .toList();
+
+        assertThat(examples).hasSize(2).allSatisfy(example -> {
+            assertThat(errors("reading", value(example))).isEmpty();
+            assertThat(ReadingReader.read(Texts.bytes(example), Instant.parse("2026-05-04T09:00:00Z"))
+                            .sentences())
+                    .isEmpty();
+        });
+        assertThat(errors("reading", value("{cluster: a, metric: power.node, source: meter}")))
+                .isNotEmpty();
     }
 
     @Test
