@@ -32,6 +32,7 @@ import picocli.CommandLine.Option;
             ResumeCommand.class,
             EventsCommand.class,
             ReportCommand.class,
+            BacktestCommand.class,
             DoctorCommand.class,
             AdoptEtcdCommand.class,
             BackupCommand.class,

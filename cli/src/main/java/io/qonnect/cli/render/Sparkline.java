@@ -1,0 +1,26 @@
+package io.qonnect.cli.render;
+
+import java.util.Arrays;
+
+/** A chart of one line, made of block characters. */
+public final class Sparkline {
+    private static final String LEVELS = "·▁▂▃▄▅▆▇█";
+
+    private Sparkline() {}
+
+    /** Draws values between two bounds. A character shows the mean of its values; a dot is the lower bound itself. */
+    public static String of(double[] values, double low, double high, int mostCharacters) {
+        int width = Math.min(mostCharacters, values.length);
+        StringBuilder line = new StringBuilder();
+        for (long i = 0; i < width; i++) {
+            double mean = Arrays.stream(
+                            values, (int) (i * values.length / width), (int) ((i + 1) * values.length / width))
+                    .average()
+                    .orElse(low);
+            int top = LEVELS.length() - 1;
+            int level = high > low ? (int) Math.ceil((mean - low) / (high - low) * top) : 0;
+            line.append(LEVELS.charAt(Math.max(0, Math.min(top, level))));
+        }
+        return line.toString();
+    }
+}

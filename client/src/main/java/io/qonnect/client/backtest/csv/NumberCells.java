@@ -1,0 +1,105 @@
+package io.qonnect.client.backtest.csv;
+
+import io.qonnect.kb.reader.SafeText;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Reads the numbers of one file, which all have the same decimal mark. */
+final class NumberCells {
+    private static final Pattern NO_VALUE =
+            Pattern.compile("(?i)|-+|[\u2013\u2014]|#?n/?[aev]|n\\.[av]\\.|nan|null|none");
+
+    /** A currency sign, or what groups digits in France and Switzerland. */
+    private static final Pattern DECORATION =
+            Pattern.compile("\\p{Sc} ?| ?\\p{Sc}|(?<=\\d)[ '\u2019](?=\\d{3}(?!\\d))");
+
+    private static final Pattern WITH_POINT = form("\\.", ",");
+    private static final Pattern WITH_COMMA = form(",", "\\.");
+    private static final int LONGEST = 64;
+
+    /** Larger values are no prices or intensities, and their sums could overflow. */
+    private static final double LARGEST = 1e15;
+
+    private final boolean decimalComma;
+
+    private NumberCells(boolean decimalComma) {
+        this.decimalComma = decimalComma;
+    }
+
+    private static Pattern form(String decimal, String group) {
+        return Pattern.compile("[+-]?((\\d+|[1-9]\\d{0,2}(" + group + "\\d{3})+)(" + decimal + "\\d*)?|" + decimal
+                + "\\d+)([eE][+-]?\\d{1,3})?");
+    }
+
+    /** Finds the decimal mark by the cells that can be read in only one way; the majority decides. */
+    static NumberCells of(List<Sample> samples, char separator) {
+        long points = 0;
+        long commas = 0;
+        Sample ambiguous = null;
+        for (Sample sample : samples) {
+            String text = bare(sample.value());
+            boolean point = WITH_POINT.matcher(text).matches();
+            boolean comma = WITH_COMMA.matcher(text).matches();
+            points += point && !comma ? 1 : 0;
+            commas += comma && !point ? 1 : 0;
+            // a file that commas separate has decimal points, unless a cell shows the opposite
+            if (ambiguous == null
+                    && point
+                    && comma
+                    && (text.contains(",") || (text.contains(".") && separator != ','))) {
+                ambiguous = sample;
+            }
+        }
+        if (points + commas == 0 && ambiguous != null) {
+            throw new SeriesProblem(
+                    ambiguous.line(),
+                    SafeText.quoted(ambiguous.value()) + " may have three decimals or a mark for thousands, and no"
+                            + " other value tells which. Save the values with two or four decimals.");
+        }
+        return new NumberCells(commas > points);
+    }
+
+    /** Whether a cell says that there is no value. */
+    static boolean isNoValue(String cell) {
+        return NO_VALUE.matcher(cell).matches();
+    }
+
+    /** Whether a cell is a number with either decimal mark. */
+    static boolean isNumber(String cell) {
+        String text = bare(cell);
+        return WITH_POINT.matcher(text).matches() || WITH_COMMA.matcher(text).matches();
+    }
+
+    double read(Sample sample) {
+        String text = bare(sample.value());
+        if (!(decimalComma ? WITH_COMMA : WITH_POINT).matcher(text).matches()) {
+            throw problem(
+                    sample,
+                    isNumber(text)
+                            ? "but the other values have a decimal " + (decimalComma ? "comma" : "point")
+                                    + ". Write all of them alike."
+                            : "which is not a number. Correct the cell; spreadsheets turn some numbers into dates.");
+        }
+        double value =
+                Double.parseDouble(decimalComma ? text.replace(".", "").replace(',', '.') : text.replace(",", ""));
+        if (Math.abs(value) > LARGEST) {
+            throw problem(sample, "which is too large. Correct the cell.");
+        }
+        return value;
+    }
+
+    private static SeriesProblem problem(Sample sample, String clause) {
+        return new SeriesProblem(
+                sample.line(),
+                "The value of " + SafeText.quoted(sample.zone()) + " is " + SafeText.quoted(sample.value()) + ", "
+                        + clause);
+    }
+
+    private static String bare(String cell) {
+        String text = cell.length() > LONGEST
+                ? ""
+                : DECORATION.matcher(cell).replaceAll("").replace('\u2212', '-');
+        // the currency format of spreadsheets puts negative numbers in brackets
+        return text.startsWith("(") && text.endsWith(")") ? "-" + text.substring(1, text.length() - 1) : text;
+    }
+}

@@ -1,0 +1,145 @@
+package io.qonnect.client.backtest.csv;
+
+import io.qonnect.client.backtest.Series;
+import io.qonnect.client.text.Texts;
+import io.qonnect.kb.reader.SafeText;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Arranges samples by time and zone. A gap is refused, because any value made up for it would change the result. */
+final class SeriesGrid {
+    private final List<String> zones;
+    private final NumberCells numbers;
+    private final boolean assumesUtc;
+    private final NavigableMap<Instant, Map<String, Sample>> steps = new TreeMap<>();
+
+    SeriesGrid(List<String> zones, List<Sample> samples, TimeCells times, NumberCells numbers) {
+        this.zones = zones;
+        this.numbers = numbers;
+        this.assumesUtc = times.assumesUtc();
+        for (Sample sample : samples) {
+            Sample earlier = steps.computeIfAbsent(times.instantOf(sample), time -> new HashMap<>())
+                    .put(sample.zone(), sample);
+            if (earlier != null) {
+                throw new SeriesProblem(
+                        sample.line(),
+                        SafeText.quoted(sample.zone()) + " has a value for " + SafeText.quoted(sample.time())
+                                + " in line " + earlier.line() + " already. Remove one of the rows." + summerTime());
+            }
+        }
+    }
+
+    Series series(Consumer<String> notes) {
+        int all = steps.size();
+        while (isEmpty(steps.firstEntry().getValue())) {
+            steps.pollFirstEntry();
+        }
+        while (isEmpty(steps.lastEntry().getValue())) {
+            steps.pollLastEntry();
+        }
+        if (steps.size() < all) {
+            notes.accept("Left out, at the start or the end and without any value: "
+                    + Texts.count(all - steps.size(), "time") + ".");
+        }
+        if (steps.size() < 2) {
+            throw new SeriesProblem(0, "The file has values for one time only; a series needs at least two.");
+        }
+        Duration step = step();
+        requireAllValues();
+        double[][] values = steps.values().stream()
+                .map(samples -> samples.values().stream()
+                        .sorted(Comparator.comparing(Sample::zone))
+                        .mapToDouble(numbers::read)
+                        .toArray())
+                .toArray(double[][]::new);
+        return new Series(zones, steps.firstKey(), step, values);
+    }
+
+    private static boolean isEmpty(Map<String, Sample> samples) {
+        return samples.values().stream().allMatch(sample -> NumberCells.isNoValue(sample.value()));
+    }
+
+    /** Returns the distance of the times, which must be the same everywhere. */
+    private Duration step() {
+        List<Instant> times = new ArrayList<>(steps.keySet());
+        List<Duration> distances = IntStream.range(1, times.size())
+                .mapToObj(i -> Duration.between(times.get(i - 1), times.get(i)))
+                .toList();
+        Duration usual = distances.stream()
+                .collect(Collectors.groupingBy(distance -> distance, TreeMap::new, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .max(Map.Entry.comparingByValue())
+                .orElseThrow()
+                .getKey();
+        List<Map<String, Sample>> rows = new ArrayList<>(steps.values());
+        for (int i = 0; i < distances.size(); i++) {
+            if (!distances.get(i).equals(usual)) {
+                Sample sample = first(rows.get(i + 1));
+                throw new SeriesProblem(
+                        sample.line(),
+                        SafeText.quoted(sample.time()) + " comes " + Texts.span(distances.get(i)) + " after "
+                                + SafeText.quoted(first(rows.get(i)).time()) + ", but most times are "
+                                + Texts.span(usual)
+                                + " apart. The steps must be even: add the missing rows, or split the file."
+                                + summerTime());
+            }
+        }
+        return usual;
+    }
+
+    /** Names the zone with the most gaps, which is the misspelt one if there is any. */
+    private void requireAllValues() {
+        String zone = zones.stream()
+                .max(Comparator.comparing(name -> gaps(name).size()))
+                .orElseThrow();
+        List<Map<String, Sample>> gaps = gaps(zone);
+        if (gaps.isEmpty()) {
+            return;
+        }
+        int present = steps.size() - gaps.size();
+        boolean rare = present < gaps.size();
+        Map<String, Sample> shown = steps.values().stream()
+                .filter(samples -> has(samples, zone) == rare)
+                .findFirst()
+                .orElseThrow();
+        Sample sample = shown.getOrDefault(zone, first(shown));
+        throw new SeriesProblem(
+                sample.line(),
+                SafeText.quoted(zone)
+                        + (rare
+                                ? " has values for only " + present + " of " + steps.size() + " times. Check its name,"
+                                : " has no value for " + SafeText.quoted(sample.time()) + " ("
+                                        + Texts.count(gaps.size(), "gap") + " in all). Add what is missing,")
+                        + " or choose other zones with --zones.");
+    }
+
+    private List<Map<String, Sample>> gaps(String zone) {
+        return steps.values().stream().filter(samples -> !has(samples, zone)).toList();
+    }
+
+    private static boolean has(Map<String, Sample> samples, String zone) {
+        Sample sample = samples.get(zone);
+        return sample != null && !NumberCells.isNoValue(sample.value());
+    }
+
+    private static Sample first(Map<String, Sample> samples) {
+        return samples.values().stream().min(Comparator.comparing(Sample::line)).orElseThrow();
+    }
+
+    private String summerTime() {
+        return assumesUtc
+                ? " If summer time begins or ends here, name the clock's zone instead, as in --time-zone Europe/Berlin."
+                : "";
+    }
+}

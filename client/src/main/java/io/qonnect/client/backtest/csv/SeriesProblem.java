@@ -1,0 +1,17 @@
+package io.qonnect.client.backtest.csv;
+
+/** A reason why a file is not a series, with the line that shows it. */
+public final class SeriesProblem extends RuntimeException {
+    private final int line;
+
+    /** @param line counted from 1; 0 = the problem concerns the whole file */
+    SeriesProblem(int line, String sentences) {
+        super(sentences, null, false, false);
+        this.line = line;
+    }
+
+    /** Returns the message with its place, as compilers write it. */
+    public String in(String file) {
+        return file + (line > 0 ? ":" + line : "") + ": " + getMessage();
+    }
+}

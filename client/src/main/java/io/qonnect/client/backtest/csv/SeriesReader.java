@@ -1,0 +1,147 @@
+package io.qonnect.client.backtest.csv;
+
+import io.qonnect.client.backtest.Series;
+import io.qonnect.kb.reader.SafeText;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a series from a CSV file.
+ *
+ * @param unit the unit that the values are said to have
+ * @param timeZone the zone of times without an offset; null = UTC
+ * @param zones the zones to read; empty = all that have values
+ * @param valueColumn the column of values in a file with a column of zones; null = it must be evident
+ */
+public record SeriesReader(
+        String unit,
+        @Nullable ZoneId timeZone,
+        List<String> zones,
+        @Nullable String valueColumn) {
+    /** The name of a column that sums up others. Windows-1252 has a question mark for the sign of the average. */
+    private static final Pattern SUMMARY =
+            Pattern.compile("(?i)^([∅Ø⌀?] |(average|mean|total|sum|summe|mittelwert|durchschnitt)\\b)");
+
+    /**
+     * Reads the bytes of a file. The zones of the series are in alphabetical order.
+     *
+     * @param notes receives a sentence for everything that was assumed or left out
+     * @throws SeriesProblem when the file is not a whole series, or can be read in two ways that change the result
+     */
+    public Series read(byte[] bytes, Consumer<String> notes) {
+        CsvTable table = CsvTable.find(CsvRows.decode(bytes));
+        Columns columns = new Columns(table);
+        List<Sample> all = columns.samples(valueColumn);
+        NavigableSet<String> chosen = zones.isEmpty() ? usable(all, columns.isWide(), notes) : named(all);
+        // a row without a zone stays, so that it is refused with its line
+        List<Sample> samples = all.stream()
+                .filter(sample ->
+                        chosen.contains(sample.zone()) || sample.zone().isEmpty())
+                .toList();
+        samples.stream().filter(sample -> sample.zone().isEmpty()).findFirst().ifPresent(sample -> {
+            throw new SeriesProblem(
+                    sample.line(), "The row has no zone. Add it, or remove the row if it holds totals.");
+        });
+        if (chosen.size() < 2) {
+            throw new SeriesProblem(
+                    table.header().line(),
+                    "A backtest needs the values of at least two zones, and there are "
+                            + (chosen.isEmpty() ? "none" : "only those of " + listed(chosen))
+                            + ". The columns must be time, zone and value, or a time and one for each zone.");
+        }
+        checkUnits(
+                table.header(),
+                chosen.stream()
+                        .flatMap(zone -> columns.unit(zone).stream())
+                        .collect(Collectors.toCollection(TreeSet::new)),
+                notes);
+        TimeCells times = new TimeCells(samples, columns.isUtc() ? ZoneOffset.UTC : timeZone, notes);
+        return new SeriesGrid(List.copyOf(chosen), samples, times, NumberCells.of(samples, table.separator()))
+                .series(notes);
+    }
+
+    private static NavigableSet<String> usable(List<Sample> all, boolean wide, Consumer<String> notes) {
+        NavigableSet<String> usable = withNumbers(all);
+        NavigableSet<String> empty = zonesOf(all, sample -> !usable.contains(sample.zone()));
+        if (!empty.isEmpty()) {
+            notes.accept("Left out, without any number: " + listed(empty) + ".");
+        }
+        List<String> summaries = usable.stream()
+                .filter(zone -> wide && SUMMARY.matcher(zone).find())
+                .toList();
+        if (!summaries.isEmpty()) {
+            notes.accept("Left out, as an average or a total of zones: " + listed(summaries) + ".");
+            summaries.forEach(usable::remove);
+        }
+        return usable;
+    }
+
+    private NavigableSet<String> named(List<Sample> all) {
+        NavigableSet<String> known = withNumbers(all);
+        NavigableSet<String> named = new TreeSet<>();
+        for (String wanted : zones) {
+            String name = CsvRows.plain(wanted);
+            named.add(
+                    known.contains(name)
+                            ? name
+                            : known.stream()
+                                    .filter(name::equalsIgnoreCase)
+                                    .findFirst()
+                                    .orElseThrow(() -> new SeriesProblem(
+                                            0,
+                                            "The file has no values of the zone " + SafeText.quoted(name)
+                                                    + ". Its zones are " + listed(known) + ".")));
+        }
+        return named;
+    }
+
+    private static NavigableSet<String> withNumbers(List<Sample> all) {
+        return zonesOf(all, sample -> NumberCells.isNumber(sample.value()));
+    }
+
+    private static NavigableSet<String> zonesOf(List<Sample> all, Predicate<Sample> wanted) {
+        return all.stream()
+                .filter(wanted)
+                .map(Sample::zone)
+                .filter(zone -> !zone.isEmpty())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private void checkUnits(Row header, Set<String> units, Consumer<String> notes) {
+        if (units.stream().map(SeriesReader::comparable).distinct().count() > 1) {
+            throw new SeriesProblem(
+                    header.line(),
+                    "The columns have different units: " + listed(units) + ". Choose zones of one unit with --zones.");
+        }
+        units.stream()
+                .filter(found -> !comparable(found).equals(comparable(unit)))
+                .findFirst()
+                .ifPresent(found -> notes.accept("The header has the unit " + SafeText.quoted(found)
+                        + ", but the values are taken as " + SafeText.plain(unit) + ", as --unit says."));
+    }
+
+    private static String comparable(String unit) {
+        return unit.toLowerCase(Locale.ROOT)
+                .replace("€", "eur")
+                .replace("euro", "eur")
+                .replace("$", "usd")
+                .replace("£", "gbp")
+                .replaceAll(" |co2(eq?)?", "");
+    }
+
+    private static String listed(Collection<String> names) {
+        return names.stream().limit(30).map(SafeText::quoted).collect(Collectors.joining(", "))
+                + (names.size() > 30 ? ", ..." : "");
+    }
+}
