@@ -62,12 +62,16 @@ spec:
             def mayPass = false // whether the failure may be gone at the next try
             def tools = [now: began.intdiv(1000)]
             tools.fail = { text -> throw new IOException(text.toString()) }
-            tools.seconds = { String span -> Math.max(1L, TimeUtils.toMilliSeconds(span).intdiv(1000)) }
+            tools.seconds = { String span ->
+              if (!(span ==~ /(\d{1,9}[dhms])+/)) tools.fail("$span is no span of time such as 30s or 1h30m.")
+              Math.max(1L, TimeUtils.toMilliSeconds(span).intdiv(1000))
+            }
             tools.encode = { text -> URLEncoder.encode(text.toString(), 'UTF-8') }
             tools.subject = {
               def labels = settings.selector == '*' ? [:] : settings.selector?.split(',')?.collectEntries {
                 def pair = it.split('=', 2)
-                [pair[0].strip(), pair.length == 2 ? pair[1].strip() : '']
+                if (pair.length < 2) tools.fail("The selector ${settings.selector} must be such as region=de. In plain Camel, write RAW(region=de).")
+                [pair[0].strip(), pair[1].strip()]
               }
               [cluster: settings.cluster, selector: labels, component: settings.component].findAll { it.value != null }
             }
@@ -159,7 +163,13 @@ spec:
               (near ? near.collate(MAX_INTERVALS) : []).collect { reading + [values: it] } + (problem ? [reading.findAll { it.key != 'values' } + [problem: problem]] : [])
             }
 
+            // A source without a valid period or selector fails here, once a minute and without a request.
+            long due = state.due
+            state.due = began + 60_000
+            long period = tools.seconds(settings.period)
+            def subject = tools.subject()
             def source = body(settings, tools)
+            state.due = due
             synchronized (service) {
               if (began < service.free) return []
               service.free = began + 1000L * (source.pause ?: 0)
@@ -174,7 +184,7 @@ spec:
             } catch (Exception failed) {
               def problem = failed instanceof IOException ? failed.message : "The reply or a setting is not as expected: $failed"
               // Before the first value, a source that takes its clusters from the data concerns all of them.
-              def unknown = settings.componentLabel ? [:] : tools.subject() ?: [selector: [:]]
+              def unknown = settings.componentLabel ? [:] : subject ?: [selector: [:]]
               readings = (state.subjects ?: [unknown]).collect { it + [problem: problem] }
             }
             readings.findAll { it.problem }.each { reading ->
@@ -189,9 +199,9 @@ spec:
             state.problems = problems
 
             // Half a tick early, so that the next poll is not one tick late.
-            def after = { long seconds -> state.due = began + 1000 * Math.min(seconds, tools.seconds(settings.period)) - 500 }
+            def after = { long seconds -> state.due = began + 1000 * Math.min(seconds, period) - 500 }
             after(2L << Math.min(state.failures++, 16))
-            if (!mayPass) exchange.setProperty('QonnectDelivered', { state.failures = 0; after(problems ? 300L : Long.MAX_VALUE) })
+            if (!mayPass) exchange.setProperty('QonnectDelivered', { state.failures = 0; after(problems ? 300L : period) })
             readings.findAll(about).collect {
               Jsoner.serialize(([source: settings.source, metric: source.metric, unit: source.unit] + it).findAll { it.value != null })
             }

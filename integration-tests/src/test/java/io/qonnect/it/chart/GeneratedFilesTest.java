@@ -75,6 +75,8 @@ class GeneratedFilesTest {
                         new TreeMap<>(Map.of(
                                 "qonnect-control",
                                 acls(KafkaRights.Role.control),
+                                "qonnect-feed",
+                                acls(KafkaRights.Role.feed),
                                 "qonnect-operator",
                                 acls(KafkaRights.Role.operator))),
                 "memberUsers", Map.of(MEMBER, acls(KafkaRights.Role.agent))));

@@ -118,8 +118,9 @@ class KameletTest {
                 .replace(
                         "/etc/keys/maps-key",
                         Files.writeString(folder.resolve("key"), "key").toString())
-                .replace("kafka.example.org:9092", "RAW(" + broker.bootstrapServers() + ")");
-        assertThat(pipe).contains("url: http://127.0.0.1:");
+                .replace("kafka.example.org:9092", broker.bootstrapServers())
+                .replaceAll("(url|keyFile|selector|bootstrapServers): (.*)", "$1: RAW($2)");
+        assertThat(pipe).contains("url: RAW(http://127.0.0.1:");
         return Files.writeString(folder.resolve("carbon.yaml"), pipe);
     }
 

@@ -1,8 +1,12 @@
 package io.qonnect.signals.camel;
 
+import org.jspecify.annotations.Nullable;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import javax.net.ssl.SSLContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -29,8 +33,20 @@ final class Service implements AutoCloseable {
     private final Map<String, List<Request>> requests = new ConcurrentHashMap<>();
 
     Service() {
+        this(null);
+    }
+
+    /** @param tls the server's key; null = plain HTTP */
+    Service(@Nullable SSLContext tls) {
+        InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try {
-            server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+            if (tls == null) {
+                server = HttpServer.create(address, 0);
+            } else {
+                HttpsServer secure = HttpsServer.create(address, 0);
+                secure.setHttpsConfigurator(new HttpsConfigurator(tls));
+                server = secure;
+            }
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
@@ -45,7 +61,7 @@ final class Service implements AutoCloseable {
             seen.add(new Request(Instant.now(), exchange.getRequestURI(), exchange.getRequestHeaders()));
             send(reply, exchange);
         });
-        return "http://127.0.0.1:" + server.getAddress().getPort() + "/" + name;
+        return (server instanceof HttpsServer ? "https" : "http") + "://127.0.0.1:" + server.getAddress().getPort() + "/" + name;
     }
 
     private static void send(Reply reply, HttpExchange exchange) throws IOException {

@@ -1,9 +1,14 @@
 package io.qonnect.signals.camel;
 
+import java.util.ArrayList;
+import java.util.Base64;
 import static io.qonnect.signals.camel.RunningSources.values;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.reading.Reading;
+import java.security.KeyStore;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 import io.qonnect.signals.camel.Service.Reply;
 import io.qonnect.signals.camel.Service.Request;
 import java.io.IOException;
@@ -43,6 +48,7 @@ class WebSourcesTest {
     static Path folder;
 
     private static RunningSources sources;
+    private static Service secure;
 
     @BeforeAll
     static void start() throws Exception {
@@ -53,6 +59,7 @@ class WebSourcesTest {
         energyCharts();
         carbonIntensity();
         prometheus();
+        prometheusWithTls();
         sources = new RunningSources(folder, ENTRIES.toString(), "undelivered");
     }
 
@@ -60,6 +67,7 @@ class WebSourcesTest {
     static void stop() {
         sources.close();
         SERVICE.close();
+        secure.close();
     }
 
     private static void add(String name, String settings, Reply... replies) {
@@ -179,6 +187,28 @@ class WebSourcesTest {
         stopped.close();
     }
 
+    private static void prometheusWithTls() throws Exception {
+        char[] password = "of-the-test".toCharArray();
+        List<String> keytool = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin/keytool").toString()));
+        keytool.addAll(List.of("-genkeypair -keyalg EC -dname CN=test -ext san=ip:127.0.0.1 -keystore store -storepass of-the-test".split(" ")));
+        assertThat(new ProcessBuilder(keytool).directory(folder.toFile()).start().waitFor()).isZero();
+        KeyStore store = KeyStore.getInstance(folder.resolve("store").toFile(), password);
+        Files.writeString(folder.resolve("ca.pem"), "-----BEGIN CERTIFICATE-----\n" + Base64.getMimeEncoder().encodeToString(store.getCertificate("mykey").getEncoded()) + "\n-----END CERTIFICATE-----\n");
+        KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        keys.init(store, password);
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(keys.getKeyManagers(), null, null);
+        secure = new Service(tls);
+        String settings = "type: prometheus, preset: kepler, cluster: a, url: '" + secure.answering("tls", vector("1000", "a")) + "'}\n";
+        ENTRIES.append("- {name: trusted, caFile: ca.pem, " + settings + "- {name: untrusted, " + settings);
+    }
+
+    @Test
+    void trustsTheCertificatesOfCaFile() {
+        assertThat(sources.first("trusted").problem()).isNull();
+        assertThat(values(sources.first("trusted"))).containsExactly(1000.0);
+    }
+
     @Test
     void readsLatestIntensityWithKey() {
         assertThat(request("maps").uri()).hasToString("/maps/carbon-intensity/latest?zone=DE");
@@ -254,6 +284,7 @@ class WebSourcesTest {
             uk-error     | HTTP 400: Please enter a valid date
             uk-empty     | has no values
             uk-null      | is empty
+            untrusted    | SSLHandshakeException
             stopped      | failed: Connection refused
             """)
     void saysWhyItHasNoValue(String name, String problem) {
