@@ -32,7 +32,13 @@ class ImageIT {
     Path image;
 
     @ParameterizedTest
-    @CsvSource({"agent, qonnect-agent", "agent, qonnect-watchdog", "control, qonnect-lead", "control, qonnect-streams"})
+    @CsvSource({
+        "agent, qonnect-agent",
+        "agent, qonnect-watchdog",
+        "control, qonnect-lead",
+        "control, qonnect-streams",
+        "control, qonnect-signals"
+    })
     void containAllFilesOfTheirProcess(String target, String process) throws IOException {
         copy("java");
         copy(target);
@@ -44,7 +50,10 @@ class ImageIT {
                 false))) {
             assertThat(proc.waitExit(Duration.ofMinutes(1))).isTrue();
             assertThat(Files.readString(proc.log()))
-                    .contains("QONNECT_PROFILE is \"none\"; it must be default or fast.");
+                    .contains(
+                            process.equals("qonnect-signals")
+                                    ? "QONNECT_SIGNALS_FILE is not set"
+                                    : "QONNECT_PROFILE is \"none\"; it must be default or fast.");
             assertThat(proc.exitCode()).isEqualTo(2);
         }
     }

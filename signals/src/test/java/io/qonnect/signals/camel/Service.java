@@ -1,12 +1,10 @@
 package io.qonnect.signals.camel;
 
-import org.jspecify.annotations.Nullable;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import com.sun.net.httpserver.HttpsServer;
 import com.sun.net.httpserver.HttpsConfigurator;
-import javax.net.ssl.SSLContext;
+import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -18,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /** A web service on the loopback interface. Each name is a base URL with its own replies. */
 final class Service implements AutoCloseable {
@@ -61,7 +61,8 @@ final class Service implements AutoCloseable {
             seen.add(new Request(Instant.now(), exchange.getRequestURI(), exchange.getRequestHeaders()));
             send(reply, exchange);
         });
-        return (server instanceof HttpsServer ? "https" : "http") + "://127.0.0.1:" + server.getAddress().getPort() + "/" + name;
+        return (server instanceof HttpsServer ? "https" : "http") + "://127.0.0.1:"
+                + server.getAddress().getPort() + "/" + name;
     }
 
     private static void send(Reply reply, HttpExchange exchange) throws IOException {

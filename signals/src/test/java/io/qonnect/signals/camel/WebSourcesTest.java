@@ -1,31 +1,31 @@
 package io.qonnect.signals.camel;
 
-import java.util.ArrayList;
-import java.util.Base64;
 import static io.qonnect.signals.camel.RunningSources.values;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.reading.Reading;
-import java.security.KeyStore;
-import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.SSLContext;
 import io.qonnect.signals.camel.Service.Reply;
 import io.qonnect.signals.camel.Service.Request;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.security.KeyStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -189,17 +189,30 @@ class WebSourcesTest {
 
     private static void prometheusWithTls() throws Exception {
         char[] password = "of-the-test".toCharArray();
-        List<String> keytool = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin/keytool").toString()));
-        keytool.addAll(List.of("-genkeypair -keyalg EC -dname CN=test -ext san=ip:127.0.0.1 -keystore store -storepass of-the-test".split(" ")));
-        assertThat(new ProcessBuilder(keytool).directory(folder.toFile()).start().waitFor()).isZero();
+        List<String> keytool = new ArrayList<>(
+                List.of(Path.of(System.getProperty("java.home"), "bin/keytool").toString()));
+        keytool.addAll(List.of(
+                "-genkeypair -keyalg EC -dname CN=test -ext san=ip:127.0.0.1 -keystore store -storepass of-the-test"
+                        .split(" ")));
+        assertThat(new ProcessBuilder(keytool)
+                        .directory(folder.toFile())
+                        .start()
+                        .waitFor())
+                .isZero();
         KeyStore store = KeyStore.getInstance(folder.resolve("store").toFile(), password);
-        Files.writeString(folder.resolve("ca.pem"), "-----BEGIN CERTIFICATE-----\n" + Base64.getMimeEncoder().encodeToString(store.getCertificate("mykey").getEncoded()) + "\n-----END CERTIFICATE-----\n");
+        Files.writeString(
+                folder.resolve("ca.pem"),
+                "-----BEGIN CERTIFICATE-----\n"
+                        + Base64.getMimeEncoder()
+                                .encodeToString(store.getCertificate("mykey").getEncoded())
+                        + "\n-----END CERTIFICATE-----\n");
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(store, password);
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(keys.getKeyManagers(), null, null);
         secure = new Service(tls);
-        String settings = "type: prometheus, preset: kepler, cluster: a, url: '" + secure.answering("tls", vector("1000", "a")) + "'}\n";
+        String settings = "type: prometheus, preset: kepler, cluster: a, url: '"
+                + secure.answering("tls", vector("1000", "a")) + "'}\n";
         ENTRIES.append("- {name: trusted, caFile: ca.pem, " + settings + "- {name: untrusted, " + settings);
     }
 
