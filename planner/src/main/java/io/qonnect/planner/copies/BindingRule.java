@@ -175,6 +175,10 @@ final class BindingRule {
         if (target != null && target.is(CopyState.Preparing)) {
             return target;
         }
+        CopyDraft starting = first(edge.target(), CopyState.Preparing);
+        if (starting != null) {
+            return starting;
+        }
         if (bound != null && bound.state.runs()) {
             return bound;
         }

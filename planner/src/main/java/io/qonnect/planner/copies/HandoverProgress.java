@@ -45,6 +45,11 @@ final class HandoverProgress {
                         .anyMatch(id -> others.stream().noneMatch(other -> draft.objects.keepsListing(other, id)));
     }
 
+    /** Whether a Preparing copy must stay for what it has taken over, so that the rules that follow treat it as running. */
+    static boolean isIndispensable(DecisionDraft draft, CopyDraft copy) {
+        return !draft.input.spec().isExclusive() && hasOnlyInstance(draft, copy, CopyState.Preparing);
+    }
+
     /** Whether a copy in the same cluster is about to take over objects of a copy. */
     static boolean isBeingTakenOver(DecisionDraft draft, CopyDraft donor) {
         CopyObjects entry = draft.objects.of(donor);

@@ -29,7 +29,11 @@ final class ObservationRule {
 
     private static void preparing(DecisionDraft draft, CopyDraft copy) {
         if (draft.input.lostFor(copy.cluster, 0)) {
-            copy.become(CopyState.Retired, copy.cluster + " was lost before it was Available");
+            if (HandoverProgress.isIndispensable(draft, copy)) {
+                copy.become(CopyState.Stranded, copy.cluster + " is Lost");
+            } else {
+                copy.become(CopyState.Retired, copy.cluster + " was lost before it was Available");
+            }
             draft.addCause(Cause.ClusterLost, copy.cluster + " is Lost");
         } else if (draft.confirmed(copy) && TakeoverRule.isDue(draft, copy)) {
             copy.become(CopyState.Serving, "Available in " + copy.cluster);

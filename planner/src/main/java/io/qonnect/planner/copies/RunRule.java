@@ -23,7 +23,8 @@ final class RunRule {
                 }
                 if (TakeoverRule.mustGoOn(draft, copy)) {
                     TakeoverRule.goOn(draft, copy);
-                } else if (!new ScheduleRule(draft).isPassingOn(copy)) {
+                } else if (!HandoverProgress.isIndispensable(draft, copy)
+                        && !new ScheduleRule(draft).isPassingOn(copy)) {
                     copy.become(CopyState.Retired, leaves(draft, copy));
                     draft.addCause(cause(draft, copy), copy.reason);
                 }

@@ -236,6 +236,24 @@ class HandoverTest {
         assertThat(lead.states()).containsExactly("shop@a:Stranded");
     }
 
+    @Test
+    void keepsConsumersBoundToAReturnedCopyThatIsLostAgain() {
+        serve(ShopWishes.two(), "front b=0.9", "back a=0.9");
+        lead.silence("a");
+        lead.pass(lead.lostAfter());
+        lead.says("back", "a", CopyCondition.Progressing);
+        lead.heal("a");
+        publish(ShopWishes.two().tolerationSeconds(30), "front b=0.9", "back a=0.9");
+        assertThat(lead.state("back", "a")).isEqualTo(CopyState.Preparing);
+
+        lead.silence("a");
+        lead.pass(lead.lostAfter());
+
+        assertThat(lead.state("back", "a")).isEqualTo(CopyState.Stranded);
+        assertThat(lead.log.stream().flatMap(decision -> decision.copiesOf("front").stream()))
+                .allMatch(front -> front.bindings().get(0).cluster().equals("a"));
+    }
+
     /** The newest wish says who calls whom, and the copies do not run it yet. */
     @Test
     void letsNoCopyTakeOverWhileAVersionThatRegroupsObjectsAwaitsItsScores() {
