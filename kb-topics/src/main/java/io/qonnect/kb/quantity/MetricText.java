@@ -47,7 +47,7 @@ public final class MetricText {
         ParsedQuantity<Amount> exact = exactly(known, text);
         return exact.isOk()
                 ? exact
-                : loosely(metric, known, text).map(ParsedQuantity::ok).orElse(exact);
+                : loosely(metric, known, text).map(ParsedQuantity::ok).orElse(isNegated(metric, known, text) ? negative(text, exact) : exact);
     }
 
     /** Returns a declared value as it is stored: unchanged if every version reads it, else in its base unit. */
@@ -57,6 +57,15 @@ public final class MetricText {
                         !known.isOfNodes() || MetricValue.parse(known, text).isOk())
                 .isPresent();
         return parse(metric, text).map(amount -> exact ? text : amount.text());
+    }
+
+    /** Whether the sign is all that is wrong with a text. */
+    private static boolean isNegated(String metric, Metric known, String text) {
+        return text.startsWith("-") && loosely(metric, known, text.substring(1)).isPresent();
+    }
+
+    private static ParsedQuantity<Amount> negative(String text, ParsedQuantity<Amount> exact) {
+        return ParsedQuantity.wrong(text, "negative", exact.allowed());
     }
 
     private static ParsedQuantity<Amount> exactly(Metric metric, String text) {

@@ -44,7 +44,7 @@ class MetricTextTest {
             cost.node        | 1e999 EUR/h   | a price per hour
             energy.price     | 12 ct         | a price per kWh or MWh
             exchange.rate    | 0 EUR/USD     | above 0
-            carbon.intensity | -1 g/kWh      | at least 0
+            carbon.intensity | -1 g/kWh      | negative
             service.errors   | 101 %         | a share from 0 to 100 %
             water.usage      | much          | a number
             """)
