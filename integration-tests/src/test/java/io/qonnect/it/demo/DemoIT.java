@@ -46,7 +46,7 @@ class DemoIT {
     void reportsUserRequestsOnRealNodes() throws Exception {
         List<JsonNode> steps = runDemo("real");
 
-        for (int moved : List.of(1, 2, 4, 5)) {
+        for (int moved : List.of(1, 2, 4, 5, 6)) {
             assertThat(steps.get(moved).at("/users/requests").asInt()).isPositive();
             assertThat(steps.get(moved).at("/users/failed").asInt()).isZero();
         }
@@ -90,7 +90,7 @@ class DemoIT {
         JsonNode report = Json.mapper().readTree(file.toFile());
         List<JsonNode> steps =
                 StreamSupport.stream(report.path("steps").spliterator(), false).toList();
-        assertThat(steps).hasSize(6).allSatisfy(step -> {
+        assertThat(steps).hasSize(7).allSatisfy(step -> {
             assertThat(step.path("ok").asBoolean()).isTrue();
             assertThat(step.path("millis").asLong()).isPositive();
         });
@@ -105,13 +105,15 @@ class DemoIT {
         assertThat(steps.get(3).at("/placements/reviews").asText())
                 .startsWith("fog-")
                 .isNotEqualTo("fog-performance");
-        for (int moved : List.of(1, 2, 4, 5)) {
+        for (int moved : List.of(1, 2, 4, 5, 6)) {
             assertThat(steps.get(moved).path("gapMillis").asDouble())
                     .as(steps.get(moved).toString())
                     .isZero();
         }
         assertThat(steps.get(0).at("/why/details/0").asText()).contains("energy decides");
         assertThat(out.toString()).contains("STEP").contains("BEFORE").contains("AFTER");
+        assertThat(steps.get(6).at("/placements/reviews").asText()).isEqualTo("fog-cost");
+        assertThat(out.toString()).contains("Estimates from").containsPattern("reviews +fog-energy +fog-cost");
         assertThat(err.toString()).contains("Next: ");
     }
 }

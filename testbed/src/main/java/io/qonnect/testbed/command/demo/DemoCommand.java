@@ -4,6 +4,7 @@ import io.qonnect.cli.Console;
 import io.qonnect.cli.Example;
 import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.command.LaboratoryCommand;
+import io.qonnect.cli.page.SavingsPage;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommands;
 import io.qonnect.client.publish.SpecFile;
@@ -71,6 +72,9 @@ public final class DemoCommand extends LaboratoryCommand.Demo {
             }
             List<StepResult> results = scenario.run();
             console.data("\n" + DemoOutput.table(results));
+            scenario.savings()
+                    .ifPresent(savings -> console.data("What `qonnect report` says of the seconds since the sun rose:\n"
+                            + SavingsPage.text(savings, true)));
             Map<String, Object> conditions = conditions();
             String memory = "";
             if (flags.areReal()) {

@@ -1,5 +1,6 @@
 package io.qonnect.testbed.command.demo;
 
+import io.qonnect.client.history.Savings;
 import io.qonnect.kb.access.kafka.KafkaAccess;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.Objective;
@@ -9,18 +10,22 @@ import io.qonnect.testbed.bench.Target;
 import io.qonnect.testbed.bench.observe.AvailabilityHistory;
 import io.qonnect.testbed.bench.observe.MemberWatcher;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The demonstration: Bookinfo is placed by energy, moved for cost and for performance, then a cluster is killed and
- * returns, then the lead is killed. Each step ends when the API servers show the expected state, or on timeout.
+ * returns, then the lead is killed, and at last the sun rises over one cluster. Each step ends when the API servers show the expected state, or on timeout.
  */
 final class DemoScenario implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
@@ -30,6 +35,9 @@ final class DemoScenario implements AutoCloseable {
 
     /** Time for which a returned cluster must not change, to prove that deleted objects do not come back. */
     private static final Duration STABLE_TIME = Duration.ofSeconds(2);
+
+    /** How long the report may take to show that the saving has paid for the moves. */
+    private static final Duration REPORT_TIME = Duration.ofSeconds(12);
 
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
@@ -48,6 +56,7 @@ final class DemoScenario implements AutoCloseable {
     private final Set<String> lost = new HashSet<>();
     private final List<StepResult> results = new ArrayList<>();
     private Map<String, String> places = Map.of();
+    private @Nullable Savings savings;
 
     /**
      * Requirements of a step.
@@ -55,18 +64,27 @@ final class DemoScenario implements AutoCloseable {
      * @param wish objective whose clusters must win; null if any cluster of the right tier is right
      * @param noGap whether every component must always have an available copy
      * @param calm whether the state must last for {@link #STABLE_TIME}
+     * @param sunny cluster that must run every component whose tier allows it; null = there is none
      */
-    private record Requirements(@Nullable Objective wish, boolean noGap, boolean calm) {
+    private record Requirements(
+            @Nullable Objective wish,
+            boolean noGap,
+            boolean calm,
+            @Nullable String sunny) {
         static Requirements placed(Objective wish) {
-            return new Requirements(wish, false, false);
+            return new Requirements(wish, false, false, null);
         }
 
         static Requirements moved(Objective wish) {
-            return new Requirements(wish, true, false);
+            return new Requirements(wish, true, false, null);
         }
 
         static Requirements returned() {
-            return new Requirements(null, true, true);
+            return new Requirements(null, true, true, null);
+        }
+
+        static Requirements drawnTo(String sunny) {
+            return new Requirements(null, true, false, sunny);
         }
 
         /**
@@ -74,7 +92,7 @@ final class DemoScenario implements AutoCloseable {
          * its pods is outdated for a while, so its return does not count.
          */
         boolean planned() {
-            return noGap && wish != null;
+            return noGap && !calm;
         }
     }
 
@@ -104,6 +122,7 @@ final class DemoScenario implements AutoCloseable {
         members.awaitListed(Duration.ofSeconds(60));
         awaitClusters();
         step("place by energy", Requirements.placed(Objective.energy), () -> client.wish(Objective.energy));
+        night(); // so that the report at the end knows the carbon of all the time that it touches
         users.begin();
         step("the wish changes to cost", Requirements.moved(Objective.cost), () -> client.wish(Objective.cost));
         step(
@@ -117,6 +136,7 @@ final class DemoScenario implements AutoCloseable {
             step("cluster " + victim + " returns", Requirements.returned(), () -> restart(victim));
         }
         killTheLead();
+        followTheSun();
         return results;
     }
 
@@ -160,25 +180,57 @@ final class DemoScenario implements AutoCloseable {
         });
         client.await(timeout, view -> view.fold().epoch() > before);
         String next = client.lead().orElse("");
-        int last = results.size() - 1;
-        StepResult result = results.get(last);
         if (client.now().fold().epoch() <= before || next.equals(lead)) {
-            List<String> problems = new ArrayList<>(result.problems());
-            problems.add("no other lead took over from " + lead);
-            results.set(
-                    last,
-                    new StepResult(
-                            result.name(),
-                            false,
-                            result.millis(),
-                            result.gapMillis(),
-                            result.before(),
-                            result.placements(),
-                            result.why(),
-                            result.users(),
-                            problems));
+            failLastStep("no other lead took over from " + lead);
         }
         faults.restart(lead);
+    }
+
+    private void night() {
+        Daylight.night(target.kubeconfigs().keySet(), places.values(), Instant.now())
+                .forEach(client::publishReading);
+    }
+
+    /** Lets the sun rise over a cluster that reviews may use, and in which it neither runs nor was first placed. */
+    private void followTheSun() throws InterruptedException {
+        Optional<String> sunny = application.spec().components().stream()
+                .filter(component -> component.name().equals("reviews"))
+                .flatMap(reviews -> target.kubeconfigs().keySet().stream()
+                        .filter(cluster -> ExpectedPlacement.allows(reviews, cluster)))
+                .filter(cluster -> !places.containsValue(cluster)
+                        && !results.get(0).placements().containsValue(cluster))
+                .min(Comparator.naturalOrder());
+        if (sunny.isEmpty()) {
+            progress.accept("every cluster has been used, so the sun does not rise");
+            return;
+        }
+        night();
+        Instant dawn = Instant.now();
+        step(
+                "the sun rises over " + sunny.get() + ", and the wish is least carbon",
+                Requirements.drawnTo(sunny.get()),
+                () -> {
+                    client.publishReading(Daylight.sunrise(sunny.get(), dawn));
+                    client.wishLeastCarbon();
+                });
+        savings = client.awaitSavings(
+                dawn,
+                REPORT_TIME,
+                report -> Objects.requireNonNullElse(report.total().saved().grams(), 0.0) > 0
+                        && report.total().moves() > 0);
+        if (savings.total().moves() == 0) {
+            failLastStep("the history has no move");
+        }
+    }
+
+    /** Returns what the report says of the time since the sun rose; empty = it has not risen. */
+    Optional<Savings> savings() {
+        return Optional.ofNullable(savings);
+    }
+
+    private void failLastStep(String problem) {
+        progress.accept("wrong: " + problem);
+        results.set(results.size() - 1, results.get(results.size() - 1).failing(problem));
     }
 
     private void step(String name, Requirements requirements, Runnable act) throws InterruptedException {
@@ -293,6 +345,10 @@ final class DemoScenario implements AutoCloseable {
                                 target.kubeconfigs().keySet(),
                                 lost)
                         .ifPresent(problems::add);
+                String sunny = requirements.sunny();
+                if (sunny != null && !cluster.equals(sunny) && ExpectedPlacement.allows(component, sunny)) {
+                    problems.add(component.name() + " is on " + cluster + "; the sun shines on " + sunny);
+                }
             }
         });
         return problems;

@@ -32,7 +32,7 @@ final class ExpectedPlacement {
             return Optional.of(component.name() + " is on " + cluster + ", which is lost");
         }
         List<Tier> tiers = component.tiers().stream().limit(1).toList();
-        if (tiers.stream().anyMatch(tier -> !cluster.startsWith(tier.name() + "-"))) {
+        if (!allows(component, cluster)) {
             return Optional.of(component.name() + " is on " + cluster + "; its tier is " + tiers.get(0));
         }
         if (wish == null) {
@@ -47,6 +47,12 @@ final class ExpectedPlacement {
                 ? Optional.empty()
                 : Optional.of(component.name() + " is on " + cluster + "; for " + wish + " it must be on "
                         + String.join(" or ", best));
+    }
+
+    /** Whether a cluster is of the tier that a component prefers. */
+    static boolean allows(ComponentSpec component, String cluster) {
+        return component.tiers().isEmpty()
+                || cluster.startsWith(component.tiers().get(0).name() + "-");
     }
 
     /**

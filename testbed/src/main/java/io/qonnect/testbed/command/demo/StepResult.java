@@ -1,5 +1,6 @@
 package io.qonnect.testbed.command.demo;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -26,4 +27,12 @@ record StepResult(
         Map<String, String> placements,
         Map<String, List<String>> why,
         Users.@Nullable Observations users,
-        List<String> problems) {}
+        List<String> problems) {
+
+    /** Returns the step with a problem that showed after its end. */
+    StepResult failing(String problem) {
+        List<String> all = new ArrayList<>(problems);
+        all.add(problem);
+        return new StepResult(name, false, millis, gapMillis, before, placements, why, users, all);
+    }
+}

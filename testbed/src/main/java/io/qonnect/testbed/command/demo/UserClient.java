@@ -1,16 +1,22 @@
 package io.qonnect.testbed.command.demo;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.client.history.Savings;
+import io.qonnect.client.history.SavingsFold;
 import io.qonnect.client.kafka.Follower;
 import io.qonnect.client.kafka.Sender;
 import io.qonnect.client.publish.WishToApplication;
 import io.qonnect.client.view.View;
 import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.application.Algorithm;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.reading.Reading;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,12 +28,14 @@ final class UserClient implements AutoCloseable {
     private static final List<String> TOPICS = List.of(Topics.APPLICATIONS, Topics.DECISIONS, Topics.CLUSTER_PROFILES);
 
     private final Application application;
+    private final KafkaAccess kafka;
     private final Sender sender;
     private final View view = new View();
     private final Follower follower;
 
     UserClient(KafkaAccess kafka, Application application) {
         this.application = application;
+        this.kafka = kafka;
         this.sender = new Sender(kafka);
         this.follower = new Follower(
                 kafka, t -> TOPICS.contains(t) || Topics.clusterOfReports(t).isPresent(), view::accept);
@@ -35,10 +43,41 @@ final class UserClient implements AutoCloseable {
 
     /** Publishes the application with a single objective; returns its generation. */
     long wish(Objective objective) {
-        byte[] spec =
-                Json.bytes(WishToApplication.document(application.key(), application.spec(), Map.of(objective, 1.0)));
-        return sender.send(Topics.SPECS, "io.qonnect.spec.v1", application.key().toString(), spec)
+        return publish(document(objective));
+    }
+
+    /** Publishes the application so that it follows the carbon intensity without delay. */
+    void wishLeastCarbon() {
+        ObjectNode document = document(Objective.carbon);
+        document.withObject("/spec/qos").put("algorithm", Algorithm.Proportional.name());
+        document.withObject("/spec/rescheduling").put("cooldown", "1s");
+        publish(document);
+    }
+
+    private ObjectNode document(Objective objective) {
+        return WishToApplication.document(application.key(), application.spec(), Map.of(objective, 1.0));
+    }
+
+    private long publish(ObjectNode document) {
+        return sender.send(Topics.SPECS, "io.qonnect.spec.v1", application.key().toString(), Json.bytes(document))
                 .offset();
+    }
+
+    void publishReading(Map<String, Object> reading) {
+        sender.send(Topics.READINGS, Reading.TYPE, "demo", Json.bytes(reading));
+    }
+
+    /** Reads the history since a time until a condition is true or the time is up; returns the report as it then is. */
+    Savings awaitSavings(Instant since, Duration atMost, Predicate<Savings> condition) {
+        long end = System.nanoTime() + atMost.toNanos();
+        SavingsFold fold = new SavingsFold(since, application.key()::equals);
+        try (Follower history = new Follower(kafka, Topics.HISTORY::equals, fold::accept)) {
+            history.toEnd();
+            while (!condition.test(fold.savings()) && System.nanoTime() - end < 0) {
+                history.more(Duration.ofMillis(200));
+            }
+        }
+        return fold.savings();
     }
 
     /** Reads all topics to their end and returns their state. */
