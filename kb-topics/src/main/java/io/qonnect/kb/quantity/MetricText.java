@@ -47,7 +47,9 @@ public final class MetricText {
         ParsedQuantity<Amount> exact = exactly(known, text);
         return exact.isOk()
                 ? exact
-                : loosely(metric, known, text).map(ParsedQuantity::ok).orElse(isNegated(metric, known, text) ? negative(text, exact) : exact);
+                : loosely(metric, known, text)
+                        .map(ParsedQuantity::ok)
+                        .orElse(isNegated(metric, known, text) ? negative(text, exact) : exact);
     }
 
     /** Returns a declared value as it is stored: unchanged if every version reads it, else in its base unit. */

@@ -5,6 +5,7 @@ import io.qonnect.kb.reading.Reading.Interval;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,10 +16,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class Measurements {
 
-    /** How long a value of a frequent source must last before it moves a component. */
+    /** How long a value of a frequent source must last before it moves a component; it must also outlast the next measurement. */
     private static final Duration SETTLE = Duration.ofMinutes(1);
 
-    /** How long a limit must be broken before a copy leaves. Sources that are slower than this need not settle. */
+    /** Pause between measurements from which a source is taken at its word. */
+    private static final Duration SLOW = Duration.ofMinutes(3);
+
+    /** How long a limit must be broken before a copy leaves. */
     private static final Duration LATELY = Duration.ofMinutes(5);
 
     /** A series swings if it has turned three times within this time. */
@@ -134,8 +138,11 @@ final class Measurements {
         if (swings(now)) {
             return since(now.minus(SWINGS));
         }
-        boolean slow = size < 2 || gap().compareTo(LATELY) > 0;
-        return slow ? Range.of(accepted.get(size - 1).value()) : since(now.minus(SETTLE));
+        if (size < 2 || gap().compareTo(SLOW) >= 0) {
+            return Range.of(accepted.get(size - 1).value());
+        }
+        Duration pastTheNext = gap().multipliedBy(3).dividedBy(2);
+        return since(now.minus(Collections.max(List.of(SETTLE, pastTheNext))));
     }
 
     /** Returns the values by which a limit is judged. Of a slow source, the last but one counts while it is near. */

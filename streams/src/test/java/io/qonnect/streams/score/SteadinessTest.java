@@ -101,6 +101,16 @@ class SteadinessTest {
     }
 
     @Test
+    void ignoresAnOutlierOfASourceThatMeasuresAboutOnceAMinute() {
+        begin("weights: {carbon: 1}");
+        for (int value : List.of(100, 100, 250, 100)) {
+            signals.write("{cluster: a, metric: carbon, source: meter, value: %d g/kWh}".formatted(value));
+            measureOnly("b", 150, 5);
+        }
+        assertThat(signals.everOffered()).isEmpty();
+    }
+
+    @Test
     void ignoresAValueThatSwings() {
         begin("weights: {carbon: 1}");
         for (int i = 0; i < 10; i++) {
