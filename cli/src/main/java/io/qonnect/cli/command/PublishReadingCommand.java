@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
             "",
             "Examples:",
             "  qonnect publish-reading --cluster fog-cost carbon.intensity \"312 g/kWh\"",
-            "  qonnect publish-reading --selector region=de --calendar energy.price \"12 ct/kWh\"",
+            "  qonnect publish-reading --selector region=de energy.price \"12 ct/kWh\"",
             "  qonnect publish-reading --cluster fog-cost --withdraw carbon.intensity"
         })
 final class PublishReadingCommand extends BaseCommand {

@@ -60,6 +60,7 @@ class OfferTest {
 
         stage.wish(ShopWishes.wish(ShopWishes.one().algorithm(Algorithm.Proportional), 2));
         stage.score(with("a", 2.4043), with("b", 2.29));
+        stage.settle();
         assertThat(stage.states()).containsExactly("front@a:Serving");
 
         stage.score(with("a", 2.4043), with("b", 2.28));

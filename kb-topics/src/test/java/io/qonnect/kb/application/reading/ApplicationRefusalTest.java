@@ -79,8 +79,8 @@ class ApplicationRefusalTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "qos: {algorithm: Optimizer} | ALGORITHM_NOT_BUILT | is \"Optimizer\"; it must be Borda, WeightedSum"
-                        + " or TOPSIS; Optimizer is not built yet",
+                "qos: {algorithm: Optimizer} | ALGORITHM_NOT_BUILT | is \"Optimizer\"; it must be Borda, WeightedSum,"
+                        + " TOPSIS or Proportional; Optimizer is not built yet",
                 "qos: {algorithm: borda} | VALUE | is \"borda\"; it must be Borda, WeightedSum, TOPSIS or Proportional. Write"
                         + " \"Borda\" if you meant that.",
                 "qos: {algorithm: Magic} | VALUE | is \"Magic\"; it must be Borda, WeightedSum, TOPSIS or Proportional. Choose one"
