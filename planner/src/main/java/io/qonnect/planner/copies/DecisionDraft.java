@@ -104,11 +104,18 @@ final class DecisionDraft {
     /** Returns a copy that is being replaced and whose pods have nodes: a new version there needs room only to grow. */
     private @Nullable CurrentPlace oldCopy(String cluster, String component) {
         CopyDraft copy = copy(component, cluster);
-        if (copy == null || isTarget(copy) || !(copy.is(CopyState.Serving) || copy.is(CopyState.Draining))) {
+        if (copy == null || isTarget(copy) || !hasPods(copy)) {
             return null;
         }
         Extent holds = holds(copy);
         return new CurrentPlace(cluster, holds.request(), holds.replicas(), false, true, null);
+    }
+
+    /** The pods of a Stranded copy keep their nodes, unless they are exclusive and a watchdog has stopped them. */
+    private boolean hasPods(CopyDraft copy) {
+        return copy.is(CopyState.Serving)
+                || copy.is(CopyState.Draining)
+                || (copy.is(CopyState.Stranded) && !input.spec().isExclusive());
     }
 
     private void addFailures(Map<String, Map<String, String>> known) {
