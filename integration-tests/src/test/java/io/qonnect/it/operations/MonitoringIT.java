@@ -151,6 +151,9 @@ class MonitoringIT {
     @Test
     @Order(4)
     void referenceListsEveryMetric() throws Exception {
+        new Operator(federation.bootstrapServers()).run("publish-reading", "--all", "water.usage", "1.8 l/kWh");
+        Operator.eventually(
+                () -> assertThat(prometheus.query("qonnect_source_silent == 0")).hasSize(1));
         Set<String> served = prometheus.query("group by (__name__) ({__name__=~'qonnect_.*'})").stream()
                 .map(series -> series.at("/metric/__name__").asText().replaceFirst("_(bucket|count|sum|max)$", ""))
                 .collect(Collectors.toSet());

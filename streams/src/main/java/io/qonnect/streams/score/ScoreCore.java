@@ -22,15 +22,12 @@ import io.qonnect.streams.core.Effect;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * Scores the applications of one task against all clusters. A new generation is scored at once. A changed profile marks
@@ -59,9 +56,7 @@ public final class ScoreCore {
     private final LinkedHashSet<AppKey> toRepublish = new LinkedHashSet<>();
     private final ReadingSweep sweep = new ReadingSweep();
 
-    /** The ids of the metrics whose value has changed, by cluster. */
-    private final Map<String, Set<String>> changed = new HashMap<>();
-
+    private final ValueChanges changes = new ValueChanges();
     private Instant now = Instant.EPOCH;
     private long profileOffset = -1;
 
@@ -73,7 +68,7 @@ public final class ScoreCore {
         } else if (key.startsWith(PROFILE)) {
             KeptProfile kept = Json.read(value, KeptProfile.class);
             profiles.put(kept.profile().cluster(), kept.profile());
-            changed.put(kept.profile().cluster(), new TreeSet<>(Objects.requireNonNullElse(kept.changed(), Set.of())));
+            changes.restore(kept.profile().cluster(), kept.changed());
             profileOffset = Math.max(profileOffset, kept.offset());
         } else if (key.startsWith(PLACEMENT)) {
             copyLocations.put(Json.read(value, Placement.class));
@@ -84,6 +79,9 @@ public final class ScoreCore {
 
     /** Sets the wall time, by which calendars are read and readings are followed. Called before all else. */
     public void advance(Instant time) {
+        if (profileOffset < 0) {
+            changes.startsWithoutState(time);
+        }
         now = time;
         sweep.advance(time);
     }
@@ -126,10 +124,8 @@ public final class ScoreCore {
             return List.of(new Effect.Keep(PROFILE_OFFSET, profileOffset));
         }
         List<Effect> effects = new ArrayList<>();
-        Set<String> newValues = changed.computeIfAbsent(profile.cluster(), cluster -> new TreeSet<>());
-        newValues.addAll(change == null ? List.of() : change.newValues());
-        effects.add(new Effect.Keep(
-                PROFILE + profile.cluster(), new KeptProfile(offset, profile, new TreeSet<>(newValues))));
+        changes.add(profile.cluster(), change == null ? List.of() : change.newValues(), now);
+        effects.add(keep(profile, offset));
         ProfileChange other = change == null ? null : change.withoutReadings();
         boolean moreRoom = before == null
                 || !profile.capacity().free().fitsIn(before.capacity().free())
@@ -160,27 +156,37 @@ public final class ScoreCore {
         return effects;
     }
 
+    private Effect keep(ClusterProfile profile, long offset) {
+        return new Effect.Keep(
+                PROFILE + profile.cluster(), new KeptProfile(offset, profile, changes.of(profile.cluster())));
+    }
+
     /** Handles the tombstone of a profile: the cluster is forgotten. */
     public List<Effect> profileGone(String cluster, long offset) {
         if (profiles.remove(cluster) == null) {
             return List.of();
         }
         profileOffset = Math.max(profileOffset, offset);
-        changed.remove(cluster);
+        changes.forget(cluster);
         marked.addAll(applications.keySet()); // their sheets count the cluster among the infeasible ones
         return List.of(new Effect.Keep(PROFILE_OFFSET, profileOffset), new Effect.Keep(PROFILE + cluster, null));
     }
 
     /** Handles a placement. */
     public List<Effect> placement(Placement placement) {
+        List<Effect> effects = new ArrayList<>();
+        if (changes.revealsReplay(placement.at())) {
+            profiles.values().forEach(profile -> effects.add(keep(profile, profileOffset)));
+        }
         if (!copyLocations.put(placement)) {
-            return List.of();
+            return effects;
         }
         mark(placement.component().application());
         boolean nowhere = !copyLocations
                 .of(placement.component().application())
                 .containsKey(placement.component().component());
-        return List.of(new Effect.Keep(PLACEMENT + placement.component(), nowhere ? null : placement));
+        effects.add(new Effect.Keep(PLACEMENT + placement.component(), nowhere ? null : placement));
+        return effects;
     }
 
     /** Handles the tombstone of a placement. */
@@ -312,7 +318,7 @@ public final class ScoreCore {
                         profileOffset,
                         copyLocations.of(key),
                         held.full(),
-                        new Timing(now, copyLocations.moveTimes(key), changed)));
+                        new Timing(now, copyLocations.moveTimes(key), changes.all())));
     }
 
     /** Returns the applications that are not deleted. */

@@ -73,6 +73,21 @@ class ComparisonTest {
         assertThat(signals.offered()).containsExactly("clean");
     }
 
+    /** Without its state, Streams reads again all values that clusters have ever had. */
+    @Test
+    void takesReplayedValuesForNoChange() throws UnreadableRecord {
+        cheapOrClean(600);
+        cheapOrClean(60);
+        signals.wish("weights: {cost: 1, carbon: 1}");
+        signals.place("cheap", 30, SignalFixture.START.minus(Duration.ofDays(1)));
+        cheapOrClean(55);
+        signals.restart();
+        assertThat(signals.everOffered()).isEmpty();
+
+        cheapOrClean(50);
+        assertThat(signals.offered()).containsExactly("clean");
+    }
+
     @Test
     void prefersALargeNodeThatIsCheaperPerCore() {
         signals.cluster("large", 64, "cost.node: 2 EUR/h");

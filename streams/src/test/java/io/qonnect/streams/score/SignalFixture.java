@@ -58,6 +58,10 @@ final class SignalFixture {
     private ScoreCore score = new ScoreCore();
     private long offset;
 
+    SignalFixture() {
+        score.advance(now);
+    }
+
     /** Joins a cluster with one node of 4 cores, or declares its facts anew. */
     void cluster(String name, String facts) {
         cluster(name, 4, facts);
@@ -120,10 +124,15 @@ final class SignalFixture {
 
     /** Places the component; its last move took that many seconds. */
     void place(String cluster, long moveSeconds) {
+        place(cluster, moveSeconds, now);
+    }
+
+    void place(String cluster, long moveSeconds, Instant decidedAt) {
         Stamp stamp = new Stamp(1, ++offset);
         List<Placement.PlacedCopy> copies =
                 List.of(new Placement.PlacedCopy(cluster, CopyState.Serving, stamp, 1, 1, ""));
-        scored(score.placement(new Placement(APP.component("web"), stamp, 1, false, copies, null, now, moveSeconds)));
+        scored(score.placement(
+                new Placement(APP.component("web"), stamp, 1, false, copies, null, decidedAt, moveSeconds)));
         tick();
     }
 
