@@ -18,10 +18,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs an agent with exactly the rights that {@code qonnect rbac} prints. */
 @OnFleet
+@Tag("slow")
 class AgentRightsIT {
     private static final String CLUSTER = "cloud-cost";
     private static final Resource RULES_REVIEWS = new Resource("authorization.k8s.io/v1", "selfsubjectrulesreviews");
