@@ -122,6 +122,7 @@ final class DemoScenario implements AutoCloseable {
         members.awaitListed(Duration.ofSeconds(60));
         awaitClusters();
         step("place by energy", Requirements.placed(Objective.energy), () -> client.wish(Objective.energy));
+        client.takeBackDeclaredCarbon();
         night(); // so that the report at the end knows the carbon of all the time that it touches
         users.begin();
         step("the wish changes to cost", Requirements.moved(Objective.cost), () -> client.wish(Objective.cost));

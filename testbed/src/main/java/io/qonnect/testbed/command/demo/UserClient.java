@@ -5,12 +5,14 @@ import io.qonnect.client.history.Savings;
 import io.qonnect.client.history.SavingsFold;
 import io.qonnect.client.kafka.Follower;
 import io.qonnect.client.kafka.Sender;
+import io.qonnect.client.publish.ClusterChange;
 import io.qonnect.client.publish.WishToApplication;
 import io.qonnect.client.view.View;
 import io.qonnect.kb.access.kafka.KafkaAccess;
 import io.qonnect.kb.application.Algorithm;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.reading.Reading;
 import io.qonnect.kb.record.Json;
@@ -25,7 +27,8 @@ import java.util.function.Predicate;
 
 /** A user's view of the system: publishes specs and reads decisions and profiles from the topics. */
 final class UserClient implements AutoCloseable {
-    private static final List<String> TOPICS = List.of(Topics.APPLICATIONS, Topics.DECISIONS, Topics.CLUSTER_PROFILES);
+    private static final List<String> TOPICS =
+            List.of(Topics.APPLICATIONS, Topics.DECISIONS, Topics.CLUSTERS, Topics.CLUSTER_PROFILES);
 
     private final Application application;
     private final KafkaAccess kafka;
@@ -61,6 +64,17 @@ final class UserClient implements AutoCloseable {
     private long publish(ObjectNode document) {
         return sender.send(Topics.SPECS, "io.qonnect.spec.v1", application.key().toString(), Json.bytes(document))
                 .offset();
+    }
+
+    /** Takes back the carbon intensity that is declared of each cluster, because it would hide the readings. */
+    void takeBackDeclaredCarbon() {
+        follower.toEnd();
+        view.clusters()
+                .forEach((name, declared) -> sender.send(
+                        Topics.CLUSTERS,
+                        "io.qonnect.cluster.v1",
+                        name,
+                        Json.bytes(ClusterChange.apply(declared, Map.of(Metric.CARBON.id(), "")))));
     }
 
     void publishReading(Map<String, Object> reading) {
