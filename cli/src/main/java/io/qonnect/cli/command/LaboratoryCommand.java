@@ -18,8 +18,8 @@ public abstract class LaboratoryCommand extends BaseCommand {
             name = "demo",
             description = {
                 "Runs a tour: Bookinfo is placed by energy, cost, then performance; a cluster is killed and "
-                        + "returns; the lead is killed. Exit code 0 only if the clusters' API servers confirm every "
-                        + "step."
+                        + "returns; the lead is killed; the sun rises over a cluster, and a report shows the carbon "
+                        + "saved. Exit code 0 only if the clusters' API servers confirm every step."
             })
     public static class Demo extends LaboratoryCommand {}
 
