@@ -4,7 +4,7 @@ import java.util.List;
 
 /** A request to a federation that failed, with sentences for the user. */
 public final class RequestFailed extends RuntimeException {
-    /** What the failure means for the federation; the factory methods explain each. */
+    /** The kind of a failure says whether the federation may have changed; see the factory methods. */
     public enum Kind {
         Refused,
         Usage,
@@ -35,12 +35,12 @@ public final class RequestFailed extends RuntimeException {
         return new RequestFailed(Kind.Usage, List.of(sentence));
     }
 
-    /** Nothing was changed, and that is certain. */
+    /** The request is known to have changed nothing. */
     public static RequestFailed notAccepted(String sentence) {
         return new RequestFailed(Kind.NotAccepted, List.of(sentence));
     }
 
-    /** Nothing was changed, for several reasons. */
+    /** The request is known to have changed nothing, for several reasons. */
     public static RequestFailed notAccepted(List<String> sentences) {
         return new RequestFailed(Kind.NotAccepted, sentences);
     }

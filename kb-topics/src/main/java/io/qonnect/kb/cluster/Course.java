@@ -29,9 +29,9 @@ public record Course(
         /** The present value is taken to go on. */
         @JsonEnumDefaultValue
         None,
-        /** The source has published them. */
+        /** The source has published the coming values. */
         Calendar,
-        /** They are forecast from the same hours of the past week. */
+        /** The coming values are forecast from the same hours of the past week. */
         PastWeek
     }
 

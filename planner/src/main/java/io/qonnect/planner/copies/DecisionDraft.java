@@ -49,7 +49,7 @@ final class DecisionDraft {
     /** Components that stay as they are, with their homes, because the newest wish would unite claims of several clusters. */
     final Set<String> heldUpByData = new TreeSet<>();
 
-    /** What was tried for components that missed their service levels, by component. */
+    /** Trials of other clusters for components that missed their service levels, by component. */
     final Map<String, Trial> trials = new TreeMap<>();
 
     /** Moves that service levels ask for in this step, by component. */

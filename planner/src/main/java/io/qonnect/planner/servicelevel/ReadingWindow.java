@@ -21,15 +21,15 @@ public final class ReadingWindow {
 
     private record Sample(long nanos, double value) {}
 
-    /** What the readings say of the limit. */
+    /** The result of comparing the readings with the limit. */
     public enum Verdict {
-        /** They do not span a whole window. */
+        /** The readings do not span a whole window. */
         Incomplete,
-        /** All of a whole window keep the limit. */
+        /** All readings of a whole window keep the limit. */
         Met,
-        /** Some of a whole window exceed the limit. */
+        /** Some readings of a whole window exceed the limit. */
         Mixed,
-        /** All of a whole window exceed the limit. */
+        /** All readings of a whole window exceed the limit. */
         Missed
     }
 

@@ -8,8 +8,8 @@ import java.util.Objects;
 /** The share of a node that a component uses. */
 public final class Usage {
 
-    /** What Kubernetes' scheduler counts for pods that request nothing. */
-    private static final Resources UNSAID = new Resources(100, 200L << 20, 0, 1);
+    /** The resources that Kubernetes' scheduler counts for pods that request nothing. */
+    private static final Resources DEFAULT_REQUESTS = new Resources(100, 200L << 20, 0, 1);
 
     private Usage() {}
 
@@ -18,7 +18,7 @@ public final class Usage {
      * holds. It is above 1 for a component that needs several nodes, and NaN if the size of the nodes is not known.
      */
     public static double share(Resources request, ClusterProfile cluster) {
-        Resources used = request.cpuMillis() == 0 && request.memoryBytes() == 0 ? UNSAID : request;
+        Resources used = request.cpuMillis() == 0 && request.memoryBytes() == 0 ? DEFAULT_REQUESTS : request;
         double cpu = cpuMillis(cluster);
         double memory = size(
                 cluster, Metric.MEMORY, cluster.capacity().added().largestNode().memoryBytes());
