@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /** A real Prometheus that scrapes a federation every second and evaluates the alert rules of the chart. */
-final class Prometheus implements AutoCloseable {
+public final class Prometheus implements AutoCloseable {
     static final Path FILES = Path.of("../charts/qonnect-control/files");
 
     /** Alerts fire after 2 s, unless {@code -Dqonnect.alerts=unchanged} asks for their real times. */
@@ -35,7 +35,7 @@ final class Prometheus implements AutoCloseable {
     private final String address = "127.0.0.1:" + Ports.free();
     private final Proc process;
 
-    Prometheus(Path folder, Collection<String> targets) throws IOException {
+    public Prometheus(Path folder, Collection<String> targets) throws IOException {
         String rules = Files.readString(FILES.resolve("alerts.yaml"));
         Files.writeString(folder.resolve("alerts.yaml"), REAL_TIMES ? rules : rules.replaceAll("for: \\w+", "for: 2s"));
         Path settings = Files.writeString(folder.resolve("prometheus.yaml"), """
@@ -56,7 +56,11 @@ final class Prometheus implements AutoCloseable {
         Ready.awaitOrKill(process, Operator.PATIENCE, () -> Http.answers("http://" + address + "/-/ready", "Ready"));
     }
 
-    static boolean isInstalled() {
+    public String url() {
+        return "http://" + address;
+    }
+
+    public static boolean isInstalled() {
         return Stream.of(System.getenv("PATH").split(":", -1))
                 .anyMatch(folder -> Files.isExecutable(Path.of(folder, "prometheus")));
     }
