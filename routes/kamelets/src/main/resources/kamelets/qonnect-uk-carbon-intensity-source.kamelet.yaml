@@ -29,8 +29,8 @@ spec:
         title: Region
         description: The number of a region, from 1 to 18.
         type: integer
-        minimum: 1
-        maximum: 18
+        minimum: "1"
+        maximum: "18"
       postcode:
         title: Postcode
         description: The outward part of a postcode, such as RG10, instead of region.
