@@ -24,8 +24,13 @@ final class LastCopyRules {
     /** Key: lead/cluster/component. The last report that the lead has read. */
     private final Map<String, Read> read = new HashMap<>();
 
-    /** @param since when the lead read the first report of an unbroken series with the same stamp and condition */
-    private record Read(ComponentReport report, long since) {
+    /**
+     * A report that a lead has read.
+     *
+     * @param since when the lead read the first report of an unbroken series with the same stamp and condition
+     * @param wasAvailable whether this or an earlier report of the same stamp says Available
+     */
+    private record Read(ComponentReport report, long since, boolean wasAvailable) {
         boolean saysTheSameAs(ComponentReport other) {
             return report.stamp().equals(other.stamp()) && report.condition() == other.condition();
         }
@@ -41,7 +46,9 @@ final class LastCopyRules {
             Read before = read.get(key);
             boolean same = before != null && before.saysTheSameAs(report);
             long since = before != null && same ? before.since() : world.engine.now();
-            read.put(key, new Read(report, since));
+            boolean wasAvailable = report.condition() == CopyCondition.Available
+                    || (before != null && before.wasAvailable() && before.report().stamp().equals(report.stamp()));
+            read.put(key, new Read(report, since, wasAvailable));
         }
     }
 
@@ -161,6 +168,15 @@ final class LastCopyRules {
                     key,
                     old.cluster());
         }
+    }
+
+    /** Whether a lead has read that a copy which was Available at its stamp no longer is. */
+    boolean isBroken(String lead, ComponentKey key, Copy copy) {
+        Read last = read.get(lead + "/" + copy.cluster() + "/" + key);
+        return last != null
+                && last.wasAvailable()
+                && last.report().stamp().equals(copy.stamp())
+                && last.report().condition() != CopyCondition.Available;
     }
 
     private boolean isWell(String lead, ComponentKey key, Copy copy) {

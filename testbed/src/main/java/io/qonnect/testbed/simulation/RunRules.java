@@ -1,5 +1,6 @@
 package io.qonnect.testbed.simulation;
 
+import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
@@ -29,8 +30,8 @@ final class RunRules {
     /** The cluster that started a run, by application and scheduled time. */
     private final Map<AppKey, NavigableMap<Long, String>> started = new HashMap<>();
 
-    /** Key: term/sequence. Decisions that were taken while a copy with the CronJob was in a Lost cluster. */
-    private final Set<String> withLostCopy = new HashSet<>();
+    /** Key: term/sequence. Decisions that were taken while a copy with the CronJob was in a Lost cluster, or retired it broken. */
+    private final Set<String> failovers = new HashSet<>();
 
     /** Since when only planned moves have happened; an application is missing during a failover. */
     private final Map<AppKey, Long> plannedSince = new HashMap<>();
@@ -52,11 +53,22 @@ final class RunRules {
     void decides(Optional<Decision> before, Decision after, Predicate<String> reachable) {
         takenAt.put(after.term() + "/" + after.seq(), world.engine.now());
         if (world.scheduled
-                && Stream.concat(before.stream(), Stream.of(after))
-                        .flatMap(this::holders)
-                        .anyMatch(copy -> !reachable.test(copy.cluster()))) {
-            withLostCopy.add(after.term() + "/" + after.seq());
+                && (Stream.concat(before.stream(), Stream.of(after))
+                                .flatMap(this::holders)
+                                .anyMatch(copy -> !reachable.test(copy.cluster()))
+                        || before.stream().flatMap(this::holders).anyMatch(old -> isRetiredBroken(old, after)))) {
+            failovers.add(after.term() + "/" + after.seq());
         }
+    }
+
+    /** Whether a serving copy is retired without draining, and the lead has read that its pods no longer work. */
+    private boolean isRetiredBroken(Copy old, Decision after) {
+        Copy now = after.copy(old.component(), old.cluster());
+        ComponentKey key = Objects.requireNonNull(after.application()).component(old.component());
+        return old.state() == CopyState.Serving
+                && now != null
+                && now.state() == CopyState.Retired
+                && world.checker.health.isBroken(after.lead(), key, old);
     }
 
     /** Returns the copies that have the CronJob, or had it until they were retired. */
@@ -76,7 +88,7 @@ final class RunRules {
                 .forEach(copy -> failedStops.add(stop(copy.stamp(), copy.component(), copy.cluster())));
         if (after.deleted()
                 || holders.isEmpty()
-                || withLostCopy.contains(after.term() + "/" + after.seq())
+                || failovers.contains(after.term() + "/" + after.seq())
                 || (before != null && holders(before).anyMatch(old -> isGivenUp(old, after)))) {
             plannedSince.remove(app);
         } else if (holders.size() == 1
