@@ -236,3 +236,26 @@
     - source: io/qonnect/planner/connectivity/AnsweringCopies.java
       find: 'CopyState.Draining, CopyState.Stranded);'
       put: 'CopyState.Draining);'
+
+# Readings
+
+- name: outlier-believed
+  breaks: 'one measurement that is ten times too high counts at once'
+  patches:
+    - source: io/qonnect/qos/reading/Measurements.java
+      find: 'if (last == null || !isJump(last.value(), next.value())) {'
+      put: 'if (last == null || held == null) {'
+
+- name: stale-value-attracts
+  breaks: 'a component moves to a cluster for the last value of a silent source'
+  patches:
+    - source: io/qonnect/qos/sheet/OfferJudge.java
+      find: 'return offer.raw().state() == FactState.Fresh ? lead : Math.min(0, lead);'
+      put: 'return lead;'
+
+- name: readings-never-followed
+  breaks: 'no component follows its readings'
+  patches:
+    - source: io/qonnect/qos/sheet/OfferJudge.java
+      find: 'gains.values().removeIf(gain -> gain < least || gain <= 0);'
+      put: 'gains.values().removeIf(gain -> live || gain < least || gain <= 0);'

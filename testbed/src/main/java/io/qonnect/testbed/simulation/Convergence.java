@@ -73,6 +73,9 @@ final class Convergence {
                 profile.cordoned() == world.operators.registration(cluster.name).closed(),
                 "%s is cordoned by its profile, or not, otherwise than by its registration",
                 cluster.name);
+        if (world.fed) {
+            missing.addAll(world.sources.differences(profile));
+        }
         double power = cluster.node.reading(Metric.POWER);
         Double said = profile.fact(Metric.POWER).value();
         expect(

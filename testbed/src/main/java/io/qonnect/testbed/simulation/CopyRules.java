@@ -1,5 +1,6 @@
 package io.qonnect.testbed.simulation;
 
+import io.qonnect.kb.score.Candidate;
 import io.qonnect.kb.decision.Binding;
 import io.qonnect.kb.decision.Choice;
 import io.qonnect.kb.decision.Copy;
@@ -202,15 +203,11 @@ final class CopyRules implements CopyProtocol.Wishes {
                 && serves(before, old)
                 && serves(after, old)) {
             world.count("moved by an offer");
-            double gain = world.checker.sheets.gain(after, now.component(), now.cluster(), old.cluster());
-            Violation.unless(
-                    !(gain < World.LEAST_IMPROVEMENT - 0.001),
-                    Invariant.Choosing,
-                    "%s moves from %s to %s for a gain of %f %%",
-                    key,
-                    old.cluster(),
-                    now.cluster(),
-                    gain);
+            Candidate to = world.checker.sheets.cited(after, now.component(), now.cluster());
+            Candidate from = world.checker.sheets.cited(after, now.component(), old.cluster());
+            if (to != null && from != null) {
+                gains(key, to, from);
+            }
             Instant until =
                     since.getOrDefault(key, Instant.EPOCH).plusSeconds(world.users.cooldown(after.generation()));
             Violation.unless(
@@ -222,6 +219,27 @@ final class CopyRules implements CopyProtocol.Wishes {
                     until);
         }
         since.put(key, after.at());
+    }
+
+    private void gains(String component, Candidate to, Candidate from) {
+        // a calendar may announce a gain that the present values do not show
+        if (ReadingRules.isScoredBy(SimSources.PRICE, to)) {
+            world.count("moved by a calendar");
+            return;
+        }
+        if (ReadingRules.isScoredBy(SimSources.WATER, to)) {
+            world.count("moved by a measurement");
+            ReadingRules.moves(component, to, from);
+        }
+        double gain = Gains.of(to, from);
+        Violation.unless(
+                !(gain < World.LEAST_IMPROVEMENT - 0.001),
+                Invariant.Choosing,
+                "%s moves from %s to %s for a gain of %f %%",
+                component,
+                from.cluster(),
+                to.cluster(),
+                gain);
     }
 
     /** Whether a copy of the newest generation serves in the chosen cluster. */

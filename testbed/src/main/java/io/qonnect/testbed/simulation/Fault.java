@@ -73,7 +73,13 @@ public enum Fault {
     /** A cluster applies no links for 0.5 to 8 s, though it runs commands. */
     LinksRefused(1.5, true),
     /** New exports of a cluster have no endpoints for 0.5 to 8 s. */
-    ExportsLate(1.5, true);
+    ExportsLate(1.5, true),
+    /** The meter of a cluster sends no readings for 1 to 15 s, which are minutes for readings. */
+    SourceSilent(2, true),
+    /** One measurement is ten times higher or lower than any right one. */
+    Outlier(2, true),
+    /** The readings of a cluster go from the lowest value to the highest and back for 1 to 10 s. */
+    ValueSwings(2, true);
 
     private final double most;
     private final boolean struck;

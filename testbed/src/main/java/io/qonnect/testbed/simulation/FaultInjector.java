@@ -18,6 +18,7 @@ final class FaultInjector {
         this.faults = Arrays.stream(Fault.values())
                 .filter(f -> f.struck() && world.options.rate(f) > 0)
                 .filter(f -> world.linked || (f != Fault.LinksRefused && f != Fault.ExportsLate))
+                .filter(f -> world.fed || (f != Fault.SourceSilent && f != Fault.Outlier && f != Fault.ValueSwings))
                 .toList();
         this.clusters = List.copyOf(world.clusters.values());
     }
@@ -74,6 +75,9 @@ final class FaultInjector {
             case WatchdogRestarted -> cluster.restartWatchdog(engine.span(RANDOM, 0, 3_500));
             case LinksRefused -> cluster.links.refuse(engine.span(RANDOM, 500, 8_000));
             case ExportsLate -> cluster.links.delayExports(engine.span(RANDOM, 500, 8_000));
+            case SourceSilent -> world.sources.silence(cluster.name, engine.span(RANDOM, 1_000, 15_000));
+            case Outlier -> world.sources.err(cluster.name);
+            case ValueSwings -> world.sources.swing(cluster.name, engine.span(RANDOM, 1_000, 10_000));
             case LeaseDropped -> world.etcd.lose();
             case LeadPaused -> lead.pause(engine.span(RANDOM, 100, 6_000));
             case LeaderPaused ->

@@ -38,6 +38,8 @@ public enum Invariant {
     Silence,
     /** Within a generation, a component moves to a better cluster only for a sufficient gain and after its cooldown. */
     Choosing,
+    /** An outlier is never scored, and a silent or swinging source moves nothing to a worse cluster. */
+    Steady,
     /** An object that every version lists is never deleted because it changed its component. */
     Handover,
     /** In a planned move, no run of a CronJob is doubled, skipped or cut short. */

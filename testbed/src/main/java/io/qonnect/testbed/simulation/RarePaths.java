@@ -21,6 +21,8 @@ public final class RarePaths {
             "event Deleted",
             "event MoveStarted",
             "moved by an offer",
+            "moved by a measurement",
+            "moved by a calendar",
             "record compacted",
             "older sheet after a newer one",
             "decided by ClusterDrained",

@@ -69,18 +69,13 @@ final class SheetRules {
                                 (a, b) -> b.terms().isEmpty() ? a : b)));
     }
 
-    /**
-     * Returns the gain of a move in percent, by the sheet that its decision cites; NaN when the sheet does not list
-     * both clusters.
-     */
-    double gain(Decision decision, String component, String to, String from) {
+    /** Returns a cluster as the sheet that a decision cites lists it for a component; null = it does not. */
+    @Nullable
+    Candidate cited(Decision decision, String component, String cluster) {
         Citation cited = Objects.requireNonNull(decision.cited());
         AppKey app = Objects.requireNonNull(decision.application());
-        Map<String, Candidate> places =
-                listed.getOrDefault(key(app, cited.generation(), cited.profileOffset()), Map.of());
-        Candidate there = places.get(component + "@" + to);
-        Candidate here = places.get(component + "@" + from);
-        return there == null || here == null ? Double.NaN : Gains.of(there, here);
+        return listed.getOrDefault(key(app, cited.generation(), cited.profileOffset()), Map.of())
+                .get(component + "@" + cluster);
     }
 
     void effective(@Nullable Decision before, Decision after) {

@@ -1,5 +1,8 @@
 package io.qonnect.testbed.simulation;
 
+import io.qonnect.streams.assess.ReadingGate;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecord;
@@ -13,10 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The Assess task: reads registrations and reports, publishes cluster profiles. */
+/** The Assess task: reads registrations, reports and readings, publishes cluster profiles. */
 final class SimAssess extends SimTask {
     private final List<String> topics = new ArrayList<>();
     private AssessCore core = new AssessCore(AssessSettings.fast());
+    private ReadingGate gate = new ReadingGate();
 
     /** The last published profile of each cluster. */
     final Map<String, ClusterProfile> profiles = new TreeMap<>();
@@ -35,6 +39,7 @@ final class SimAssess extends SimTask {
     @Override
     void begin() {
         core = new AssessCore(AssessSettings.fast());
+        gate = new ReadingGate();
     }
 
     @Override
@@ -54,7 +59,21 @@ final class SimAssess extends SimTask {
 
     @Override
     List<Effect> tick() {
-        return core.tick(engine.now());
+        List<Effect> effects = new ArrayList<>(world.fed ? readings() : List.of());
+        effects.addAll(core.tick(engine.now()));
+        return effects;
+    }
+
+    /** Reads {@code readings} from the offset that the core has stored, as its own consumer does in production. */
+    private List<Effect> readings() {
+        List<SimLog.@Nullable Entry> log = world.log.topic(SimLog.READINGS);
+        List<ReadingGate.Checked> records = new ArrayList<>();
+        for (int offset = (int) core.nextReading(); offset < log.size(); offset++) {
+            if (Objects.requireNonNull(log.get(offset)).value() instanceof SimSources.Sent sent) {
+                gate.check(offset, sent.at, sent.value).ifPresent(records::add);
+            }
+        }
+        return core.readings(records, world.sources.time());
     }
 
     @Override

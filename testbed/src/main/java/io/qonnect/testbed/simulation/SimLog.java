@@ -22,6 +22,7 @@ final class SimLog {
     static final String CLUSTERS = "clusters";
     static final String PROFILES = "cluster-profiles";
     static final String SHEETS = "score-sheets";
+    static final String READINGS = "readings";
     static final String RESCORE = "rescore";
     static final String DECISIONS = "decisions";
     static final String PLACEMENTS = "placements";

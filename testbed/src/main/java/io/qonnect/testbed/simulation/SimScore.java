@@ -49,6 +49,7 @@ final class SimScore extends SimTask {
 
     @Override
     List<Effect> record(String topic, int offset, SimLog.Entry entry) {
+        advance();
         Object value = entry.value();
         if (value instanceof Wish wish) {
             return core.wish(wish);
@@ -65,11 +66,18 @@ final class SimScore extends SimTask {
 
     @Override
     List<Effect> tick() {
+        advance();
         List<Effect> effects = new ArrayList<>();
         while (core.isWaiting()) {
             effects.addAll(core.next().orElse(List.of()));
         }
         return effects;
+    }
+
+    private void advance() {
+        if (world.fed) {
+            core.advance(world.sources.time());
+        }
     }
 
     @Override
@@ -83,6 +91,7 @@ final class SimScore extends SimTask {
     void published(int offset, Object value) {
         ScoreSheet sheet = (ScoreSheet) value;
         world.checker.sheets.published(sheet);
+        ReadingRules.published(sheet);
         ScoreSheet before = sheets.get(sheet.application());
         if (before != null && sheet.isOlderThan(before)) {
             world.count("older sheet after a newer one");

@@ -1,5 +1,6 @@
 package io.qonnect.testbed.simulation;
 
+import io.qonnect.kb.application.Algorithm;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.application.ClusterAffinity;
@@ -147,6 +148,10 @@ final class SimUsers {
                 .only(OBJECTIVES.get(engine.random("users").nextInt(OBJECTIVES.size())))
                 .cooldownSeconds(engine.random("users").nextInt(3))
                 .tolerationSeconds(engine.random("users").nextInt(2));
+        if (world.fed && engine.chance("fed", 0.8)) {
+            spec.only(engine.chance("fed", 0.6) ? SimSources.WATER : SimSources.PRICE)
+                    .algorithm(engine.chance("fed", 0.7) ? Algorithm.Proportional : Algorithm.Borda);
+        }
         if (isExclusive(app)) {
             spec.exclusive();
         }

@@ -43,6 +43,7 @@ final class World {
     final Strays strays;
     final SimUsers users;
     final Operators operators;
+    final SimSources sources;
     final SimAssess assess;
     final SimScore score;
     final Map<String, SimMember> clusters = new TreeMap<>();
@@ -69,6 +70,9 @@ final class World {
     /** Whether applications have a CronJob: in a quarter of the runs. */
     final boolean scheduled;
 
+    /** Whether sources publish readings, which applications follow: in a quarter of the runs. */
+    final boolean fed;
+
     /** A cluster in which one component does not work; null = none. */
     final @Nullable BrokenCluster brokenCluster;
 
@@ -88,11 +92,13 @@ final class World {
         linked = engine.chance("linked", 0.25);
         regrouped = !crowded && engine.chance("regrouped", 0.33);
         scheduled = engine.chance("scheduled", 0.25);
+        fed = engine.chance("fed", 0.25);
         etcd = new SimEtcd(engine, settings("lead-1").leaseTtl().toNanos());
         checker = new InvariantChecker(this);
         strays = new Strays(this);
         users = new SimUsers(this);
         operators = new Operators(this);
+        sources = new SimSources(this);
         inputs.addAll(List.of(SimLog.DECISIONS, SimLog.APPLICATIONS, SimLog.CLUSTERS, SimLog.PROFILES, SimLog.SHEETS));
         for (ClusterProfile like : ClusterFactory.profiles(options.clusters())) {
             inputs.add(SimLog.reports(like.cluster()));
@@ -203,6 +209,9 @@ final class World {
     private void phases() {
         assess.start();
         score.start();
+        if (fed) {
+            sources.start();
+        }
         compact();
         users.act();
         users.republishWishes();

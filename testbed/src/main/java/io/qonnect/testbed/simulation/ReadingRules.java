@@ -1,0 +1,51 @@
+package io.qonnect.testbed.simulation;
+
+import io.qonnect.kb.score.Term;
+import io.qonnect.kb.score.Candidate;
+import java.util.stream.Stream;
+import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.kb.cluster.FactState;
+/** Checks that disturbed readings move nothing, by the sheets that Score writes and the lead cites. */
+final class ReadingRules {
+    private ReadingRules() {}
+
+    /** Checks that no outlier is scored. */
+    static void published(ScoreSheet sheet) {
+        sheet.components().stream()
+                .flatMap(component -> component.candidates().stream())
+                .forEach(candidate -> candidate.terms().stream()
+                        .filter(term -> term.objective().equals(SimSources.WATER))
+                        .flatMap(term -> Stream.ofNullable(term.raw()))
+                        .forEach(value -> Violation.unless(
+                                value > 0.99 * SimSources.LOWEST && value < 1.01 * SimSources.HIGHEST,
+                                Invariant.Steady,
+                                "%s is scored by the outlier %f of %s",
+                                sheet.application(),
+                                value,
+                                candidate.cluster())));
+    }
+
+    /** Checks that a better offer of a meter rests on a valid value there, which beats the last one here. */
+    static void moves(String component, Candidate to, Candidate from) {
+        if (!isScoredBy(SimSources.WATER, to) || !isScoredBy(SimSources.WATER, from)) {
+            return;
+        }
+        Term there = to.terms().get(0);
+        Double offered = there.raw();
+        Double present = from.terms().get(0).raw();
+        Violation.unless(
+                there.state() == FactState.Fresh && offered != null && present != null && offered < present,
+                Invariant.Steady,
+                "%s moves from %s with %s to %s with %s",
+                component,
+                from.cluster(),
+                from.terms(),
+                to.cluster(),
+                to.terms());
+    }
+
+    static boolean isScoredBy(Objective objective, Candidate candidate) {
+        return candidate.terms().stream().anyMatch(term -> term.objective().equals(objective));
+    }
+}
