@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,7 +70,7 @@ public record AppExplanation(
         Optional<Decision> decision = view.fold().decision(application);
         List<ComponentExplanation> all = ComponentStatus.of(view, application).stream()
                 .filter(c -> only.isEmpty() || only.get().equals(c.component()))
-                .map(c -> of(c.component(), decision, sheet, now(c)))
+                .map(c -> of(c.component(), decision, sheet, now(view, application, c, sheet)))
                 .toList();
         Conversion converted = Optional.ofNullable(view.wishes().get(application))
                 .flatMap(Wish::wanted)
@@ -86,11 +87,31 @@ public record AppExplanation(
         return new AppExplanation(sheet.application(), sheet.generation(), all, null);
     }
 
-    private static List<String> now(ComponentStatus component) {
-        return component.copies().stream()
+    private static List<String> now(
+            View view, AppKey application, ComponentStatus component, Optional<ScoreSheet> sheet) {
+        Stream<String> troubles = component.copies().stream()
                 .filter(c -> !c.trouble().isEmpty())
-                .map(c -> component.component() + " in " + c.cluster() + " now: " + c.trouble())
-                .toList();
+                .map(c -> component.component() + " in " + c.cluster() + " now: " + c.trouble());
+        Optional<String> job = sheet.flatMap(s -> s.component(component.component()))
+                .flatMap(scores -> scores.candidates().stream().findFirst())
+                .flatMap(best -> holdingJob(view, application, component, best.cluster()));
+        return Stream.concat(troubles, job.stream()).toList();
+    }
+
+    /** Names the Job that keeps a component from the best cluster. The lead records that only where the component must leave. */
+    private static Optional<String> holdingJob(View view, AppKey application, ComponentStatus component, String best) {
+        if (component.pending() != null
+                || component.copies().size() != 1
+                || component.copies().get(0).cluster().equals(best)) {
+            return Optional.empty();
+        }
+        String cluster = component.copies().get(0).cluster();
+        return view.report(cluster, application.component(component.component())).stream()
+                .flatMap(report -> report.workOrNone().runs().stream())
+                .filter(run -> run.manifest() != null && !run.stuck())
+                .findFirst()
+                .map(run -> component.component() + " stays in " + cluster + " until its Job " + run.name()
+                        + " has finished.");
     }
 
     private static ComponentExplanation of(

@@ -159,7 +159,10 @@ public record Progress(
         Optional<Decision> decision = view.fold().decision(key);
         if (left.isEmpty()) {
             return of(
-                    Outcome.Done, wish.orphan() ? "its objects run on, and are no longer managed" : "nothing is left");
+                    Outcome.Done,
+                    wish.orphan()
+                            ? "its objects run on, and are no longer managed"
+                            : "nothing is left that QONNECT manages");
         }
         boolean allLost = decision.isPresent()
                 && decision.get().deleted()

@@ -1,0 +1,86 @@
+package io.qonnect.client.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.decision.Choice;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.fixture.Bookinfo;
+import io.qonnect.kb.fixture.PaperTestbed;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.report.Report;
+import io.qonnect.kb.report.Work;
+import io.qonnect.kb.topic.Topics;
+import io.qonnect.qos.sheet.ScoreRequest;
+import io.qonnect.qos.sheet.Scorer;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class AppExplanationTest {
+    private static final Instant AT = Instant.parse("2026-01-02T03:04:05Z");
+    private static final Stamp STAMP = new Stamp(5, 1);
+
+    private final View view = new View();
+    private long offset;
+
+    @Test
+    void namesTheJobThatKeepsAComponentFromABetterCluster() {
+        assertThat(now("fog-energy", new Work.Run("load", null, "1f", false)))
+                .containsExactly("details stays in fog-energy until its Job load has finished.");
+    }
+
+    @Test
+    void saysNothingOfAJobInTheBestCluster() {
+        assertThat(now("fog-cost", new Work.Run("load", null, "1f", false))).isEmpty();
+    }
+
+    @Test
+    void saysNothingOfTheRunOfACronJobWhichHoldsNoMove() {
+        assertThat(now("fog-energy", new Work.Run("bill-29454360", "bill", null, false)))
+                .isEmpty();
+    }
+
+    private List<String> now(String cluster, Work.Run run) {
+        Wish wish = Bookinfo.wish(1, Objective.cost);
+        put(Topics.APPLICATIONS, Bookinfo.KEY.toString(), wish);
+        put(
+                Topics.SCORE_SHEETS,
+                Bookinfo.KEY.toString(),
+                Scorer.score(new ScoreRequest(
+                        Bookinfo.KEY, 1, wish.wanted().orElseThrow(), PaperTestbed.profiles(), 0, Map.of(), Map.of())));
+        put(Topics.DECISIONS, "", Decision.barrier(new Stamp(5, 0), "t", "s", AT, "lead-1"));
+        put(
+                Topics.DECISIONS,
+                Bookinfo.KEY.toString(),
+                Decision.change(STAMP, "t", "s", AT, "lead-1")
+                        .application(Bookinfo.KEY, 1)
+                        .copies(List.of(Copy.builder("details", cluster, CopyState.Serving, STAMP)
+                                .generation(1)
+                                .size(1, Resources.ZERO)
+                                .build()))
+                        .choices(List.of(new Choice("details", cluster, null, 1, List.of())))
+                        .build());
+        ComponentReport report = new ComponentReport(
+                        Bookinfo.KEY.component("details"), STAMP, 1, CopyCondition.Available, true, 1, 1, null, null)
+                .withWork(new Work(List.of(), List.of(run)));
+        put(Topics.reports(cluster), "component/" + report.component(), Report.of("i", 1, report));
+        return AppExplanation.of(view, Bookinfo.KEY, Optional.of("details"))
+                .components()
+                .get(0)
+                .now();
+    }
+
+    private void put(String topic, String key, Object value) {
+        view.accept(new TopicRecord(topic, 0, offset++, AT.toEpochMilli(), key, Json.bytes(value)));
+    }
+}
