@@ -76,6 +76,14 @@ public final class CapacityLedger {
     }
 
     /**
+     * Ends what decisions above the stamp of a copy have reserved. Such decisions were appended and never became effective.
+     * Returns whether they had reserved anything.
+     */
+    public boolean releaseAbove(String cluster, ComponentKey component, Stamp stamp) {
+        return room(cluster).reservations().releaseAbove(component, stamp);
+    }
+
+    /**
      * Releases the capacity of a copy that missed its start deadline and keeps running for lack of a better cluster.
      * Its unscheduled pods no longer block others. Returns whether the cluster can take more than before.
      */

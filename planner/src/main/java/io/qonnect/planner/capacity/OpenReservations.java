@@ -9,8 +9,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -114,6 +116,27 @@ final class OpenReservations {
         return old != null || wasToReturn;
     }
 
+    /** Ends the reservations of decisions above a stamp. Returns whether there was one. */
+    boolean releaseAbove(ComponentKey component, Stamp stamp) {
+        return end(component, reservations -> reservations.tailMap(stamp, false));
+    }
+
+    /** Ends a part of the reservations of a copy. Returns whether the part had any. */
+    private boolean end(ComponentKey component, Function<NavigableMap<Stamp, Resources>, Map<Stamp, Resources>> part) {
+        TreeMap<Stamp, Resources> of = open.get(component);
+        if (of == null) {
+            return false;
+        }
+        Map<Stamp, Resources> ended = part.apply(of);
+        boolean any = !ended.isEmpty();
+        ended.values().forEach(amount -> sum = sum.minus(amount));
+        ended.clear();
+        if (of.isEmpty()) {
+            open.remove(component);
+        }
+        return any;
+    }
+
     /**
      * Releases the capacity of a copy that missed its start deadline, because its unscheduled pods may never find a
      * node. Returns whether any was reserved.
@@ -200,15 +223,7 @@ final class OpenReservations {
     private void count(ComponentKey component, Stamp stamp) {
         counted.merge(component, stamp, (a, b) -> a.isBelow(b) ? b : a);
         unbound.remove(component);
-        TreeMap<Stamp, Resources> of = open.get(component);
-        if (of != null) {
-            Map<Stamp, Resources> ended = of.headMap(stamp, true);
-            ended.values().forEach(amount -> sum = sum.minus(amount));
-            ended.clear();
-            if (of.isEmpty()) {
-                open.remove(component);
-            }
-        }
+        end(component, reservations -> reservations.headMap(stamp, true));
     }
 
     private boolean isCounted(ComponentKey component, Stamp stamp) {

@@ -39,6 +39,9 @@ final class ReservationUpdates {
         for (Copy copy : next == null ? List.<Copy>of() : next.copies()) {
             Copy earlier = before.remove(place(copy));
             if (copy.state().runs()) {
+                if (ledger.releaseAbove(copy.cluster(), key.component(copy.component()), copy.stamp())) {
+                    released.add(copy.cluster());
+                }
                 reserve(ledger, key, earlier, copy);
                 ledger.request(copy.cluster(), key.component(copy.component()), mayRequest(copy));
                 if (failedToStart(next, copy) && ledger.giveUp(copy.cluster(), key.component(copy.component()))) {
