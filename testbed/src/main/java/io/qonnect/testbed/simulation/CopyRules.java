@@ -1,6 +1,5 @@
 package io.qonnect.testbed.simulation;
 
-import io.qonnect.kb.score.Candidate;
 import io.qonnect.kb.decision.Binding;
 import io.qonnect.kb.decision.Choice;
 import io.qonnect.kb.decision.Copy;
@@ -9,6 +8,7 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.score.Candidate;
 import io.qonnect.testbed.history.CopyProtocol;
 import java.time.Duration;
 import java.time.Instant;

@@ -14,7 +14,7 @@ final class Gains {
     private Gains() {}
 
     /**
-     * Returns the gain in percent of the greater value; for a composite metric, the mean over its parts. NaN when the
+     * Returns the gain in percent of the greater value; for a composite metric without a unit, the mean over its parts. NaN when the
      * two candidates cannot be compared.
      */
     static double of(Candidate to, Candidate from) {
@@ -38,7 +38,7 @@ final class Gains {
 
     private static List<Double> values(Term term) {
         Double raw = term.raw();
-        return term.parts().isEmpty() && raw != null
+        return (term.parts().isEmpty() || !term.unit().isEmpty()) && raw != null
                 ? List.of(raw)
                 : List.copyOf(term.parts().values());
     }

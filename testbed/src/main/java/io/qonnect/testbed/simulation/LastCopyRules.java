@@ -47,7 +47,9 @@ final class LastCopyRules {
             boolean same = before != null && before.saysTheSameAs(report);
             long since = before != null && same ? before.since() : world.engine.now();
             boolean wasAvailable = report.condition() == CopyCondition.Available
-                    || (before != null && before.wasAvailable() && before.report().stamp().equals(report.stamp()));
+                    || (before != null
+                            && before.wasAvailable()
+                            && before.report().stamp().equals(report.stamp()));
             read.put(key, new Read(report, since, wasAvailable));
         }
     }

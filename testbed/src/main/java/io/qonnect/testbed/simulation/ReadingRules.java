@@ -1,11 +1,12 @@
 package io.qonnect.testbed.simulation;
 
-import io.qonnect.kb.score.Term;
-import io.qonnect.kb.score.Candidate;
-import java.util.stream.Stream;
 import io.qonnect.kb.application.Objective;
-import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.kb.cluster.FactState;
+import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.kb.score.Term;
+import java.util.stream.Stream;
+
 /** Checks that disturbed readings move nothing, by the sheets that Score writes and the lead cites. */
 final class ReadingRules {
     private ReadingRules() {}
@@ -45,7 +46,10 @@ final class ReadingRules {
                 to.terms());
     }
 
-    static boolean isScoredBy(Objective objective, Candidate candidate) {
-        return candidate.terms().stream().anyMatch(term -> term.objective().equals(objective));
+    /** Whether a metric counts in the score of a cluster, by itself or as a part of another objective. */
+    static boolean isScoredBy(Objective metric, Candidate candidate) {
+        return candidate.terms().stream()
+                .anyMatch(
+                        term -> term.objective().equals(metric) || term.parts().containsKey(metric.name()));
     }
 }

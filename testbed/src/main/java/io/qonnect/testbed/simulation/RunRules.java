@@ -1,11 +1,11 @@
 package io.qonnect.testbed.simulation;
 
-import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,20 +1,20 @@
 package io.qonnect.testbed.simulation;
 
-import io.qonnect.streams.assess.ReadingGate;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecord;
 import io.qonnect.streams.assess.AssessCore;
 import io.qonnect.streams.assess.AssessSettings;
+import io.qonnect.streams.assess.ReadingGate;
 import io.qonnect.streams.core.Effect;
 import io.qonnect.streams.core.IncomingRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The Assess task: reads registrations, reports and readings, publishes cluster profiles. */
 final class SimAssess extends SimTask {

@@ -1,22 +1,23 @@
 package io.qonnect.testbed.simulation;
 
-import java.util.List;
-import io.qonnect.kb.cluster.Fact;
-import java.util.SplittableRandom;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import io.qonnect.kb.cluster.FactState;
-import java.util.Objects;
-import io.qonnect.kb.record.Json;
-import io.qonnect.kb.cluster.Course;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.Course;
+import io.qonnect.kb.cluster.Fact;
+import io.qonnect.kb.cluster.FactState;
+import io.qonnect.kb.record.Json;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.time.Instant;
+import java.util.List;
 import java.util.Map;
-import io.qonnect.kb.application.Objective;
+import java.util.Objects;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+
 /**
  * The sources of readings: a meter in each cluster, whose value drifts, and a market with a calendar of prices. Readings are
  * judged over minutes, so their clock runs 60 times as fast as the simulated one.
@@ -179,7 +180,8 @@ final class SimSources {
                     if (course == null
                             || !isNear(course.recent().low(), value)
                             || !isNear(course.recent().high(), value)) {
-                        differences.add(metric + " of " + profile.cluster() + " is " + value + "; its profile says " + fact);
+                        differences.add(
+                                metric + " of " + profile.cluster() + " is " + value + "; its profile says " + fact);
                     }
                 });
         Collections.sort(differences);
