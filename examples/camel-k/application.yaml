@@ -57,4 +57,5 @@ spec:
               resources:
                 requests: {cpu: 50m, memory: 64Mi}
   qos:
+    algorithm: Proportional
     weights: {latency: 1, cost: 1}

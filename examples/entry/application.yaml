@@ -45,4 +45,5 @@ spec:
               resources:
                 requests: {cpu: 10m, memory: 16Mi}
   qos:
+    algorithm: Proportional
     weights: {energy: 1}
