@@ -2,6 +2,7 @@ package io.qonnect.testbed.bench.load;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.application.Algorithm;
 import io.qonnect.kb.application.reading.ManifestFiles;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.StrictReader;
@@ -34,6 +35,17 @@ public final class Bookinfos implements Workload {
     /** Reads the application from the folder {@code examples/bookinfo}. */
     public static Bookinfos of(Path folder) {
         return new Bookinfos(FILES.stream().map(f -> read(folder, f)).toList());
+    }
+
+    /** Returns copies that all want the least of one metric. */
+    public Bookinfos following(String metric) {
+        ObjectNode wish = wishes.get(0).deepCopy();
+        wish.withObject("spec")
+                .putObject("qos")
+                .put("algorithm", Algorithm.Proportional.name())
+                .putObject("weights")
+                .put(metric, 1);
+        return new Bookinfos(List.of(wish));
     }
 
     private static JsonNode read(Path folder, String file) {

@@ -7,8 +7,11 @@ import io.qonnect.testbed.bench.Failover;
 import io.qonnect.testbed.bench.LeadLoss;
 import io.qonnect.testbed.bench.Outage;
 import io.qonnect.testbed.bench.PublishToApplied;
+import io.qonnect.testbed.bench.ReadingLoad;
 import io.qonnect.testbed.bench.Recovery;
 import io.qonnect.testbed.bench.StreamsLoss;
+import io.qonnect.testbed.bench.load.Bookinfos;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -153,5 +156,40 @@ public final class BenchCommand extends LaboratoryCommand.Bench {
                 MeasurementRunner.ALL_TIERS,
                 2,
                 own -> new Recovery(own.target(), own.faults(), applications, components, measuring::say).run());
+    }
+
+    @Command(
+            name = "readings",
+            description = {
+                "Places Bookinfos that follow prices, and measures the bytes and the CPU time that one reading per second costs."
+                        + " Then reverses the order of all prices, and measures until the last application has moved."
+            },
+            footer = {"", "Example:", "  qonnect bench readings --clusters sim --members 20 --profile default"})
+    int readings(
+            @Option(
+                            names = "--applications",
+                            paramLabel = "N",
+                            defaultValue = "1000",
+                            description = "How many; default ${DEFAULT-VALUE}.")
+                    int applications,
+            @Option(
+                            names = "--window",
+                            paramLabel = "SECONDS",
+                            defaultValue = "60",
+                            description = "Period over which bytes and CPU time are counted; default ${DEFAULT-VALUE}.")
+                    int window,
+            @Mixin MeasurementRunner measuring)
+            throws InterruptedException {
+        if (applications < 1 || window < 1) {
+            throw RequestFailed.usage("--applications and --window must be at least 1.");
+        }
+        Bookinfos bookinfos = BurstCommand.bookinfos();
+        return measuring.onOwn(
+                "readings",
+                2 * MeasurementRunner.ALL_TIERS,
+                1,
+                own -> new ReadingLoad(
+                                own.target(), bookinfos, applications, Duration.ofSeconds(window), measuring::say)
+                        .run());
     }
 }

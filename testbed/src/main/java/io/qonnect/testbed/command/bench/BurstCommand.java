@@ -63,8 +63,10 @@ final class BurstCommand implements Callable<Integer> {
     }
 
     private Workload workload() {
-        return app == App.small
-                ? SmallApps.fresh(1)
-                : Bookinfos.of(Distribution.find().home().resolve("examples").resolve("bookinfo"));
+        return app == App.small ? SmallApps.fresh(1) : bookinfos();
+    }
+
+    static Bookinfos bookinfos() {
+        return Bookinfos.of(Distribution.find().home().resolve("examples").resolve("bookinfo"));
     }
 }

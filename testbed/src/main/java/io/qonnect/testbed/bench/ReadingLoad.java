@@ -1,0 +1,165 @@
+package io.qonnect.testbed.bench;
+
+import io.qonnect.client.kafka.Follower;
+import io.qonnect.client.view.TopicRecord;
+import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.placement.Placement;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.topic.Topics;
+import io.qonnect.testbed.bench.load.Bookinfos;
+import io.qonnect.testbed.bench.load.OpenLoop;
+import io.qonnect.testbed.bench.load.PriceFeed;
+import io.qonnect.testbed.bench.load.Workload;
+import io.qonnect.testbed.bench.observe.Kind;
+import io.qonnect.testbed.bench.proc.CpuUse;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.apache.kafka.clients.admin.Admin;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Measures what one reading per second costs while many applications follow prices, and how long they take to move when all
+ * prices change.
+ */
+public final class ReadingLoad {
+    private static final Duration READING_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(20);
+
+    /** Maximum time without a change. Simulated clusters need minutes to start the first of thousands of pods. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
+    private final Target target;
+    private final Workload workload;
+    private final int count;
+    private final int components;
+    private final Duration window;
+    private final Consumer<String> say;
+    private final Map<ComponentKey, Placement> newest = new HashMap<>();
+    private long changedAt = System.nanoTime();
+
+    /** @param window time over which bytes and CPU time are averaged; as much passes unmeasured before each window */
+    public ReadingLoad(Target target, Bookinfos bookinfos, int count, Duration window, Consumer<String> say) {
+        this.target = target;
+        this.workload = bookinfos.following(PriceFeed.METRIC);
+        this.count = count;
+        this.components = count * workload.objectsPerApplication().getOrDefault(Kind.Deployment, 0);
+        this.window = window;
+        this.say = say;
+    }
+
+    /** Runs the measurement and returns the report. {@code missing} counts the components that did not come to rest. */
+    public Map<String, Object> run() throws InterruptedException {
+        String bootstrap = target.bootstrapServers();
+        try (MeasurementConditions surroundings = MeasurementConditions.of(target, say);
+                PriceFeed prices = new PriceFeed(bootstrap, target.kubeconfigs().keySet());
+                OpenLoop loop = new OpenLoop(bootstrap, workload, (i, nanos) -> {});
+                Follower placements = new Follower(KafkaAccess.open(bootstrap), Topics.PLACEMENTS::equals, this::take);
+                Admin admin = Admin.create(Map.<String, Object>of("bootstrap.servers", bootstrap))) {
+            Map<String, Object> report = Reports.begin(
+                    "readings",
+                    "growth of all topics and CPU time, at rest and under one reading per second; then from the change"
+                            + " of all prices until the last old copy is gone");
+            report.put("applications", count);
+            for (int i = 0; i < target.kubeconfigs().size(); i++) {
+                prices.next();
+            }
+            loop.publish(0, count, Double.POSITIVE_INFINITY);
+            placements.toEnd();
+            int missing = await(placements, null, ReadingLoad::isAtRest, "are not at rest");
+            report.put("atRest", measure(admin, placements, null));
+            report.put("withReadings", measure(admin, placements, prices));
+
+            Map<ComponentKey, Placement> before = Map.copyOf(newest);
+            long begun = System.nanoTime();
+            prices.reverse();
+            missing += await(
+                    placements,
+                    prices,
+                    now -> isAtRest(now) && hasMoved(before.get(now.component()), now),
+                    "have not moved");
+            report.put("lastMovedSeconds", Reports.seconds(begun, changedAt));
+            report.put("missing", missing);
+            surroundings.addTo(report);
+            return report;
+        }
+    }
+
+    private static boolean isAtRest(Placement placement) {
+        return placement.copies().size() == 1 && placement.copies().get(0).state() == CopyState.Serving;
+    }
+
+    private static boolean hasMoved(@Nullable Placement before, Placement now) {
+        return before != null
+                && before.copies().stream()
+                        .noneMatch(
+                                old -> old.cluster().equals(now.copies().get(0).cluster()));
+    }
+
+    private Map<String, Object> measure(Admin admin, Follower placements, @Nullable PriceFeed prices)
+            throws InterruptedException {
+        pass(window, placements, prices);
+        TopicGrowth topicsBefore = new TopicGrowth(admin);
+        CpuUse before = CpuUse.now(target.pids());
+        pass(window, placements, prices);
+        CpuUse after = CpuUse.now(target.pids());
+        TopicGrowth topics = new TopicGrowth(admin);
+        double seconds = after.secondsSince(before);
+        Map<String, Object> use = new LinkedHashMap<>();
+        use.put("kilobytesPerSecond", Reports.rounded(topics.bytesSince(topicsBefore) / seconds / 1e3));
+        use.put("sheets", topics.sheetsSince(topicsBefore));
+        use.put("cores", after.since(before, seconds));
+        say.accept((prices == null ? "at rest: " : "with readings: ") + use);
+        return use;
+    }
+
+    /** Waits until the placement of every component meets a condition; returns how many do not. */
+    private int await(Follower placements, @Nullable PriceFeed prices, Predicate<Placement> condition, String otherwise)
+            throws InterruptedException {
+        changedAt = System.nanoTime();
+        while (true) {
+            pass(PROGRESS_INTERVAL, placements, prices);
+            int left = components
+                    - (int) newest.values().stream().filter(condition).count();
+            say.accept(left + " components " + otherwise);
+            if (left == 0 || System.nanoTime() - changedAt > TIMEOUT.toNanos()) {
+                return left;
+            }
+        }
+    }
+
+    /**
+     * Reads placements for some time.
+     *
+     * @param prices publishes a reading in every second; null = none is published
+     */
+    private void pass(Duration time, Follower placements, @Nullable PriceFeed prices) throws InterruptedException {
+        long due = System.nanoTime();
+        for (long i = 0; i < time.dividedBy(READING_INTERVAL); i++) {
+            if (prices != null) {
+                prices.next();
+            }
+            due += READING_INTERVAL.toNanos();
+            for (long left = due - System.nanoTime(); left > 0; left = due - System.nanoTime()) {
+                placements.more(Duration.ofNanos(left));
+            }
+        }
+    }
+
+    private void take(TopicRecord record) {
+        Optional.ofNullable(record.value())
+                .flatMap(value -> Json.tryRead(value, Placement.class))
+                .ifPresent(placement -> {
+                    Placement last = newest.put(placement.component(), placement);
+                    if (last == null || !last.copies().equals(placement.copies())) {
+                        changedAt = System.nanoTime();
+                    }
+                });
+    }
+}

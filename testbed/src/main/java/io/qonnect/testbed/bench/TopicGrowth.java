@@ -1,0 +1,50 @@
+package io.qonnect.testbed.bench;
+
+import io.qonnect.kb.topic.Topics;
+import io.qonnect.testbed.bench.observe.NotMeasured;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListOffsetsResult;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+
+/** The size of every partition in the broker's log, including the changelogs of Streams, and the end of the score sheets. */
+final class TopicGrowth {
+    private final Map<TopicPartition, Long> bytes = new HashMap<>();
+    private final long sheets;
+
+    TopicGrowth(Admin admin) throws InterruptedException {
+        try {
+            List<Integer> brokers =
+                    admin.describeCluster().nodes().get().stream().map(Node::id).toList();
+            admin.describeLogDirs(brokers).allDescriptions().get().values().stream()
+                    .flatMap(folders -> folders.values().stream())
+                    .forEach(folder -> folder.replicaInfos()
+                            .forEach((partition, replica) -> bytes.merge(partition, replica.size(), Math::max)));
+            Map<TopicPartition, OffsetSpec> ends = bytes.keySet().stream()
+                    .filter(partition -> partition.topic().equals(Topics.SCORE_SHEETS))
+                    .collect(Collectors.toMap(partition -> partition, partition -> OffsetSpec.latest()));
+            sheets = admin.listOffsets(ends).all().get().values().stream()
+                    .mapToLong(ListOffsetsResult.ListOffsetsResultInfo::offset)
+                    .sum();
+        } catch (ExecutionException e) {
+            throw new NotMeasured("the broker does not tell the sizes of its topics", e);
+        }
+    }
+
+    /** Returns the bytes that were appended since an earlier look. A partition that was compacted meanwhile counts as 0. */
+    long bytesSince(TopicGrowth before) {
+        return bytes.entrySet().stream()
+                .mapToLong(now -> Math.max(0, now.getValue() - before.bytes.getOrDefault(now.getKey(), 0L)))
+                .sum();
+    }
+
+    long sheetsSince(TopicGrowth before) {
+        return sheets - before.sheets;
+    }
+}
