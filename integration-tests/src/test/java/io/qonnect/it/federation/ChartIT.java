@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * test itself starts the processes with the environment of their pods.
  */
 @OnFleet
+@Tag("slow")
 class ChartIT {
     private static final String CLUSTER = "cloud-energy";
     private static final Map<String, Object> RESTRICTED =

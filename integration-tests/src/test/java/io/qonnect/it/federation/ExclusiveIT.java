@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
  * servers are asked what runs.
  */
 @OnFleet
+@Tag("slow")
 class ExclusiveIT {
     private static final String FIRST = "fog-energy";
     private static final String SECOND = "fog-cost";

@@ -2,18 +2,10 @@ package io.qonnect.testbed.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import io.qonnect.kb.fixture.Seeds;
-import io.qonnect.kb.record.Json;
-import java.io.IOException;
-import java.io.InputStream;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs federations in which leads are paused, killed and lose their lease, clusters are cut off, agents restart and
@@ -36,30 +28,13 @@ class SimulationTest {
         rethrowFailure(run(seed));
     }
 
-    private static void rethrowFailure(Outcome outcome) {
+    static void rethrowFailure(Outcome outcome) {
         if (outcome.defect() != null) {
             throw outcome.defect();
         }
         if (outcome.violation() != null) {
             throw outcome.violation();
         }
-    }
-
-    /** Options of runs that once found a bug. Each bug also has a unit test, because runs change with the code. */
-    static Map<String, Options> found() throws IOException {
-        try (InputStream runs = SimulationTest.class.getResourceAsStream("/simulation/fixed-bugs.json")) {
-            return Json.mapper().readValue(runs, new TypeReference<>() {});
-        }
-    }
-
-    static Set<String> names() throws IOException {
-        return found().keySet();
-    }
-
-    @ParameterizedTest
-    @MethodSource("names")
-    void doesNotRepeatFixedBugs(String name) throws IOException {
-        rethrowFailure(Simulation.run(Objects.requireNonNull(found().get(name))));
     }
 
     @Test
