@@ -76,12 +76,13 @@ final class ClaimRule {
     /** Returns the cluster that holds the data of the component; null = the component may run anywhere. */
     static @Nullable String home(DecisionDraft draft, String component) {
         String home = draft.homes.get(component);
+        // a wish that drops the component counts only once it is scored, because it may never be decided
         boolean allowed = home != null
                 && draft.input
                         .spec()
                         .component(component)
-                        .filter(c -> allows(c.affinity(), home))
-                        .isPresent();
+                        .map(c -> allows(c.affinity(), home))
+                        .orElseGet(draft.input::waitsForSheet);
         return allowed ? home : null;
     }
 

@@ -1,5 +1,6 @@
 package io.qonnect.planner.lead;
 
+import io.qonnect.kb.decision.Choice;
 import static io.qonnect.kb.fixture.ShopObjects.claim;
 import static io.qonnect.kb.fixture.ShopObjects.component;
 import static io.qonnect.kb.fixture.ShopObjects.deployment;
@@ -188,6 +189,25 @@ class HandoverTest {
         lead.sheet("db b=0.9 a=0.5");
         lead.settle();
         assertThat(lead.states()).containsExactly("db@a:Serving");
+    }
+
+    @Test
+    void staysWithHandedDataWhileAVersionWithoutTheComponentIsNotScored() {
+        serve(spec(component("old", claim("data")), component("web", deployment("web"))), "old a=0.9", "web b=0.9");
+        lead.silence("b");
+        lead.pass(lead.lostAfter());
+        lead.sheet("old a=0.9", "web a=NotInAffinity b=NotReady");
+        publish(spec(component("web", claim("data"), deployment("web"))), "web a=0.9 b=NotReady");
+        lead.wish(ShopWishes.wish(spec(component("all", claim("data"), deployment("web"))), ++generation));
+
+        lead.heal("b");
+        lead.says("web", "b", CopyCondition.Available);
+        lead.pass(lead.lostAfter());
+
+        assertThat(lead.decision().choices())
+                .filteredOn(choice -> choice.component().equals("web"))
+                .extracting(Choice::cluster)
+                .containsExactly("a");
     }
 
     @Test
