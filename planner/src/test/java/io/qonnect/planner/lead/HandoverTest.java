@@ -1,6 +1,5 @@
 package io.qonnect.planner.lead;
 
-import io.qonnect.kb.decision.Choice;
 import static io.qonnect.kb.fixture.ShopObjects.claim;
 import static io.qonnect.kb.fixture.ShopObjects.component;
 import static io.qonnect.kb.fixture.ShopObjects.deployment;
@@ -13,6 +12,7 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.application.WishHash;
 import io.qonnect.kb.command.Command;
+import io.qonnect.kb.decision.Choice;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Kept;
 import io.qonnect.kb.fixture.SpecBuilder;

@@ -172,6 +172,12 @@ final class LastCopyRules {
         }
     }
 
+    /** Whether the last report that a lead has read says that a cluster has a component. */
+    boolean isReported(String lead, ComponentKey key, String cluster) {
+        Read last = read.get(lead + "/" + cluster + "/" + key);
+        return last != null && last.report().condition() != CopyCondition.Gone;
+    }
+
     /** Whether a lead has read that a copy which was Available at its stamp no longer is. */
     boolean isBroken(String lead, ComponentKey key, Copy copy) {
         Read last = read.get(lead + "/" + copy.cluster() + "/" + key);

@@ -9,8 +9,11 @@ import io.qonnect.kb.score.Candidate;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.testbed.history.CopyProtocol;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +30,14 @@ final class SheetRules {
 
     /** Key: lead/application. The newest sheet that the lead has read. */
     private final Map<String, ScoreSheet> read = new HashMap<>();
+
+    /** Key: term/sequence/component@cluster. Copies that a lead adopts, because it has read that they run. */
+    private final Set<String> adopted = new HashSet<>();
+
+    /** Notes the copies that the first decision of an application finds running. No sheet needs to list their clusters. */
+    void decidesFirst(Decision decision, Predicate<Copy> isReported) {
+        decision.copies().stream().filter(isReported).forEach(copy -> adopted.add(key(decision, copy)));
+    }
 
     void read(String lead, ScoreSheet sheet) {
         read.merge(lead + "/" + sheet.application(), sheet, (a, b) -> b.isOlderThan(a) ? a : b);
@@ -106,7 +117,9 @@ final class SheetRules {
                 old);
         after.copies().stream()
                 .filter(c -> c.state() == CopyState.Preparing && (before == null || !ran(before, c)))
-                .filter(c -> before == null || !CopyProtocol.takesOver(before, after, c, CopyState::runs))
+                .filter(c -> before == null
+                        ? !adopted.contains(key(after, c))
+                        : !CopyProtocol.takesOver(before, after, c, CopyState::runs))
                 .forEach(c -> Violation.unless(
                         places.containsKey(c.component() + "@" + c.cluster()),
                         Invariant.S8,
@@ -122,6 +135,10 @@ final class SheetRules {
                 .anyMatch(c -> c.component().equals(copy.component())
                         && c.cluster().equals(copy.cluster())
                         && c.state().runs());
+    }
+
+    private static String key(Decision decision, Copy copy) {
+        return decision.term() + "/" + decision.seq() + "/" + copy.component() + "@" + copy.cluster();
     }
 
     private static String key(AppKey app, long generation, long profileOffset) {

@@ -4,6 +4,7 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.score.ScoreSheet;
@@ -276,6 +277,13 @@ final class SimLead {
                 world.checker.sheets.decides(decision);
                 Optional<Decision> before = world.checker.before(decision, core.fold());
                 world.checker.health.decides(before, decision);
+                if (before.isEmpty()) {
+                    AppKey app = decision.application();
+                    world.checker.sheets.decidesFirst(
+                            decision,
+                            copy -> world.checker.health.isReported(
+                                    name, app.component(copy.component()), copy.cluster()));
+                }
                 silence.decides(before, decision, engine.now());
                 before.ifPresent(last -> calls.decides(last, decision, this::hears));
                 world.checker.runs.decides(
