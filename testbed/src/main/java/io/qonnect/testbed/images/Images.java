@@ -145,11 +145,14 @@ public final class Images {
         return new ProductImage(archive, tag);
     }
 
-    /** Returns the Dockerfile and all files that it copies from the given modules. */
+    /** Returns the Dockerfile and all files that it copies from the given modules. A released version may lack some. */
     private static List<Path> parts(Path checkout, List<String> modules) {
         List<Path> parts = new ArrayList<>(
                 List.of(checkout.resolve("Dockerfile"), checkout.resolve("bin"), checkout.resolve("qonnect")));
         for (String module : modules) {
+            if (!Files.exists(checkout.resolve(module).resolve("pom.xml"))) {
+                continue;
+            }
             Path target = checkout.resolve(module).resolve("target");
             parts.add(checkout.resolve(module).resolve("src/main/jvm"));
             parts.add(target.resolve("lib"));
