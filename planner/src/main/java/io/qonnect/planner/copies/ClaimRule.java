@@ -76,14 +76,18 @@ final class ClaimRule {
     /** Returns the cluster that holds the data of the component; null = the component may run anywhere. */
     static @Nullable String home(DecisionDraft draft, String component) {
         String home = draft.homes.get(component);
-        // a wish that drops the component counts only once it is scored, because it may never be decided
-        boolean allowed = home != null
-                && draft.input
-                        .spec()
-                        .component(component)
-                        .map(c -> allows(c.affinity(), home))
-                        .orElseGet(draft.input::waitsForSheet);
-        return allowed ? home : null;
+        if (home == null) {
+            return null;
+        }
+        boolean wished = draft.input
+                .spec()
+                .component(component)
+                .filter(c -> allows(c.affinity(), home))
+                .isPresent();
+        // a wish frees the component only once it is scored, because it may never be decided
+        String target = draft.target(component);
+        boolean stillBound = draft.input.waitsForSheet() && (target == null || target.equals(home));
+        return wished || stillBound ? home : null;
     }
 
     /**

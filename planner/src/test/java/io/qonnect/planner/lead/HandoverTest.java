@@ -333,4 +333,25 @@ class HandoverTest {
         lead.wish(ShopWishes.wish(spec, ++generation));
         lead.sheet(sheet);
     }
+
+    @Test
+    void staysWithItsDataWhileAVersionThatExcludesTheClusterIsNotScored() {
+        serve(spec(component("old", claim("data")), component("web", deployment("web"))), "old a=0.9", "web b=0.9");
+        lead.silence("b");
+        lead.pass(lead.lostAfter());
+        lead.sheet("old a=0.9", "web a=NotInAffinity b=NotReady");
+        publish(spec(component("web", claim("data"), deployment("web"))), "web a=0.9 b=NotReady");
+        ClusterAffinity notInA = new ClusterAffinity(List.of(), Map.of(), List.of("a"));
+        lead.wish(ShopWishes.wish(
+                spec(component("web", notInA, List.of(claim("data"), deployment("web")))), ++generation));
+
+        lead.heal("b");
+        lead.says("web", "b", CopyCondition.Available);
+        lead.pass(lead.lostAfter());
+
+        assertThat(lead.decision().choices())
+                .filteredOn(choice -> choice.component().equals("web"))
+                .extracting(Choice::cluster)
+                .containsExactly("a");
+    }
 }
