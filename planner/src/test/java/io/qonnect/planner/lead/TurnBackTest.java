@@ -50,4 +50,26 @@ class TurnBackTest {
                             .containsExactly("a");
                 });
     }
+
+    @Test
+    void letsTheWorkingCopyServeWhenTheNextChoiceIsADrainingOneThatFails() {
+        Stream.of("a", "b", "c").forEach(stage::cluster);
+        stage.wish(ShopWishes.wish(ShopWishes.one(), 1));
+        stage.sheet("front b=0.9");
+        stage.settle();
+        stage.wish(ShopWishes.wish(ShopWishes.one(), 2));
+        stage.sheet("front a=0.9");
+        stage.says("front", "b", CopyCondition.Progressing);
+        stage.says("front", "a", CopyCondition.Available);
+        stage.wish(ShopWishes.wish(ShopWishes.one(), 3));
+        stage.sheet("front c=0.9 a=0.7 b=0.2");
+        stage.says("front", "a", CopyCondition.Progressing);
+        stage.says("front", "c", CopyCondition.Available);
+        stage.says("front", "b", CopyCondition.Available);
+        assertThat(stage.states()).containsExactly("front@a:Draining", "front@b:Draining", "front@c:Serving");
+
+        stage.says("front", "c", CopyCondition.Failed);
+
+        assertThat(stage.states()).contains("front@b:Serving", "front@c:Retired");
+    }
 }
