@@ -91,6 +91,11 @@ public final class CapacityLedger {
         return room(cluster).reservations().giveUp(component);
     }
 
+    /** Reserves the whole request again for a copy that was given up, because a new version or an operator retries it. */
+    public void retry(String cluster, ComponentKey component, Stamp stamp, Resources all) {
+        room(cluster).reservations().retry(component, stamp, all);
+    }
+
     /**
      * Ends the reservation of a copy that has been running for long, because the node reports certainly include its
      * pods. On a quiet cluster the log may not show this: a compacted topic keeps only the copy's last report, which

@@ -49,6 +49,9 @@ final class OpenReservations {
      */
     private final Set<ComponentKey> unbound = new HashSet<>();
 
+    /** Copies whose reservation ended at their start deadline, and whose pods have had no nodes since. */
+    private final Set<ComponentKey> givenUp = new HashSet<>();
+
     /** Expected request of components that must stop elsewhere before they start here. */
     private final Map<ComponentKey, Resources> expected = new HashMap<>();
 
@@ -109,6 +112,7 @@ final class OpenReservations {
     boolean release(ComponentKey component) {
         boolean wasToReturn = unbound.remove(component) && requests.containsKey(component);
         requests.remove(component);
+        givenUp.remove(component);
         TreeMap<Stamp, Resources> old = open.remove(component);
         if (old != null) {
             old.values().forEach(amount -> sum = sum.minus(amount));
@@ -148,7 +152,15 @@ final class OpenReservations {
         }
         kept.values().forEach(amount -> sum = sum.minus(amount));
         unbound.remove(component);
+        givenUp.add(component);
         return true;
+    }
+
+    /** Reserves the whole request for a copy that is tried again, if {@link #giveUp} has ended its reservation. */
+    void retry(ComponentKey component, Stamp stamp, Resources all) {
+        if (givenUp.contains(component)) {
+            reserve(component, stamp, all);
+        }
     }
 
     void component(String incarnation, long sequence, ComponentReport report) {
@@ -223,6 +235,7 @@ final class OpenReservations {
     private void count(ComponentKey component, Stamp stamp) {
         counted.merge(component, stamp, (a, b) -> a.isBelow(b) ? b : a);
         unbound.remove(component);
+        givenUp.remove(component);
         end(component, reservations -> reservations.headMap(stamp, true));
     }
 

@@ -43,6 +43,9 @@ final class ReservationUpdates {
                     released.add(copy.cluster());
                 }
                 reserve(ledger, key, earlier, copy);
+                if (!failedToStart(next, copy)) {
+                    ledger.retry(copy.cluster(), key.component(copy.component()), copy.stamp(), copy.request());
+                }
                 ledger.request(copy.cluster(), key.component(copy.component()), mayRequest(copy));
                 if (failedToStart(next, copy) && ledger.giveUp(copy.cluster(), key.component(copy.component()))) {
                     released.add(copy.cluster());

@@ -6,6 +6,7 @@ import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.DecisionBuilder;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.NodeReport;
@@ -48,6 +49,20 @@ class ReservationUpdatesTest {
         assertThat(free()).isEqualTo(800);
     }
 
+    @Test
+    void reservesAgainForACopyThatWasGivenUpAndGetsANewVersion() {
+        ledger.node("a", "i", 1, new NodeReport("n", true, true, true, cpu(1_000), cpu(100), Map.of(), Map.of()));
+        follow(of(CopyState.Preparing, new Stamp(5, 1), 300).build());
+        follow(of(CopyState.Preparing, new Stamp(5, 1), 300)
+                .failures(Map.of("web", Map.of("a", "not Available")))
+                .build());
+        assertThat(free()).isEqualTo(900);
+
+        follow(of(CopyState.Preparing, new Stamp(5, 2), 200).build());
+
+        assertThat(free()).isEqualTo(700);
+    }
+
     private Set<String> follow(Decision decision) {
         Set<String> released = ReservationUpdates.follow(ledger, state, decision);
         state.decision = decision;
@@ -59,13 +74,16 @@ class ReservationUpdatesTest {
     }
 
     private static Decision serving(Stamp stamp, long millis) {
+        return of(CopyState.Serving, stamp, millis).build();
+    }
+
+    private static DecisionBuilder of(CopyState state, Stamp stamp, long millis) {
         return Decision.change(stamp, "t", "s", Instant.EPOCH, "lead-1")
                 .application(SHOP, stamp.seq())
-                .copies(List.of(Copy.builder("web", "a", CopyState.Serving, stamp)
+                .copies(List.of(Copy.builder("web", "a", state, stamp)
                         .generation(stamp.seq())
                         .size(1, cpu(millis))
-                        .build()))
-                .build();
+                        .build()));
     }
 
     private static Resources cpu(long millis) {
