@@ -244,7 +244,8 @@ final class PlaceRule {
     }
 
     /**
-     * Returns the clusters that are not chosen, with the reason: those on which the component failed or was slow.
+     * Returns the clusters that are not chosen, with the reason: those on which the component failed or was slow, and
+     * those that returned with a copy of this version that does not work. Such a copy would not be started again.
      *
      * @param place its present place; null = none
      */
@@ -252,8 +253,20 @@ final class PlaceRule {
         BooleanSupplier needsCluster =
                 () -> place == null || selector(open.component(), open.scores()).broken(place) != null;
         Map<String, String> barred = new TreeMap<>(SlowClusters.barred(draft, open, needsCluster));
+        for (CopyDraft copy : draft.copiesOf(open.component().name())) {
+            if (place != null && hasReturnedUnwell(copy)) {
+                barred.put(copy.cluster, copy.cluster + " returned, and the copy there is not Available");
+            }
+        }
         barred.putAll(draft.failuresOf(open.component().name()));
         return barred;
+    }
+
+    private boolean hasReturnedUnwell(CopyDraft copy) {
+        return copy.is(CopyState.Stranded)
+                && copy.generation == input.wish().generation()
+                && draft.heard(copy)
+                && !draft.confirmed(copy);
     }
 
     ClusterSelector selector(ComponentSpec component, ComponentScores scores) {

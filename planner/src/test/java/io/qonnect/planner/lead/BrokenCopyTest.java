@@ -158,4 +158,29 @@ class BrokenCopyTest {
         stage.says("front", "a", CopyCondition.Gone);
         assertThat(stage.states()).containsExactly("front@b:Preparing");
     }
+
+    @Test
+    void doesNotTurnToAStrandedCopyThatCameBackBroken() {
+        stage.wish(ShopWishes.wish(ShopWishes.one(), 1));
+        stage.sheet("front a=0.9 b=0.5");
+        stage.settle();
+        stage.wish(ShopWishes.wish(ShopWishes.one(), 2));
+        stage.sheet("front b=0.9 a=0.5");
+        stage.says("front", "a", CopyCondition.Failed);
+        stage.says("front", "b", CopyCondition.Available);
+        stage.says("front", "b", CopyCondition.Failed);
+        stage.pass(stage.progressDeadline());
+        stage.silence("a");
+        assertThat(stage.states()).containsExactly("front@a:Stranded", "front@b:Serving");
+
+        stage.heal("a");
+        stage.says("front", "a", CopyCondition.Failed);
+        stage.pass(Duration.ofMinutes(5));
+
+        assertThat(stage.eventCodes()).doesNotContain("DecisionsDoNotRest");
+        assertThat(stage.states()).containsExactly("front@a:Stranded", "front@b:Serving");
+
+        stage.says("front", "a", CopyCondition.Available);
+        assertThat(stage.state("front", "a")).isEqualTo(CopyState.Serving);
+    }
 }
