@@ -15,8 +15,10 @@ import io.qonnect.testbed.bench.load.Workload;
 import io.qonnect.testbed.bench.observe.Kind;
 import io.qonnect.testbed.bench.proc.CpuUse;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -35,6 +37,9 @@ public final class ReadingLoad {
     /** Maximum time without a change. Simulated clusters need minutes to start the first of thousands of pods. */
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
+    /** Windows that are measured in each state. The median leaves out the one in which Streams writes all records again. */
+    private static final int WINDOWS = 3;
+
     private final Target target;
     private final Workload workload;
     private final int count;
@@ -44,7 +49,7 @@ public final class ReadingLoad {
     private final Map<ComponentKey, Placement> newest = new HashMap<>();
     private long changedAt = System.nanoTime();
 
-    /** @param window time over which bytes and CPU time are averaged; as much passes unmeasured before each window */
+    /** @param window time over which bytes and CPU time are averaged; as much passes unmeasured before the first window */
     public ReadingLoad(Target target, Bookinfos bookinfos, int count, Duration window, Consumer<String> say) {
         this.target = target;
         this.workload = bookinfos.following(PriceFeed.METRIC);
@@ -105,18 +110,32 @@ public final class ReadingLoad {
     private Map<String, Object> measure(Admin admin, Follower placements, @Nullable PriceFeed prices)
             throws InterruptedException {
         pass(window, placements, prices);
+        List<Use> windows = new ArrayList<>();
+        for (int i = 0; i < WINDOWS; i++) {
+            windows.add(measureWindow(admin, placements, prices));
+            say.accept((prices == null ? "at rest: " : "with readings: ") + windows.get(i));
+        }
+        List<Use> sorted = windows.stream()
+                .sorted(Comparator.comparingDouble(Use::kilobytesPerSecond))
+                .toList();
+        return Map.of("median", sorted.get(WINDOWS / 2), "windows", windows);
+    }
+
+    /** What the federation used in one window. */
+    public record Use(double kilobytesPerSecond, long sheets, Map<String, Object> cores) {}
+
+    private Use measureWindow(Admin admin, Follower placements, @Nullable PriceFeed prices)
+            throws InterruptedException {
         TopicGrowth topicsBefore = new TopicGrowth(admin);
         CpuUse before = CpuUse.now(target.pids());
         pass(window, placements, prices);
         CpuUse after = CpuUse.now(target.pids());
         TopicGrowth topics = new TopicGrowth(admin);
         double seconds = after.secondsSince(before);
-        Map<String, Object> use = new LinkedHashMap<>();
-        use.put("kilobytesPerSecond", Reports.rounded(topics.bytesSince(topicsBefore) / seconds / 1e3));
-        use.put("sheets", topics.sheetsSince(topicsBefore));
-        use.put("cores", after.since(before, seconds));
-        say.accept((prices == null ? "at rest: " : "with readings: ") + use);
-        return use;
+        return new Use(
+                Reports.rounded(topics.bytesSince(topicsBefore) / seconds / 1e3),
+                topics.sheetsSince(topicsBefore),
+                after.since(before, seconds));
     }
 
     /** Waits until the placement of every component meets a condition; returns how many do not. */

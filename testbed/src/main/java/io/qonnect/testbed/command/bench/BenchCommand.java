@@ -176,7 +176,8 @@ public final class BenchCommand extends LaboratoryCommand.Bench {
                             names = "--window",
                             paramLabel = "SECONDS",
                             defaultValue = "60",
-                            description = "Period over which bytes and CPU time are counted; default ${DEFAULT-VALUE}.")
+                            description =
+                                    "Length of each of the three periods in which bytes and CPU time are counted; default ${DEFAULT-VALUE}.")
                     int window,
             @Mixin MeasurementRunner measuring)
             throws InterruptedException {
