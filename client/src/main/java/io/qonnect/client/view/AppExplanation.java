@@ -98,7 +98,7 @@ public record AppExplanation(
         return Stream.concat(troubles, job.stream()).toList();
     }
 
-    /** Names the Job that keeps a component from the best cluster. The lead records that only where the component must leave. */
+    /** Names a running Job of a component that is not in the best cluster. The lead names it only if the component must leave. */
     private static Optional<String> holdingJob(View view, AppKey application, ComponentStatus component, String best) {
         if (component.pending() != null
                 || component.copies().size() != 1
@@ -110,8 +110,8 @@ public record AppExplanation(
                 .flatMap(report -> report.workOrNone().runs().stream())
                 .filter(run -> run.manifest() != null && !run.stuck())
                 .findFirst()
-                .map(run -> component.component() + " stays in " + cluster + " until its Job " + run.name()
-                        + " has finished.");
+                .map(run -> component.component() + " takes no better offer while its Job " + run.name() + " runs in "
+                        + cluster + ".");
     }
 
     private static ComponentExplanation of(

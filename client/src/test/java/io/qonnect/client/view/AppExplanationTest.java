@@ -36,7 +36,7 @@ class AppExplanationTest {
     @Test
     void namesTheJobThatKeepsAComponentFromABetterCluster() {
         assertThat(now("fog-energy", new Work.Run("load", null, "1f", false)))
-                .containsExactly("details stays in fog-energy until its Job load has finished.");
+                .containsExactly("details takes no better offer while its Job load runs in fog-energy.");
     }
 
     @Test
