@@ -49,7 +49,7 @@ class UpgradeIT {
             }
             UntouchedApplication untouched = new UntouchedApplication(federation, release.hasLinks());
 
-            try (WishLoad load = new WishLoad(federation, WishLoad.Manifest.DEPLOYMENT)) {
+            try (WishLoad load = new WishLoad(federation, WishLoad.Manifest.DEPLOYMENT, 20)) {
                 roll(federation, Distribution.find(), random);
                 untouched.renderAgain("cost=1");
                 untouched.assertUnchanged();

@@ -21,10 +21,9 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Publishes 20 wishes per second for 100 applications in turn. */
+/** Publishes wishes at a steady rate, for so many applications in turn that each gets one every five seconds. */
 public final class WishLoad implements AutoCloseable {
-    private static final int APPLICATIONS = 100;
-    private static final int PER_SECOND = 20;
+    private static final int SECONDS_PER_ROUND = 5;
     private static final String PREFIX = "load-";
 
     /** Every wish may move its application, so it has a single objective, in which one cluster is clearly the best. */
@@ -59,6 +58,7 @@ public final class WishLoad implements AutoCloseable {
 
     private final Federation federation;
     private final Manifest manifest;
+    private final int applications;
     private final Sender sender;
     private final ScheduledExecutorService publisher = Executors.newSingleThreadScheduledExecutor();
     private final AtomicInteger published = new AtomicInteger();
@@ -69,16 +69,17 @@ public final class WishLoad implements AutoCloseable {
     private final Map<String, String> wished = new ConcurrentHashMap<>();
 
     /** Starts to publish. */
-    public WishLoad(Federation federation, Manifest manifest) {
+    public WishLoad(Federation federation, Manifest manifest, int perSecond) {
+        this.applications = perSecond * SECONDS_PER_ROUND;
         this.federation = federation;
         this.manifest = manifest;
         this.sender = new Sender(federation.broker().access());
-        this.schedule = publisher.scheduleAtFixedRate(this::publishNext, 0, 1000 / PER_SECOND, TimeUnit.MILLISECONDS);
+        this.schedule = publisher.scheduleAtFixedRate(this::publishNext, 0, 1000 / perSecond, TimeUnit.MILLISECONDS);
     }
 
     private void publishNext() {
         int number = published.get();
-        String name = PREFIX + number % APPLICATIONS;
+        String name = PREFIX + number % applications;
         String value = name + ":" + number;
         Operator.publish(sender, name, APPLICATION.formatted(name, manifest.text.replace("VALUE", value)));
         wished.put(name, value);

@@ -43,7 +43,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class HelmUpgradeIT {
     private static final Duration PATIENCE = RealFederation.PATIENCE;
-    private static final int REQUESTS_PER_SECOND = 50;
+
+    /** The rates follow the cores, because nodes fail by themselves on a machine that is overloaded. */
+    private static final int CORES = Runtime.getRuntime().availableProcessors();
+
+    private static final int REQUESTS_PER_SECOND = Math.min(50, 10 * CORES);
+    private static final int WISHES_PER_SECOND = Math.min(20, 2 * CORES);
 
     /** A chart that is installed in a cluster. */
     private record Installation(String cluster, String namespace, String name, boolean isAgent) {}
@@ -73,8 +78,8 @@ class HelmUpgradeIT {
             UntouchedApplication untouched = new UntouchedApplication(federation, linked);
 
             try (Traffic users = BookinfoTraffic.startUsers(federation, REQUESTS_PER_SECOND);
-                    // one machine cannot start 20 pods per second
-                    WishLoad load = new WishLoad(federation, WishLoad.Manifest.CONFIG_MAP)) {
+                    // one machine cannot start a pod for every wish
+                    WishLoad load = new WishLoad(federation, WishLoad.Manifest.CONFIG_MAP, WISHES_PER_SECOND)) {
                 upgradeAll(real, Distribution.find(), random);
                 Operator operator = new Operator(federation.bootstrapServers());
                 real.await(
