@@ -58,6 +58,10 @@ rbac:
   # Custom resources that applications may have, as `kubectl get crd` names them, such as externalsecrets.external-secrets.io.
   customResources: []
 
+kamelets:
+  # Installs QONNECT's Kamelets into this namespace. Name that of Camel K's operator, so that every application can use them.
+  namespace: ""
+
 metrics:
   # Serves /metrics, /livez and /readyz.
   enabled: false

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -83,6 +84,19 @@ class GeneratedFilesTest {
         assertCurrent(
                 Chart.UMBRELLA.folder().resolve("files/kafka.json"),
                 Json.mapper().valueToTree(content).toPrettyString() + "\n");
+    }
+
+    @Test
+    void agentChartHasTheKamelets() throws IOException {
+        List<String> kamelets = new ArrayList<>();
+        try (Stream<Path> files = Files.list(Path.of("../routes/kamelets/src/main/resources/kamelets"))) {
+            for (Path file : files.sorted().toList()) {
+                kamelets.add(Files.readString(file));
+            }
+        }
+        assertCurrent(
+                Path.of("../charts/qonnect-agent/files/kamelets.yaml"),
+                "# Generated from routes/kamelets by GeneratedFilesTest.\n" + String.join("---\n", kamelets));
     }
 
     private record Topic(String name, int partitions, Map<String, String> config) {}
