@@ -10,29 +10,36 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Installs the project's charts with Helm.
+ * Installs charts with Helm.
  *
  * @param program path of the {@code helm} program
- * @param charts folder of the charts
+ * @param charts folder of the project's charts
  */
 record Helm(Path program, Path charts) {
     /** Installs or upgrades a release; does not wait for its pods. */
     void install(String chart, String release, String namespace, Path kubeconfig, Map<String, Object> values) {
+        List<String> flags = new ArrayList<>();
+        values.forEach((name, value) -> flags.addAll(List.of(
+                value instanceof String ? "--set-string" : "--set",
+                name + "=" + value.toString().replace(",", "\\,"))));
+        install(charts.resolve(chart), release, namespace, kubeconfig, flags);
+    }
+
+    /** Installs or upgrades a release of any chart, with further flags of Helm. */
+    void install(Path chart, String release, String namespace, Path kubeconfig, List<String> flags) {
         List<String> command = new ArrayList<>(List.of(
                 program.toString(),
                 "upgrade",
                 "--install",
                 release,
-                charts.resolve(chart).toString(),
+                chart.toString(),
                 "--namespace",
                 namespace,
                 "--create-namespace",
                 "--kubeconfig",
                 kubeconfig.toString()));
-        values.forEach((name, value) -> command.addAll(List.of(
-                value instanceof String ? "--set-string" : "--set",
-                name + "=" + value.toString().replace(",", "\\,"))));
-        run(chart, command);
+        command.addAll(flags);
+        run(release, command);
     }
 
     private static void run(String chart, List<String> command) {

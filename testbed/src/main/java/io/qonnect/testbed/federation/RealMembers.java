@@ -8,6 +8,7 @@ import io.qonnect.kb.placement.Placement;
 import io.qonnect.testbed.Part;
 import io.qonnect.testbed.Progress;
 import io.qonnect.testbed.TestbedException;
+import io.qonnect.testbed.images.CamelImages;
 import io.qonnect.testbed.images.Images;
 import io.qonnect.testbed.images.Images.ProductImage;
 import io.qonnect.testbed.kafka.PlacementFollower;
@@ -46,6 +47,9 @@ public final class RealMembers implements AutoCloseable {
     private final Map<String, RealCluster> clusters = new ConcurrentHashMap<>();
     private final Map<String, PodPart> pods = new ConcurrentHashMap<>();
     private final List<PodLogs> logs = new ArrayList<>();
+
+    /** Values of the agent's chart that were set after the start, and that later upgrades keep. */
+    private final Map<String, Object> addedValues = new ConcurrentHashMap<>();
 
     private RealMembers(FederationOptions options, Helm helm, RealImages images) {
         this.options = options;
@@ -193,13 +197,28 @@ public final class RealMembers implements AutoCloseable {
 
     /** Switches on the watchdog of every agent's chart; returns when one of its pods is ready in each cluster. */
     public void installWatchdogs(String bootstrapServers) {
+        addedValues.put("watchdog.enabled", true);
         for (String cluster : clusters.keySet()) {
-            Map<String, Object> values = agentValues(cluster, bootstrapServers);
-            values.put("watchdog.enabled", true);
-            install("qonnect-agent", "qonnect-agent", AGENTS, cluster, values);
+            install("qonnect-agent", "qonnect-agent", AGENTS, cluster, agentValues(cluster, bootstrapServers));
             add("watchdog-" + cluster, cluster, AGENTS, "watchdog");
         }
         clusters.keySet().forEach(cluster -> pod("watchdog-" + cluster).awaitReady());
+    }
+
+    /** Adds Camel K, KEDA and QONNECT's Kamelets to every cluster; returns when they work. */
+    public void installCamelK(String bootstrapServers, Progress progress) {
+        CamelKSetup setup = new CamelKSetup(
+                new CamelImages(progress), helm, core(), options.folder().resolve("camel-k"));
+        progress.step("installing Camel K and KEDA in " + clusters.size() + " clusters");
+        long begun = System.nanoTime();
+        addedValues.put("kamelets.namespace", CamelKSetup.NAMESPACE);
+        List<Runnable> installs = new ArrayList<>();
+        clusters.forEach((name, cluster) -> installs.add(() -> {
+            setup.install(cluster);
+            install("qonnect-agent", "qonnect-agent", AGENTS, name, agentValues(name, bootstrapServers));
+            progress.step("Camel K and KEDA work in " + name + " after " + Federation.seconds(begun));
+        }));
+        ParallelSteps.run(installs, Federation.STARTS_AT_ONCE);
     }
 
     /** Gives every agent the rights of another connectivity driver. */
@@ -218,6 +237,7 @@ public final class RealMembers implements AutoCloseable {
             values.put("connectivity.driver", Driver.SERVICE.id());
             values.put("connectivity.expose", Exposure.NODES.id());
         }
+        values.putAll(addedValues);
         return values;
     }
 

@@ -61,6 +61,16 @@ final class Buildah {
         }
     }
 
+    /** Pushes the image of an archive to a registry that speaks plain HTTP. */
+    void push(Path archive, String image, String name) {
+        try {
+            run(storage, "pull", "--quiet", "docker-archive:" + archive);
+            run(storage, "push", "--quiet", "--tls-verify=false", image, "docker://" + name);
+        } finally {
+            run(storage, "rmi", "--all", "--force");
+        }
+    }
+
     private void run(Path folder, String... arguments) {
         List<String> line = new ArrayList<>(List.of(
                 PROGRAM,

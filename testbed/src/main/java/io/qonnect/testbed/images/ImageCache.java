@@ -54,6 +54,17 @@ final class ImageCache {
         }
     }
 
+    /** Runs work in an empty folder, which is deleted afterwards. */
+    void inFolder(String name, Consumer<Path> work) {
+        Path root = folder.resolve(name + "-root");
+        Folders.delete(root);
+        try {
+            work.accept(Folders.make(root));
+        } finally {
+            Folders.delete(root);
+        }
+    }
+
     private void forgetOld(String name) throws IOException {
         Instant oldest = Instant.now().minus(KEPT);
         try (Stream<Path> files = Files.list(folder)) {

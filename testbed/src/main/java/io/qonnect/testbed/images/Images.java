@@ -1,7 +1,6 @@
 package io.qonnect.testbed.images;
 
 import io.qonnect.testbed.Progress;
-import io.qonnect.testbed.process.Folders;
 import io.qonnect.testbed.tools.Tools;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -92,7 +90,7 @@ public final class Images {
         return cache.get(
                 "small",
                 digest,
-                archive -> inFolder("small", root -> {
+                archive -> cache.inFolder("small", root -> {
                     busybox.into(root);
                     copyProgram(book, root.resolve("book"));
                     archive().write(root, SMALL, archive);
@@ -181,7 +179,7 @@ public final class Images {
         return cache.get(
                 "java",
                 javaDigest(),
-                archive -> inFolder("java", root -> {
+                archive -> cache.inFolder("java", root -> {
                     progress.step("linking a small Java for the images");
                     Busybox.find().into(root);
                     JavaRuntime.into(root, command());
@@ -189,16 +187,6 @@ public final class Images {
                             "Env", List.of("PATH=" + JavaRuntime.HOME + "/bin:/bin", "JAVA_HOME=" + JavaRuntime.HOME)));
                     archive().write(root, List.of(new ImageArchive.Image(List.of(JAVA), config)), archive);
                 }));
-    }
-
-    private void inFolder(String name, Consumer<Path> work) {
-        Path root = cache.folder().resolve(name + "-root");
-        Folders.delete(root);
-        try {
-            work.accept(Folders.make(root));
-        } finally {
-            Folders.delete(root);
-        }
     }
 
     private ImageArchive archive() {

@@ -64,13 +64,23 @@ final class JavaRuntime {
 
     /** Links the runtime into the root folder of an image. */
     static void into(Path root, CommandRunner command) {
+        link(root, MODULES, command);
+    }
+
+    /** Links a runtime that can run Maven, with an archive of its classes that shortens every start. */
+    static void withCompilerInto(Path root, CommandRunner command) {
+        link(root, MODULES + ",jdk.compiler", command);
+        command.run(root, root.resolve(HOME.substring(1)).resolve("bin/java").toString(), "-Xshare:dump");
+    }
+
+    private static void link(Path root, String modules, CommandRunner command) {
         Path target = root.resolve(HOME.substring(1));
         Folders.make(target.resolveSibling(""));
         command.run(
                 root,
                 jlink().toString(),
                 "--add-modules",
-                MODULES,
+                modules,
                 "--strip-java-debug-attributes",
                 "--no-header-files",
                 "--no-man-pages",

@@ -56,6 +56,13 @@ record NodeFiles(Path folder, String address, Subnet pods, String dns, String gr
         ConfigFiles.write(kubelet(), kubeletText());
     }
 
+    /** Lets containerd pull from one registry, by plain HTTP. containerd reads the file at each pull. */
+    void trust(String registry) {
+        ConfigFiles.write(
+                Folders.make(folder.resolve("registries").resolve(registry)).resolve("hosts.toml"),
+                "server = \"http://" + registry + "\"\n[host]\n");
+    }
+
     /** Returns the folder in which containerd keeps images and containers. */
     Path containers() {
         return folder.resolve("containerd");

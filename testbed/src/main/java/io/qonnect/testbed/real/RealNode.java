@@ -243,6 +243,11 @@ public final class RealNode {
         return SystemCommands.run(all, "");
     }
 
+    /** Lets the node pull images from a registry at {@code HOST:PORT} that speaks plain HTTP. */
+    public void trustRegistry(String address) {
+        files.trust(address);
+    }
+
     /** Imports the images of a {@code docker save} archive from this machine. */
     public void importImage(Path archive) {
         runWithMounts(

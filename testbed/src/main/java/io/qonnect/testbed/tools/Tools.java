@@ -79,6 +79,11 @@ public final class Tools {
                 : Optional.of(GoBuild.noGo(GoTool.BOOK));
     }
 
+    /** Returns a program that is on the PATH. */
+    public Optional<Path> installed(String program) {
+        return path.find(program);
+    }
+
     /**
      * Returns the Helm program, from the PATH or from micromamba's folder in the cache.
      *

@@ -10,6 +10,7 @@ import io.qonnect.client.SuggestedCommands;
 import io.qonnect.client.publish.SpecFile;
 import io.qonnect.client.text.Texts;
 import io.qonnect.kb.application.Application;
+import io.qonnect.testbed.command.federation.CamelKFlag;
 import io.qonnect.testbed.command.federation.FederationFaults;
 import io.qonnect.testbed.command.federation.FederationFlags;
 import io.qonnect.testbed.command.federation.NetworkHint;
@@ -43,10 +44,14 @@ public final class DemoCommand extends LaboratoryCommand.Demo {
     @Mixin
     FederationFlags flags = new FederationFlags();
 
+    @Mixin
+    CamelKFlag camelK = new CamelKFlag();
+
     @Override
     public Integer call() throws InterruptedException {
         Console console = console();
         flags.atLeast(flags.areReal() ? 3 : PAPER, 2);
+        boolean withCamelK = camelK.isSet(flags);
         ReportFile.check(report);
         // with one cluster per tier, a component bound to a tier could not move
         String example = flags.members() < PAPER ? "examples/bookinfo/application-anywhere.yaml" : "examples/bookinfo";
@@ -66,6 +71,11 @@ public final class DemoCommand extends LaboratoryCommand.Demo {
                                 : Users.NONE,
                         result -> console.data(DemoOutput.step(result)),
                         line -> console.say("           " + line))) {
+            if (withCamelK) {
+                own.federation()
+                        .real()
+                        .installCamelK(own.federation().bootstrapServers(), line -> console.say("  " + line));
+            }
             if (keep) {
                 console.say("Metrics for Prometheus: "
                         + String.join(" ", own.federation().metricsAddresses().values()));

@@ -18,7 +18,7 @@ final class ContextFile {
     private ContextFile() {}
 
     /** Replaces the file atomically. */
-    static void write(Path file, String name, String profile, String sources, Federation federation) {
+    static void write(Path file, String name, String profile, String sources, boolean camelK, Federation federation) {
         Map<String, Object> content = new LinkedHashMap<>();
         content.put("name", name);
         content.put("bootstrapServers", federation.bootstrapServers());
@@ -36,6 +36,9 @@ final class ContextFile {
         content.put("profile", profile);
         if (!sources.isEmpty()) {
             content.put("signals", sources);
+        }
+        if (camelK) {
+            content.put("camelK", true);
         }
         Map<String, String> metrics = federation.metricsAddresses();
         metrics.replaceAll((process, address) -> "http://" + address + "/metrics");

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps a federation running: starts it, writes its context file, and restarts parts that die. All parts end with this
  * process. Arguments: context name, folder, members, leads, profile, cluster kind, whether to start the watchdog,
- * whether to serve metrics, the file of sources or an empty text.
+ * whether to serve metrics, the file of sources or an empty text, whether to add Camel K.
  */
 public final class FederationProcess {
     private final String name;
@@ -31,17 +31,20 @@ public final class FederationProcess {
     private final FederationOptions options;
     private final boolean watchdog;
     private final String sources;
+    private final boolean camelK;
     private final CountDownLatch ending = new CountDownLatch(1);
 
     /** Kept in a field because a garbage-collected channel releases its lock. */
     private @Nullable FileChannel lock;
 
-    private FederationProcess(String name, FederationOptions options, boolean watchdog, String sources) {
+    private FederationProcess(
+            String name, FederationOptions options, boolean watchdog, String sources, boolean camelK) {
         this.name = name;
         this.file = options.folder().resolve("context.json");
         this.options = options;
         this.watchdog = watchdog;
         this.sources = sources;
+        this.camelK = camelK;
     }
 
     public static void main(String[] args) throws InterruptedException {
@@ -52,7 +55,8 @@ public final class FederationProcess {
                 .withProfile(args[4])
                 .withClusterKind(ClusterKind.valueOf(args[5]))
                 .withMetrics(Boolean.parseBoolean(args[7]));
-        new FederationProcess(args[0], options, Boolean.parseBoolean(args[6]), args[8]).run();
+        new FederationProcess(args[0], options, Boolean.parseBoolean(args[6]), args[8], Boolean.parseBoolean(args[9]))
+                .run();
     }
 
     private void run() throws InterruptedException {
@@ -77,12 +81,15 @@ public final class FederationProcess {
         ended.countDown();
     }
 
-    /** Starts the watchdog and signals, if they are wanted. If that fails, the federation is ended in order. */
+    /** Starts signals, Camel K and the watchdog, if they are wanted. If that fails, the federation is ended in order. */
     private void startOptionalParts(Federation federation) {
         try {
             if (!sources.isEmpty()) {
                 say("starting the sources of " + sources);
                 federation.startSignals(Distribution.find(), Path.of(sources));
+            }
+            if (camelK) {
+                federation.real().installCamelK(federation.bootstrapServers(), FederationProcess::say);
             }
             if (watchdog && options.clusterKind() == ClusterKind.real) {
                 federation.real().installWatchdogs(federation.bootstrapServers());
@@ -113,7 +120,7 @@ public final class FederationProcess {
      * Writes the context file again after a restart, which changes process ids. Several parts may restart at a time.
      */
     private synchronized void writeContext(Federation federation) {
-        ContextFile.write(file, name, options.profile(), sources, federation);
+        ContextFile.write(file, name, options.profile(), sources, camelK, federation);
     }
 
     /** Stops restarting parts, then ends the federation. */

@@ -46,6 +46,8 @@ public record RunningOptions(Context context) {
         options.put("--leads", Long.toString(parts("lead-")));
         options.put("--profile", context.text("profile"));
         options.put("--signals", context.content().path("signals").asText());
+        options.put(
+                "--camel-k", Boolean.toString(context.content().path("camelK").asBoolean()));
         options.put("--watchdog", Boolean.toString(parts("watchdog") > 0));
         options.put(
                 "--no-metrics",

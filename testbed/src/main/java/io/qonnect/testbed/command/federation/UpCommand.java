@@ -16,6 +16,7 @@ import io.qonnect.testbed.federation.ClusterKind;
 import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.federation.FederationOptions;
 import io.qonnect.testbed.federation.RealImages;
+import io.qonnect.testbed.images.CamelImages;
 import io.qonnect.testbed.process.Jvm;
 import io.qonnect.testbed.tools.Tools;
 import java.io.BufferedReader;
@@ -66,6 +67,9 @@ public final class UpCommand extends LaboratoryCommand.Up {
     @Mixin
     FederationFlags flags = new FederationFlags();
 
+    @Mixin
+    CamelKFlag camelK = new CamelKFlag();
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         Console console = console();
@@ -95,7 +99,7 @@ public final class UpCommand extends LaboratoryCommand.Up {
         long begun = System.nanoTime();
         Path log = folder.resolve("keeper.log");
         DiskSpace.prepare(folder);
-        build(options, console);
+        build(options, camelK.isSet(flags), console);
         Files.deleteIfExists(log);
         Process keeper = start(name, options, log);
         Thread interrupted = new Thread(keeper::destroy, "interrupted");
@@ -123,7 +127,7 @@ public final class UpCommand extends LaboratoryCommand.Up {
     }
 
     /** Builds missing programs and images first. This happens once and has no time limit, unlike the start. */
-    private static void build(FederationOptions options, Console console) {
+    private static void build(FederationOptions options, boolean withCamelK, Console console) {
         try (Spinner spinner = console.spinner("building")) {
             Tools tools = Tools.ofUser();
             tools.etcd(line -> spinner.say("  " + line));
@@ -131,6 +135,9 @@ public final class UpCommand extends LaboratoryCommand.Up {
                 tools.kubernetes(line -> spinner.say("  " + line));
             } else if (options.clusterKind() == ClusterKind.real) {
                 RealImages.make(Distribution.find(), line -> spinner.say("  " + line));
+            }
+            if (withCamelK) {
+                new CamelImages(line -> spinner.say("  " + line)).programs().registry();
             }
         } catch (TestbedException | UncheckedIOException e) {
             throw RequestFailed.notAccepted(MachineFault.of(e).orElse(List.of(String.valueOf(e.getMessage()))));
@@ -157,7 +164,8 @@ public final class UpCommand extends LaboratoryCommand.Up {
                 options.clusterKind().name(),
                 Boolean.toString(watchdog),
                 Boolean.toString(!noMetrics),
-                signals == null ? "" : signals.toAbsolutePath().normalize().toString()));
+                signals == null ? "" : signals.toAbsolutePath().normalize().toString(),
+                Boolean.toString(camelK.isSet(flags))));
         return new ProcessBuilder(command)
                 .redirectInput(new File("/dev/null"))
                 .redirectOutput(log.toFile())

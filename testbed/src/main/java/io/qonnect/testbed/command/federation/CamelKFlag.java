@@ -1,0 +1,23 @@
+package io.qonnect.testbed.command.federation;
+
+import io.qonnect.client.RequestFailed;
+import picocli.CommandLine.Option;
+
+/** The option that adds Camel K to a federation. */
+public final class CamelKFlag {
+    @Option(
+            names = "--camel-k",
+            description =
+                    "Also run Camel K's operator, KEDA and a registry; needs --clusters real. The first time, building "
+                            + "them takes a quarter of an hour.")
+    boolean wanted;
+
+    /** Returns whether Camel K is wanted; fails if the clusters cannot run it. */
+    public boolean isSet(FederationFlags flags) {
+        if (wanted && !flags.areReal()) {
+            throw RequestFailed.usage(
+                    "--camel-k needs --clusters real, because its operator and integrations are pods.");
+        }
+        return wanted;
+    }
+}

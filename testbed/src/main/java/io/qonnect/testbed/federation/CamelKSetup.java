@@ -1,0 +1,150 @@
+package io.qonnect.testbed.federation;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.record.Json;
+import io.qonnect.testbed.TestbedException;
+import io.qonnect.testbed.images.CamelImages;
+import io.qonnect.testbed.images.CamelPrograms;
+import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.Resource;
+import io.qonnect.testbed.process.Folders;
+import io.qonnect.testbed.process.Http;
+import io.qonnect.testbed.process.Proc;
+import io.qonnect.testbed.process.ProcSpec;
+import io.qonnect.testbed.process.Ready;
+import io.qonnect.testbed.process.ServerLocation;
+import io.qonnect.testbed.real.RealCluster;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/**
+ * Adds Camel K's operator and KEDA's to clusters with real nodes, and one registry that all of them share. KEDA runs without
+ * its metrics adapter, so it scales between zero and one pod only.
+ */
+final class CamelKSetup {
+    /** Namespace of the operator, whose Kamelets integrations of all namespaces can use. */
+    static final String NAMESPACE = "camel-k";
+
+    private static final String KEDA = "keda";
+    private static final int REGISTRY_PORT = 5000;
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+    private static final int POLL_MILLIS = 1_000;
+    private static final Resource CATALOGS = new Resource("camel.apache.org/v1", "camelcatalogs");
+
+    private final CamelImages images;
+    private final Helm helm;
+    private final Path folder;
+    private final String address;
+    private final Proc registry;
+
+    /** Starts the registry, which ends with the network. */
+    CamelKSetup(CamelImages images, Helm helm, ServerLocation core, Path folder) {
+        this.images = images;
+        this.helm = helm;
+        this.folder = folder;
+        this.address = core.address() + ":" + REGISTRY_PORT;
+        Folders.delete(folder);
+        Path configuration = folder.resolve("registry.yaml");
+        Folders.write(configuration, """
+                version: 0.1
+                log: {level: warn, accesslog: {disabled: true}}
+                storage: {filesystem: {rootdirectory: "%s"}}
+                http: {addr: "%s"}
+                """.formatted(folder.resolve("registry"), address));
+        List<String> command = List.of(images.programs().registry().toString(), "serve", configuration.toString());
+        registry = Proc.start(
+                core.enter().apply(new ProcSpec("registry", command, Map.of(), folder.resolve("registry.log"), false)));
+        Ready.await(registry, TIMEOUT, () -> Http.answers("http://" + address + "/v2/", "{}"));
+        images.pushBase(address + "/local/java:1");
+        writeCamelValues();
+        writeKedaChart();
+    }
+
+    /** Installs both operators; returns when they work. */
+    void install(RealCluster cluster) {
+        cluster.nodes().forEach(node -> node.trustRegistry(address));
+        images.archives().forEach(cluster::importImage);
+        ClusterView view = cluster.view();
+        view.create(Resource.NAMESPACES, null, named(NAMESPACE));
+        ObjectNode settings = named("maven");
+        settings.putObject("data").put("settings.xml", CamelPrograms.settingsWithout("*"));
+        view.create(Resource.CONFIG_MAPS, NAMESPACE, settings);
+        helm.install(
+                images.programs().camelChart(),
+                "camel-k",
+                NAMESPACE,
+                cluster.kubeconfig(),
+                List.of("--values", folder.resolve("camel-k.yaml").toString()));
+        helm.install(folder.resolve(KEDA), KEDA, KEDA, cluster.kubeconfig(), List.of());
+        // an Integration that is older than the catalog of its runtime takes another one, and is never built
+        await(
+                cluster,
+                "Camel K",
+                () -> view.list(CATALOGS, NAMESPACE, null).stream()
+                        .anyMatch(catalog ->
+                                catalog.at("/spec/runtime/provider").asText().equals("plain-quarkus")));
+        await(
+                cluster,
+                "KEDA",
+                () -> view.list(Resource.DEPLOYMENTS, KEDA, null).stream()
+                        .anyMatch(
+                                operator -> operator.at("/status/readyReplicas").asInt() > 0));
+    }
+
+    private void await(RealCluster cluster, String operator, BooleanSupplier ready) {
+        try {
+            Ready.await(registry, TIMEOUT, POLL_MILLIS, ready);
+        } catch (TestbedException late) {
+            throw new TestbedException(
+                    operator + " does not work in " + cluster.name() + "; see `kubectl --kubeconfig "
+                            + cluster.kubeconfig() + " get pods -A`",
+                    late);
+        }
+    }
+
+    private static ObjectNode named(String name) {
+        ObjectNode object = Json.mapper().createObjectNode();
+        object.putObject("metadata").put("name", name);
+        return object;
+    }
+
+    private void writeCamelValues() {
+        Folders.write(
+                folder.resolve("camel-k.yaml"),
+                Folders.resource(CamelKSetup.class, "camel-k-values.yaml")
+                        .replace("@OPERATOR@", CamelImages.OPERATOR)
+                        .replace("@REGISTRY@", address)
+                        .replace("@QUARKUS@", CamelPrograms.QUARKUS));
+    }
+
+    /** Makes a chart of the manifests in KEDA's module, which has none. */
+    private void writeKedaChart() {
+        Path manifests = images.programs().kedaManifests();
+        Path chart = folder.resolve(KEDA);
+        Folders.write(chart.resolve("Chart.yaml"), "{apiVersion: v2, name: keda, version: 1.0.0}\n");
+        try (Stream<Path> definitions = Files.list(manifests.resolve("crd/bases"))) {
+            definitions.forEach(file -> Folders.write(chart.resolve("crds/" + file.getFileName()), Folders.read(file)));
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+        for (String file :
+                List.of("service_account/service_account.yaml", "rbac/role.yaml", "rbac/role_binding.yaml")) {
+            Folders.write(chart.resolve("templates").resolve(file), Folders.read(manifests.resolve(file)));
+        }
+        Folders.write(
+                chart.resolve("templates/operator.yaml"),
+                Folders.read(manifests.resolve("manager/manager.yaml"))
+                        .replaceFirst("image: .*", "image: " + CamelImages.KEDA)
+                        .replace("imagePullPolicy: Always", "imagePullPolicy: IfNotPresent")
+                        .replaceFirst(
+                                "( +- )--leader-elect",
+                                "$1--enable-webhook-patching=false\n$1--enable-apiservice-patching=false"));
+    }
+}

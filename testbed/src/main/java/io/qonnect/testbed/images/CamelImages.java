@@ -1,0 +1,88 @@
+package io.qonnect.testbed.images;
+
+import io.qonnect.testbed.Progress;
+import io.qonnect.testbed.process.Folders;
+import io.qonnect.testbed.tools.Tools;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** The images of Camel K's operator, of KEDA's, and of integrations. They are built on this machine and kept in the user's cache. */
+public final class CamelImages {
+    public static final String OPERATOR = "localhost/camel-k:1";
+    public static final String KEDA = "localhost/keda:1";
+
+    /** A Camel without routes, into which the operator can mount any flow of its components without a build. */
+    private static final String RUNTIME = "localhost/camel-runtime:1";
+
+    private static final String BASE = "localhost/camel-java:1";
+
+    private final ImageCache cache = new ImageCache(Tools.userCache().resolve("images"));
+    private final CommandRunner command = new CommandRunner(cache.folder().resolve("images.log"));
+    private final CamelPrograms programs;
+    private final Path base;
+    private final List<Path> archives;
+
+    /** Obtains the programs and builds the images that are not in the cache, which takes a quarter of an hour the first time. */
+    public CamelImages(Progress progress) {
+        programs = new CamelPrograms(progress);
+        Path runtime = programs.runtime();
+        Path kamel = programs.kamel();
+        Path keda = programs.keda();
+        String java = JavaRuntime.version() + runtime.getFileName();
+        base = image(BASE, java, progress, this::addJava);
+        archives = List.of(
+                image(RUNTIME, java, progress, root -> {
+                    addJava(root);
+                    copy(runtime.resolve("target/quarkus-app"), root.resolve("deployments"));
+                }),
+                image(OPERATOR, java + new Digest().content(kamel).hex(), progress, root -> {
+                    addJava(root);
+                    copy(kamel, root.resolve("bin/kamel"));
+                    copy(programs.maven(), root.resolve("opt/maven"));
+                    copy(runtime.resolve("repository"), root.resolve("etc/maven/m2"));
+                }),
+                image(KEDA, new Digest().content(keda).hex(), progress, root -> copy(keda, root.resolve("keda"))));
+    }
+
+    public CamelPrograms programs() {
+        return programs;
+    }
+
+    /** Returns the archives that every node needs. */
+    public List<Path> archives() {
+        return archives;
+    }
+
+    /** Pushes the image on which the operator builds integrations to a registry that speaks plain HTTP. */
+    public void pushBase(String name) {
+        new Buildah(cache.folder().resolve("buildah"), command).push(base, BASE, name);
+    }
+
+    private Path image(String name, String sources, Progress progress, Consumer<Path> fill) {
+        String file = name.substring(name.indexOf('/') + 1, name.indexOf(':'));
+        return cache.get(file, new Digest().add(sources).name(), archive -> {
+            progress.step("building the image " + name);
+            Map<String, Object> config = new TreeMap<>(Map.of(
+                    "User",
+                    "1000",
+                    "Env",
+                    List.of("PATH=" + JavaRuntime.HOME + "/bin:/bin", "JAVA_HOME=" + JavaRuntime.HOME)));
+            cache.inFolder(file, root -> {
+                fill.accept(root);
+                new ImageArchive(command).write(root, List.of(new ImageArchive.Image(List.of(name), config)), archive);
+            });
+        });
+    }
+
+    private void addJava(Path root) {
+        Busybox.find().into(root);
+        JavaRuntime.withCompilerInto(root, command);
+    }
+
+    private void copy(Path from, Path to) {
+        command.run(Folders.make(to.resolveSibling("")), "cp", "-rL", from.toString(), to.toString());
+    }
+}
