@@ -101,10 +101,13 @@ final class DecisionDraft {
         addFailures(input.failures());
     }
 
-    /** Returns a copy that is being replaced and whose pods have nodes: a new version there needs room only to grow. */
+    /**
+     * Returns a copy that is Stranded or being replaced, and whose pods have nodes: a new version there needs room only to
+     * grow.
+     */
     private @Nullable CurrentPlace oldCopy(String cluster, String component) {
         CopyDraft copy = copy(component, cluster);
-        if (copy == null || isTarget(copy) || !hasPods(copy)) {
+        if (copy == null || (isTarget(copy) && !copy.is(CopyState.Stranded)) || !hasPods(copy)) {
             return null;
         }
         Extent holds = holds(copy);

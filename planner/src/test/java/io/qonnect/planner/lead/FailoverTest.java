@@ -499,4 +499,27 @@ class FailoverTest {
                 .singleElement()
                 .satisfies(e -> assertThat(e.message()).startsWith(why).endsWith(" and counts as Lost"));
     }
+
+    @Test
+    void countsTheRoomOfAStrandedCopyWhenItsReplacementFails() {
+        LeadFixture lead = new LeadFixture();
+        Resources small = new Resources(150, 1L << 30, 0, 10);
+        lead.cluster("a", small);
+        lead.cluster("b");
+        lead.cluster("c");
+        lead.wish(ShopWishes.wish(ShopWishes.one(100), 1));
+        lead.sheet("front a=0.9 b=0.5");
+        lead.settle();
+        lead.node("a", small, new Resources(100, 0, 0, 1));
+        lead.silence("a");
+        lead.says("front", "a", CopyCondition.Progressing);
+        lead.heal("a");
+        lead.pauses("front", "b", "Pulling");
+        lead.pass(Duration.ofMinutes(1));
+
+        lead.says("front", "b", CopyCondition.Failed);
+
+        assertThat(lead.eventCodes()).doesNotContain("DecisionsDoNotRest");
+        assertThat(lead.states()).containsExactly("front@a:Stranded", "front@b:Retired");
+    }
 }
