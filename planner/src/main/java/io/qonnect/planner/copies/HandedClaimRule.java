@@ -70,9 +70,25 @@ final class HandedClaimRule {
     /** Whether the claims of an entry are those that hold the present data. */
     private static boolean hasData(DecisionDraft draft, CopyObjects entry) {
         CopyDraft copy = draft.copy(entry.component(), entry.cluster());
-        // in a lost cluster nothing is handed over, so the home has passed on without the claim
+        // the home may have passed on without the claim: nothing is handed over in a lost cluster, or to a copy that
+        // waits
         return entry.cluster().equals(draft.homes.get(entry.component()))
-                || (copy != null && isCutOff(draft, copy) && draft.homes.containsValue(entry.cluster()));
+                || (copy != null && isCutOff(draft, copy) && draft.homes.containsValue(entry.cluster()))
+                || (copy != null
+                        && copy.state.runs()
+                        && !draft.homes.containsKey(entry.component())
+                        && awaitsClaims(draft, entry.cluster()));
+    }
+
+    /** Whether a cluster is the home of a component whose copy there has yet to start. */
+    private static boolean awaitsClaims(DecisionDraft draft, String cluster) {
+        return draft.homes.entrySet().stream()
+                .anyMatch(home -> home.getValue().equals(cluster) && !runsIn(draft, home.getKey(), cluster));
+    }
+
+    private static boolean runsIn(DecisionDraft draft, String component, String cluster) {
+        CopyDraft copy = draft.copy(component, cluster);
+        return copy != null && copy.state.runs();
     }
 
     /** Whether a copy has served, and its cluster cannot be reached now. */

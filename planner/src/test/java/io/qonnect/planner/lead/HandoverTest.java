@@ -354,4 +354,18 @@ class HandoverTest {
                 .extracting(Choice::cluster)
                 .containsExactly("a");
     }
+
+    @Test
+    void remembersDataThatChangesItsComponentAgainBeforeItWasTakenOver() {
+        serve(spec(component("one", deployment("web")), component("two", claim("data"))), "one a=0.9", "two a=0.9");
+        publish(spec(component("two", claim("data"))), "two a=0.9 b=0.5");
+        lead.says("two", "a", CopyCondition.Available);
+        lead.register("a", null, true);
+        publish(spec(component("one", claim("data"))), "one b=0.5 a=Cordoned");
+        assertThat(lead.states()).containsExactly("one@a:Retired", "two@a:Serving");
+
+        publish(spec(component("three", claim("data"))), "three b=0.5 a=TierMismatch");
+
+        assertThat(lead.decision().homes()).isEqualTo(Map.of("three", "a"));
+    }
 }
