@@ -64,7 +64,8 @@ final class HandoverRules {
                                     .anyMatch(now -> now.stamp().equals(copy.stamp())
                                             && now.component().equals(copy.component())
                                             && now.cluster().equals(cluster))
-                            && copy.component().equals(versions.lister(app, id, copy.generation()))),
+                            && copy.component().equals(versions.lister(app, id, copy.generation()))
+                            && !hasMovedAway(app, id, copy, cause)),
                     Invariant.Handover,
                     "%s, and %s is to take it over there",
                     deletion,
@@ -77,5 +78,13 @@ final class HandoverRules {
                 Invariant.Handover,
                 "%s; every version lists it, and it serves nowhere else",
                 deletion);
+    }
+
+    /** Whether the taker serves with the object in another cluster, so that this one is the rest of a finished move. */
+    private boolean hasMovedAway(AppKey app, String id, Copy taker, Decision cause) {
+        return cause.copiesOf(taker.component()).stream()
+                .anyMatch(other -> other.state() == CopyState.Serving
+                        && !other.cluster().equals(taker.cluster())
+                        && world.cluster(other.cluster()).inventory.serves(app, id));
     }
 }
