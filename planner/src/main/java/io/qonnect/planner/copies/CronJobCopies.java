@@ -176,7 +176,7 @@ final class CronJobCopies {
                 known.add(said);
             } else if (own
                     && !isUnknownTo(copy.component(), copy.cluster(), copy.generation())
-                    && copy.state() != CopyState.Preparing
+                    && !hasNeverRunIt(copy)
                     && !copy.cluster().equals(successor.cluster)
                     && copies.stream()
                             .noneMatch(other -> other.cluster().equals(copy.cluster())
@@ -197,6 +197,14 @@ final class CronJobCopies {
                                 .filter(Objects::nonNull)
                                 .min(Comparator.naturalOrder()))
                         .orElse(null);
+    }
+
+    /** Whether a copy is starting, or was given up while it started with the CronJob suspended. */
+    private boolean hasNeverRunIt(Copy copy) {
+        return copy.state() == CopyState.Preparing
+                || (copy.state() == CopyState.Retired
+                        && !copy.wasAvailable()
+                        && copy.suspended().contains(name));
     }
 
     /** Whether another copy has started a newer run than this one. */

@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -581,5 +582,30 @@ class CronJobMoveTest {
 
         assertThat(CommandRenderer.run(LeadFixture.APP, resumed, front, false).objects())
                 .containsExactly(paused);
+    }
+
+    @Test
+    void continuesAfterTheLastRunBesideACopyThatWasGivenUpUnheard() {
+        Stream.of("a", "b", "c").forEach(stage::cluster);
+        JsonNode bill = JobWishes.cronJob("bill", "Allow");
+        stage.wish(ShopWishes.wish(
+                new SpecBuilder()
+                        .component(Bookinfo.component("old", Tier.edge).withManifests(List.of(bill)))
+                        .only(Objective.energy),
+                1));
+        stage.sheet("old a=0.9");
+        JobWishes.reports(
+                stage, "old", "a", new Work(List.of(new Work.Schedule("bill", false, LAST_RUN, CREATED)), List.of()));
+        stage.wish(JobWishes.wish(2, bill));
+        stage.sheet("front b=0.9 a=NotInAffinity");
+        stage.wish(JobWishes.wish(3, bill));
+        stage.sheet("front c=0.9 a=NotInAffinity b=NotInAffinity");
+        reports("c", null);
+        JobWishes.reports(
+                stage, "old", "a", new Work(List.of(new Work.Schedule("bill", true, LAST_RUN, CREATED)), List.of()));
+
+        stage.says("front", "b", CopyCondition.Gone);
+
+        assertThat(lastRuns("c")).containsExactly(Map.entry("bill", LAST_RUN));
     }
 }
