@@ -50,6 +50,18 @@ rules:
 - apiGroups: ["batch"]
   resources: ["cronjobs/status"]
   verbs: ["patch"]
+# Whether Camel K works here, to which registry it pushes, and what it has built.
+- apiGroups: ["camel.apache.org"]
+  resources: ["integrationkits", "integrationplatforms"]
+  verbs: ["get", "list"]
+# Why an integration has crashed, which only its log says. Without this rule the exit code is reported.
+- apiGroups: [""]
+  resources: ["pods/log"]
+  verbs: ["get"]
+# What KEDA may put to sleep is held at one pod until that pod has proved itself.
+- apiGroups: ["keda.sh"]
+  resources: ["scaledobjects"]
+  verbs: ["get", "patch"]
 # The objects of applications, which are put back when others change them.
 - apiGroups: [""]
   resources: ["configmaps", "persistentvolumeclaims", "secrets", "serviceaccounts", "services"]

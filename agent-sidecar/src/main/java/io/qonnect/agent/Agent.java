@@ -16,11 +16,13 @@ import io.qonnect.agent.link.LinkKeeper;
 import io.qonnect.agent.link.ProbePort;
 import io.qonnect.agent.loop.AgentLoop;
 import io.qonnect.agent.loop.LoopThreads;
+import io.qonnect.agent.operators.OperatorSurvey;
 import io.qonnect.agent.reconcile.ApiFailure;
 import io.qonnect.agent.reconcile.HostNamespace;
 import io.qonnect.agent.reconcile.LinkApplier;
 import io.qonnect.agent.reconcile.ObjectLabels;
 import io.qonnect.agent.reconcile.Reconciler;
+import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.record.ProductVersion;
 import io.qonnect.kb.report.Heartbeat;
 import java.io.IOException;
@@ -61,7 +63,7 @@ final class Agent implements AutoCloseable {
     private static final long KIND_SEARCH_MILLIS = 10_000;
 
     /** Interval at which the API server is asked whether its version or its kinds have changed. */
-    private static final long DISCOVERY_MILLIS = 30_000;
+    private static final long DISCOVERY_MILLIS = 10_000;
 
     private final AgentSettings settings;
     private final AgentMetrics metrics;
@@ -183,7 +185,10 @@ final class Agent implements AutoCloseable {
         startLatencyProbe();
         repeat("kinds", KIND_SEARCH_MILLIS, this::searchMissingKinds);
         ApiDiscovery discovery = new ApiDiscovery(clients.calls());
-        repeat("discovery", DISCOVERY_MILLIS, () -> reportServedApi(discovery));
+        repeat(
+                "discovery",
+                DISCOVERY_MILLIS,
+                new ServedApiReporter(discovery, new OperatorSurvey(api), this::reportServedApi));
         firstAcknowledgement.await();
         if (closed.getCount() > 0) {
             LOG.info("agent is ready cluster={}", settings.cluster());
@@ -276,14 +281,9 @@ final class Agent implements AutoCloseable {
         }
     }
 
-    private void reportServedApi(ApiDiscovery discovery) {
-        try {
-            discovery
-                    .findChange()
-                    .filter(served -> isActive())
-                    .ifPresent(served -> reports.api(heartbeat(false), served));
-        } catch (ApiFailure failure) {
-            LOG.debug("the served kinds cannot be read why={}", failure.getMessage());
+    private void reportServedApi(ServedApi served) {
+        if (isActive()) {
+            reports.api(heartbeat(false), served);
         }
     }
 

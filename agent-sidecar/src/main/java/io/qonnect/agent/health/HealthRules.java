@@ -1,15 +1,20 @@
 package io.qonnect.agent.health;
 
 import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.operators.OperatedKinds;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** All health rules. The first rule that applies to an object is used; the last one applies to every object. */
+/** All health rules, after those of {@link OperatedKinds}. The first rule that applies to an object is used; the last one applies to every object. */
 public final class HealthRules {
-    static final List<HealthRule> ALL = List.of(new ClaimHealth(), new CamelHealth(), new ConditionsHealth());
+    static final List<HealthRule> ALL = List.of(new ClaimHealth(), new ConditionsHealth());
 
     private HealthRules() {}
 
     public static HealthRule of(ObjectRef ref) {
-        return ALL.stream().filter(rule -> rule.isFor(ref)).findFirst().orElseThrow();
+        return Stream.concat(OperatedKinds.ALL.stream(), ALL.stream())
+                .filter(rule -> rule.isFor(ref))
+                .findFirst()
+                .orElseThrow();
     }
 }

@@ -6,11 +6,11 @@ import io.qonnect.agent.observe.HealthIssue;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the conditions in the status of an object. */
-final class StatusConditions {
+public final class StatusConditions {
     private StatusConditions() {}
 
     /** Returns whether the object has the condition with this status. */
-    static boolean is(JsonNode object, String type, String status) {
+    public static boolean is(JsonNode object, String type, String status) {
         JsonNode condition = condition(object, type);
         return condition != null && condition.path("status").asText().equals(status);
     }
@@ -25,7 +25,7 @@ final class StatusConditions {
         return null;
     }
 
-    static @Nullable JsonNode condition(JsonNode object, String type) {
+    public static @Nullable JsonNode condition(JsonNode object, String type) {
         for (JsonNode condition : object.path("status").path("conditions")) {
             if (condition.path("type").asText().equals(type)) {
                 return condition;
@@ -35,7 +35,7 @@ final class StatusConditions {
     }
 
     /** Returns the message of the condition that blocks the object, or else its phase. */
-    static HealthIssue trouble(JsonNode object, ObjectRef ref, boolean failed) {
+    public static HealthIssue trouble(JsonNode object, ObjectRef ref, boolean failed) {
         for (String type : new String[] {"Stalled", "Failed", "Ready", "Available", "Reconciling"}) {
             JsonNode condition = condition(object, type);
             boolean good = type.equals("Ready") || type.equals("Available");

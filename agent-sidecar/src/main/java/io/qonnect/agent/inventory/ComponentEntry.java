@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param givenUp objects that it had, and that another component has taken over or that were left running. Their pods
  *     may still carry its labels
  * @param orphaned whether it was stopped by a deletion that leaves everything running
+ * @param unproven whether an autoscaler may put it to sleep, and no pod of this generation has proved itself here yet
  */
 public record ComponentEntry(
         Stamp stamp,
@@ -38,7 +39,8 @@ public record ComponentEntry(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, CreatedJob> jobs,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Set<String> claimed,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ObjectRef> givenUp,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean orphaned) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean orphaned,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean unproven) {
     public ComponentEntry {
         objects = objects.stream().sorted().distinct().toList();
         jobs = jobs == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(jobs));
@@ -57,7 +59,7 @@ public record ComponentEntry(
             @Nullable Instant goneSince,
             Map<String, CreatedJob> jobs,
             Set<String> claimed) {
-        this(stamp, generation, action, objects, goneSince, jobs, claimed, List.of(), false);
+        this(stamp, generation, action, objects, goneSince, jobs, claimed, List.of(), false, false);
     }
 
     /** Creates an entry without Jobs and claims. */
@@ -73,17 +75,20 @@ public record ComponentEntry(
 
     /** Returns the entry with other Jobs. */
     public ComponentEntry withJobs(Map<String, CreatedJob> others) {
-        return new ComponentEntry(stamp, generation, action, objects, goneSince, others, claimed, givenUp, orphaned);
+        return new ComponentEntry(
+                stamp, generation, action, objects, goneSince, others, claimed, givenUp, orphaned, unproven);
     }
 
     /** Returns the entry with other objects. */
     public ComponentEntry withObjects(List<ObjectRef> others) {
-        return new ComponentEntry(stamp, generation, action, others, goneSince, jobs, claimed, givenUp, orphaned);
+        return new ComponentEntry(
+                stamp, generation, action, others, goneSince, jobs, claimed, givenUp, orphaned, unproven);
     }
 
     /** Returns the entry with other prefixes of claims. */
     public ComponentEntry withClaimed(Set<String> others) {
-        return new ComponentEntry(stamp, generation, action, objects, goneSince, jobs, others, givenUp, orphaned);
+        return new ComponentEntry(
+                stamp, generation, action, objects, goneSince, jobs, others, givenUp, orphaned, unproven);
     }
 
     /** Returns whether the entry has an object, in any API version. */
@@ -107,7 +112,8 @@ public record ComponentEntry(
                 leftJobs,
                 claimed,
                 Stream.concat(givenUp.stream(), refs.stream()).toList(),
-                orphaned);
+                orphaned,
+                unproven);
     }
 
     /** Returns whether a workload is no longer the component's, so that its pods do not keep the component from being gone. */
@@ -126,11 +132,18 @@ public record ComponentEntry(
                 Map.of(),
                 claims.isEmpty() ? Set.of() : claimed,
                 givenUp,
-                orphaned);
+                orphaned,
+                unproven);
     }
 
     /** Returns the claims that were kept when the component was removed. */
     public List<ObjectRef> kept() {
         return goneSince == null ? List.of() : objects;
+    }
+
+    /** Returns the entry after a pod has proved the component. */
+    public ComponentEntry proven() {
+        return new ComponentEntry(
+                stamp, generation, action, objects, goneSince, jobs, claimed, givenUp, orphaned, false);
     }
 }

@@ -7,6 +7,7 @@ import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.CronJobView;
 import io.qonnect.agent.observe.ObjectView;
 import io.qonnect.agent.observe.ObjectView.Health;
+import io.qonnect.agent.operators.OperatedKinds;
 import io.qonnect.agent.reconcile.ObjectLabels;
 
 /** Derives the state of an object that is not a workload, by the rule for its kind. */
@@ -29,9 +30,9 @@ final class Conditions {
                 metadata.path("annotations").path(ObjectLabels.STAMP).asText(),
                 deleting,
                 health,
-                ObjectView.isIntegration(ref)
-                        ? object.path("status").path("replicas").asInt()
-                        : 0,
+                OperatedKinds.of(ref)
+                        .map(operated -> operated.pods(object, ref))
+                        .orElse(null),
                 deleting
                         ? Finalizers.holding(object, ref)
                         : health == Health.Current ? null : rule.trouble(object, ref, health == Health.Failed),

@@ -13,6 +13,7 @@ import io.qonnect.kb.kubernetes.SecretValues;
 import io.qonnect.kb.record.Json;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -91,6 +92,20 @@ public final class KubeHttp {
 
     JsonNode get(String path, QueryParameter... query) throws ApiFailure {
         return send("GET", path, null, "application/json", query);
+    }
+
+    /** Returns an answer that is plain text. */
+    String text(String path) throws ApiFailure {
+        try (Response response = call("GET", path, null, "application/json").execute()) {
+            ResponseBody answer = response.body();
+            byte[] bytes = answer == null ? new byte[0] : answer.bytes();
+            if (!response.isSuccessful()) {
+                throw refused(response, bytes);
+            }
+            return new String(bytes, StandardCharsets.UTF_8);
+        } catch (IOException unanswered) {
+            throw unanswered(unanswered);
+        }
     }
 
     /**

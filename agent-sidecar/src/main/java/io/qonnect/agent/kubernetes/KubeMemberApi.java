@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -171,18 +172,48 @@ public final class KubeMemberApi implements MemberApi {
     @Override
     public List<JsonNode> list(String apiVersion, String kind, String namespace, String labelSelector)
             throws ApiFailure {
+        List<JsonNode> items = new ArrayList<>();
+        forEach(apiVersion, kind, namespace, labelSelector, items::add);
+        return items;
+    }
+
+    @Override
+    public void forEach(
+            String apiVersion, String kind, String namespace, String labelSelector, Consumer<JsonNode> action)
+            throws ApiFailure {
         String all = kinds.collection(apiVersion, kind);
         int plural = all.lastIndexOf('/');
         String path = (namespace.isEmpty()
                         ? all
                         : all.substring(0, plural) + "/namespaces/" + namespace + all.substring(plural))
                 + "?labelSelector=" + URLEncoder.encode(labelSelector, StandardCharsets.UTF_8);
-        List<JsonNode> items = new ArrayList<>();
         String next = "";
         do {
-            next = http.page(path, next, items::add).path("continue").asText();
+            next = http.page(path, next, action).path("continue").asText();
         } while (!next.isEmpty());
-        return items;
+    }
+
+    @Override
+    public String lastLog(ObjectRef pod) throws ApiFailure {
+        String path = kinds.path(pod) + "/log?tailLines=500&limitBytes=262144";
+        try {
+            return http.text(path + "&previous=true");
+        } catch (ApiFailure failure) {
+            if (!failure.isAnswer() || failure.lacksRight()) {
+                throw failure;
+            }
+            return http.text(path); // the container has not been restarted yet
+        }
+    }
+
+    @Override
+    public boolean hasNodes(String labelSelector) throws ApiFailure {
+        return !http.get(
+                        "/api/v1/nodes",
+                        new QueryParameter("labelSelector", labelSelector),
+                        new QueryParameter("limit", "1"))
+                .path("items")
+                .isEmpty();
     }
 
     @Override

@@ -8,6 +8,8 @@ import io.qonnect.agent.observe.Owner;
 import io.qonnect.agent.observe.PodView;
 import io.qonnect.agent.observe.ReplicaSetView;
 import io.qonnect.agent.observe.Workload;
+import io.qonnect.agent.operators.OperatedKind;
+import io.qonnect.agent.operators.OperatedKinds;
 import io.qonnect.agent.reconcile.ObjectLabels;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,9 +20,6 @@ import org.jspecify.annotations.Nullable;
 /** Converts Kubernetes objects to views with only the data that the agent needs. */
 final class Views {
     private static final String STAMP = ObjectLabels.STAMP;
-
-    /** Label with which Camel K marks the pods of an integration. */
-    private static final String INTEGRATION = "camel.apache.org/integration";
 
     /** Reason of a Deployment whose ReplicaSet was refused. The controller tries again. */
     private static final String SET_REFUSED = "ReplicaSetCreateError";
@@ -33,7 +32,14 @@ final class Views {
         String revision = labels.path("pod-template-generation")
                 .asText(labels.path("controller-revision-hash")
                         .asText(labels.path("pod-template-hash").asText()));
-        Owner owner = owner(pod);
+        Owner owner = ObjectLabels.ownerOf(pod);
+        OperatedKind operated =
+                owner.component().isEmpty() ? OperatedKinds.ofPod(pod).orElse(null) : null;
+        if (operated != null) {
+            owner = Owner.ofOperated(
+                    owner.namespace(), labels.path(operated.podLabel()).asText());
+            revision = operated.revisionOf(pod);
+        }
         boolean foreign = owner.component().isEmpty();
         return new PodView(
                 owner,
@@ -49,15 +55,6 @@ final class Views {
                 foreign ? List.of() : PodStability.of(pod),
                 foreign ? null : PodStability.end(pod),
                 foreign ? List.of() : claims(pod));
-    }
-
-    private static Owner owner(JsonNode pod) {
-        Owner owner = ObjectLabels.ownerOf(pod);
-        String integration =
-                pod.path("metadata").path("labels").path(INTEGRATION).asText();
-        return owner.component().isEmpty() && !integration.isEmpty()
-                ? Owner.ofIntegration(owner.namespace(), integration)
-                : owner;
     }
 
     private static List<String> claims(JsonNode pod) {

@@ -7,11 +7,11 @@ import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.CompletedJobs;
 import io.qonnect.agent.observe.Entries;
 import io.qonnect.agent.observe.NodeView;
-import io.qonnect.agent.observe.ObjectView;
 import io.qonnect.agent.observe.ObservedCluster;
 import io.qonnect.agent.observe.ObservedWork;
 import io.qonnect.agent.observe.Owner;
 import io.qonnect.agent.observe.PodView;
+import io.qonnect.agent.operators.OperatedKinds;
 import io.qonnect.agent.reconcile.ApiFailure;
 import io.qonnect.agent.reconcile.ObjectLabels;
 import io.qonnect.agent.reconcile.Outcome;
@@ -57,6 +57,8 @@ public final class AgentLoop {
     private final ComponentReporter reporter;
     private final JobResultRecorder jobResults;
     private final BlockingPodRemover blockingPods;
+    private final SleepKeeper sleeps;
+    private final OperatorFollower operators;
     private final Map<AppKey, AppInventory> inventories = new TreeMap<>();
     private final Map<ComponentKey, ComponentState> components = new TreeMap<>();
     private ApplicationListener listener = application -> {};
@@ -76,6 +78,8 @@ public final class AgentLoop {
         this.reporter = new ComponentReporter(threads, reports, nodes, this::reportIfChanged);
         this.jobResults = new JobResultRecorder(reconciler, threads, watched, inventories);
         this.blockingPods = new BlockingPodRemover(reconciler, threads, watched);
+        this.sleeps = new SleepKeeper(reconciler, threads, clock, watched, inventories, this::reportIfChanged);
+        this.operators = new OperatorFollower(reconciler.api(), threads, watched, this::reportIfChanged, this::putBack);
         this.drift = new DriftCorrector(watched, threads, clock, this::putBack, this::reportIfChanged);
         this.droppedObjects = new DroppedObjectCleanup(threads, clock, drift, this::reportIfChanged, this::putBack);
     }
@@ -137,6 +141,7 @@ public final class AgentLoop {
         }
         if (newest == null || command.stamp().isAbove(newest.stamp())) {
             state.phaseTimeout = new PhaseTimeout();
+            state.sleep = new SleepKeeper.Sleep();
             state.droppedKeptSince = -1;
             state.removeDropped = false;
         }
@@ -285,7 +290,7 @@ public final class AgentLoop {
             return;
         }
         if (owner.application().isEmpty() || owner.component().isEmpty()) {
-            // the labels of links and of Camel K's pods name no component
+            // the labels of links and of operators' pods name no component
             List.copyOf(components.keySet()).stream()
                     .filter(key -> mayOwn(key, owner))
                     .forEach(this::reportIfChanged);
@@ -306,10 +311,7 @@ public final class AgentLoop {
             return key.application().name().equals(owner.application());
         }
         ComponentEntry entry = inventory(key.application()).components().get(key.component());
-        return entry != null
-                && entry.objects().stream()
-                        .anyMatch(ref ->
-                                ObjectView.isIntegration(ref) && ref.name().equals(owner.component()));
+        return entry != null && OperatedKinds.podOwners(entry.objects()).contains(owner);
     }
 
     /** Reports the state of a component, if the state has changed. */
@@ -355,8 +357,9 @@ public final class AgentLoop {
                     ComponentReports.running(key, state.command, outcome, there, watched, drift.note(key));
             jobResults.note(key, entry, there.objects());
             blockingPods.replace(key, there.objects());
-            return CompletedJobs.noted(seen, entry.objects(), there.objects(), watched)
+            seen = CompletedJobs.noted(seen, entry.objects(), there.objects(), watched)
                     .withEntries(Entries.of(there.objects(), state.command, watched));
+            return operators.follow(sleeps.judge(state, entry, seen), entry, state.command);
         }
         if (entry.goneSince() == null && isGone(key, outcome)) {
             noteGone(key, state);
@@ -374,8 +377,15 @@ public final class AgentLoop {
         }
         ComponentEntry entry = outcome.inventory().components().get(key.component());
         Owner owner = ObjectLabels.owner(key);
-        return Stream.concat(watched.podsOf(owner).stream().map(PodView::workload), watched.workloadsOf(owner).stream())
-                .allMatch(workload -> entry != null && entry.gaveUp(workload));
+        boolean operated = entry != null
+                && !entry.orphaned()
+                && OperatedKinds.podOwners(entry.objects()).stream()
+                        .anyMatch(pods -> !watched.podsOf(pods).isEmpty());
+        return !operated
+                && Stream.concat(
+                                watched.podsOf(owner).stream().map(PodView::workload),
+                                watched.workloadsOf(owner).stream())
+                        .allMatch(workload -> entry != null && entry.gaveUp(workload));
     }
 
     private void noteGone(ComponentKey key, ComponentState state) {

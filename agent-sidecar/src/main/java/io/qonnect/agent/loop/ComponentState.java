@@ -20,6 +20,7 @@ final class ComponentState {
     Command tried;
 
     PhaseTimeout phaseTimeout = new PhaseTimeout();
+    SleepKeeper.Sleep sleep = new SleepKeeper.Sleep();
 
     /**
      * Time in milliseconds since when objects that the newest command no longer lists have been kept serving; -1 =

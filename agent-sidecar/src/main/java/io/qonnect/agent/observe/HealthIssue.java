@@ -1,5 +1,6 @@
 package io.qonnect.agent.observe;
 
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  *     being added, or a person has paused the rollout
  */
 public record HealthIssue(String reason, String message, boolean lasting, boolean pausing) {
+    /** Reasons with which the kubelet says that it has failed to pull an image. */
+    public static final Set<String> FAILED_PULL = Set.of("ErrImagePull", "ImagePullBackOff");
+
     /** Creates an issue that is a fault. */
     public HealthIssue(String reason, String message, boolean lasting) {
         this(reason, message, lasting, false);
@@ -23,7 +27,7 @@ public record HealthIssue(String reason, String message, boolean lasting, boolea
     }
 
     /** Returns the issue with an addition to its message. */
-    HealthIssue and(@Nullable String more) {
+    public HealthIssue and(@Nullable String more) {
         return more == null || message.contains(more)
                 ? this
                 : new HealthIssue(reason, message + "; " + more, lasting, pausing);

@@ -44,6 +44,16 @@ public final class Judge {
         return others.isEmpty() ? verdict : judge.addOthers(verdict, others);
     }
 
+    /** Returns whether a workload, or an object of an operator, wants no pod now. */
+    public static boolean isAtZero(ObservedCluster watched, ObjectRef ref) {
+        Workload workload = watched.workload(ref);
+        return workload != null
+                ? workload.wanted() == 0
+                : OperatedObject.of(ref, watched)
+                        .filter(object -> object.pods().permanent() && object.wanted() == 0)
+                        .isPresent();
+    }
+
     /** Returns the old pods that have to be deleted before the newest revision of their StatefulSet can start. */
     public static List<PodView> holdingPods(ObservedCluster watched, Collection<ObjectRef> objects) {
         return objects.stream()
@@ -68,16 +78,18 @@ public final class Judge {
             if (here && seen != null && nobodyWaits && seen.isClaimWithoutPod()) {
                 continue;
             }
-            boolean well =
-                    here && seen != null && seen.health() == ObjectView.Health.Current && areIntegrationPodsStable(ref);
+            OperatedObject operated = OperatedObject.of(ref, watched).orElse(null);
+            boolean well = here
+                    && seen != null
+                    && (operated == null ? seen.health() == ObjectView.Health.Current : operated.isWell());
             current &= well;
-            // Camel K may build for minutes before there is a pod
-            scheduled &= well || !ObjectView.isIntegration(ref) || (seen != null && seen.pods() > 0);
-            wanted += seen == null ? 0 : wantedPods(seen);
-            ready += here && seen != null ? readyPods(seen) : 0;
-            HealthIssue issue = here && seen != null && !well ? trouble(seen) : null;
+            scheduled &= seen != null && (operated == null || operated.isScheduled());
+            wanted += operated == null ? 0 : operated.wanted();
+            ready += here && operated != null ? operated.ready() : 0;
+            HealthIssue issue =
+                    !here || seen == null || well ? null : operated == null ? trouble(seen) : operated.trouble();
             failed |= (here && seen != null && seen.health() == ObjectView.Health.Failed)
-                    || (issue != null && issue.lasting() && ObjectView.isIntegration(ref));
+                    || (issue != null && issue.lasting() && operated != null);
             trouble = HealthIssue.worse(trouble, issue);
         }
         CopyCondition condition =
@@ -85,45 +97,11 @@ public final class Judge {
         return new Verdict(condition, scheduled, ready, wanted, trouble);
     }
 
-    /**
-     * Returns whether the pods that Camel K created for an integration are stable. Its operator only requires them to
-     * be ready.
-     */
-    private boolean areIntegrationPodsStable(ObjectRef ref) {
-        return podsMadeOf(ref).allMatch(pod -> pod.proven(null, watched.now(), watched.least()));
-    }
-
-    private int wantedPods(ObjectView seen) {
-        return Math.max(seen.pods(), readyPods(seen));
-    }
-
-    /** Returns the ready pods of an integration. As for a Deployment, they count before they are stable. */
-    private int readyPods(ObjectView seen) {
-        if (podsMadeOf(seen.ref()).findAny().isEmpty()) {
-            return seen.health() == ObjectView.Health.Current ? seen.pods() : 0;
-        }
-        return (int) podsMadeOf(seen.ref()).filter(PodView::ready).count();
-    }
-
-    private Stream<PodView> podsMadeOf(ObjectRef ref) {
-        return ObjectView.isIntegration(ref)
-                ? watched.podsOf(Owner.ofIntegration(ref.namespace(), ref.name())).stream()
-                        .filter(PodView::live)
-                : Stream.empty();
-    }
-
-    /** Returns the worst issue from the object's status, its Events and its pods. */
+    /** Returns the issue from the object's status; that of a claim with its newest Event. */
     private @Nullable HealthIssue trouble(ObjectView seen) {
         HealthIssue own = seen.trouble();
-        if (own != null && seen.isClaimWithoutPod()) {
-            List<EventMessage> events = watched.said(seen.ref());
-            return events.isEmpty() ? own : own.and(events.get(0).message());
-        }
-        HealthIssue ofPods = podsMadeOf(seen.ref())
-                .map(pod -> PodDiagnosis.of(pod, null, watched))
-                .reduce(null, HealthIssue::worse);
-        // Camel K only counts the pods that are not ready, so their own reasons come first
-        return HealthIssue.worse(ofPods, own);
+        List<EventMessage> events = seen.isClaimWithoutPod() ? watched.said(seen.ref()) : List.of();
+        return own == null || events.isEmpty() ? own : own.and(events.get(0).message());
     }
 
     private Verdict judge(List<ObjectRef> refs) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param stamp stamp annotation; empty = none
  * @param deleting whether it is being deleted
  * @param health health of the object
- * @param pods number of pods that it reports; 0 unless Camel K runs it
+ * @param operated the pods that its operator creates; null = it has none that the agent knows of
  * @param trouble why it is not Current; null = unknown
  * @param addresses addresses at which users reach it; null = it is no load balancer, Ingress or Gateway
  * @param cronJob state of a CronJob; null = it is none
@@ -25,7 +25,7 @@ public record ObjectView(
         String stamp,
         boolean deleting,
         Health health,
-        int pods,
+        @Nullable OperatedPods operated,
         @Nullable HealthIssue trouble,
         @Nullable List<String> addresses,
         @Nullable CronJobView cronJob) {
@@ -48,12 +48,6 @@ public record ObjectView(
 
     public static boolean isCronJob(ObjectRef ref) {
         return ref.group().equals("batch") && ref.kind().equals("CronJob");
-    }
-
-    /** Returns whether Camel K runs the object, in pods without QONNECT's labels. */
-    public static boolean isIntegration(ObjectRef ref) {
-        return ref.group().equals("camel.apache.org")
-                && (ref.kind().equals("Integration") || ref.kind().equals("Pipe"));
     }
 
     /**

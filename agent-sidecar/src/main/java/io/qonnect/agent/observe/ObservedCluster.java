@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -33,6 +34,8 @@ public final class ObservedCluster {
     private final Map<ObjectRef, ObjectView> cronJobs = new TreeMap<>();
 
     private final Map<ObjectRef, Instant> suspendedSince = new HashMap<>();
+    private final Map<ObjectRef, BuildResult> builds = new HashMap<>();
+    private final Map<String, Optional<HealthIssue>> causes = new HashMap<>();
     private final Set<String> kinds = new HashSet<>();
     private final Map<String, Instant> readySeen = new HashMap<>();
     private final Map<ObjectRef, List<EventMessage>> events = new HashMap<>();
@@ -179,7 +182,37 @@ public final class ObservedCluster {
 
     public @Nullable ObjectView objectGone(ObjectRef ref) {
         suspendedSince.remove(ref);
+        builds.remove(ref);
         return objects.remove(ref);
+    }
+
+    /** Stores the state of the build of an object that still exists. */
+    public void built(ObjectRef ref, BuildResult result) {
+        if (objects.containsKey(ref)) {
+            builds.put(ref, result);
+        }
+    }
+
+    /** Stores why a pod that still exists has ended, as its log says; empty = the log does not say. */
+    public void ended(ObjectRef pod, Optional<HealthIssue> cause) {
+        String id = pod.namespace() + "/" + pod.name();
+        if (pods.containsKey(id)) {
+            causes.put(id, cause);
+        }
+    }
+
+    boolean hasReadLog(PodView pod) {
+        return causes.containsKey(pod.id());
+    }
+
+    /** Returns why a pod has ended, as its log says. */
+    Optional<HealthIssue> cause(PodView pod) {
+        return causes.getOrDefault(pod.id(), Optional.empty());
+    }
+
+    @Nullable
+    BuildResult build(ObjectRef ref) {
+        return builds.get(ref);
     }
 
     /** Returns an object that is not a workload. The first request for a kind starts its watch. */
@@ -213,7 +246,10 @@ public final class ObservedCluster {
     /** Stores a pod and returns its previous state. */
     public @Nullable PodView pod(PodView told) {
         Instant readySince = readySince(told, pods.get(told.id()));
-        PodView before = podGone(told.id());
+        if (told.ready()) {
+            causes.remove(told.id());
+        }
+        PodView before = remove(told.id());
         PodView seen = told.of(ownerOf(told, before));
         if (readySince != null) {
             readySeen.put(told.id(), readySince);
@@ -252,6 +288,11 @@ public final class ObservedCluster {
 
     /** Removes a pod and returns its last state. */
     public @Nullable PodView podGone(String id) {
+        causes.remove(id);
+        return remove(id);
+    }
+
+    private @Nullable PodView remove(String id) {
         readySeen.remove(id);
         PodView before = pods.remove(id);
         if (before != null) {

@@ -8,12 +8,9 @@ package io.qonnect.agent.observe;
  * @param component value of the component label; empty = none
  */
 public record Owner(String namespace, String application, String component) {
-    /**
-     * Returns the owner of the pods that Camel K creates for an integration. They carry the integration's name but no
-     * application label.
-     */
-    public static Owner ofIntegration(String namespace, String integration) {
-        return new Owner(namespace, "", integration);
+    /** Returns the owner of the pods that an operator creates for an object. They carry its name but no application label. */
+    public static Owner ofOperated(String namespace, String object) {
+        return new Owner(namespace, "", object);
     }
 
     /** Returns whether no owner is known. */

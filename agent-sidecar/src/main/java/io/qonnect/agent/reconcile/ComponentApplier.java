@@ -7,6 +7,7 @@ import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.ComponentEntry;
 import io.qonnect.agent.inventory.CreatedJob;
 import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.operators.OperatedKinds;
 import io.qonnect.agent.reconcile.MemberApi.Written;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
@@ -378,7 +379,8 @@ final class ComponentApplier {
             String changed;
             try {
                 JsonNode stored = apply.apply(false);
-                if (ObjectFingerprint.version(stored) != ObjectFingerprint.version(live)) {
+                if (ObjectFingerprint.version(stored) != ObjectFingerprint.version(live)
+                        && OperatedKinds.hasTakenImage(live) == OperatedKinds.hasTakenImage(marked)) {
                     found.add("something of " + ref.text() + " had been taken away");
                 }
                 return stored;

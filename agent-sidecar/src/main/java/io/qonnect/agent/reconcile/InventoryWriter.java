@@ -4,6 +4,7 @@ import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.ComponentEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.MemberApi.Written;
+import io.qonnect.agent.scaling.Autoscaler;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import java.util.List;
@@ -55,7 +56,8 @@ final class InventoryWriter {
                         : before.givenUp().stream()
                                 .filter(ref -> refs.stream().noneMatch(ref::isSameObjectAs))
                                 .toList(),
-                command.action() == Command.Action.Release);
+                command.action() == Command.Action.Release,
+                runs && isUnproven(command, goesOn ? before : null));
         AppInventory next = new AppInventory(
                 known.application(),
                 known.resourceVersion(),
@@ -63,6 +65,13 @@ final class InventoryWriter {
                 ObjectHandover.take(command, entry, known),
                 null);
         return next.equals(known) ? new Written(known, Map.of()) : api.write(next, refs);
+    }
+
+    /** @param before entry of the component if it runs here already */
+    private static boolean isUnproven(Command command, @Nullable ComponentEntry before) {
+        boolean isNew = before == null || before.generation() != command.generation();
+        return (before != null && before.unproven())
+                || (isNew && Autoscaler.of(command).stream().anyMatch(Autoscaler::needsProof));
     }
 
     /** Writes the entry of a component, unless it is stored already. */

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ComponentEntry;
 import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.operators.OperatedKind;
+import io.qonnect.agent.operators.OperatedKinds;
 import io.qonnect.kb.command.Command;
 import java.util.HashMap;
 import java.util.List;
@@ -30,9 +32,9 @@ final class LocalAdditions {
             Map<ObjectRef, Optional<JsonNode>> read)
             throws ApiFailure {
         List<ObjectRef> concerned = command.objects().stream()
-                .filter(object ->
-                        ConfigRevisions.isConfiguration(ObjectRef.of(object)) || CamelHealthTrait.isLacking(object))
                 .map(ObjectRef::of)
+                .filter(ref -> ConfigRevisions.isConfiguration(ref)
+                        || OperatedKinds.of(ref).isPresent())
                 .toList();
         if (concerned.isEmpty()) {
             return command;
@@ -47,7 +49,13 @@ final class LocalAdditions {
         }
         List<JsonNode> objects =
                 command.objects().stream().<JsonNode>map(JsonNode::deepCopy).toList();
-        objects.forEach(object -> CamelHealthTrait.add((ObjectNode) object, live.get(ObjectRef.of(object))));
+        for (JsonNode object : objects) {
+            ObjectRef ref = ObjectRef.of(object);
+            Optional<OperatedKind> operated = OperatedKinds.of(ref);
+            if (operated.isPresent()) {
+                operated.get().complete((ObjectNode) object, live.get(ref), command, api);
+            }
+        }
         new SaltedHashes(command, api, marks, live).salt(objects);
         return command.withObjects(
                 new ConfigRevisions(command, before, marks, live).follow(objects), command.shared(), command.keep());

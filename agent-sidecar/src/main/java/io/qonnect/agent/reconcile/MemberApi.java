@@ -9,6 +9,7 @@ import io.qonnect.kb.name.ComponentKey;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The member cluster's API as the agent uses it. Every call is one request or a few reads, and blocks until it is
@@ -56,6 +57,19 @@ public interface MemberApi {
      * @param labelSelector empty = all objects
      */
     List<JsonNode> list(String apiVersion, String kind, String namespace, String labelSelector) throws ApiFailure;
+
+    /** Like {@link #list}, for objects that are too many to be held at once. */
+    default void forEach(
+            String apiVersion, String kind, String namespace, String labelSelector, Consumer<JsonNode> action)
+            throws ApiFailure {
+        list(apiVersion, kind, namespace, labelSelector).forEach(action);
+    }
+
+    /** Returns the end of the log of the last container of a pod that has ended; empty = there is none. */
+    String lastLog(ObjectRef pod) throws ApiFailure;
+
+    /** Returns whether any node matches a label selector. */
+    boolean hasNodes(String labelSelector) throws ApiFailure;
 
     /** Returns whether the cluster serves a kind now. */
     boolean serves(String apiVersion, String kind) throws ApiFailure;

@@ -5,6 +5,8 @@ import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.ComponentEntry;
 import io.qonnect.agent.inventory.CreatedJob;
 import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.operators.OperatedKind;
+import io.qonnect.agent.operators.OperatedKinds;
 import io.qonnect.agent.reconcile.ApplicationNamespaces.Standing;
 import io.qonnect.agent.reconcile.MemberApi.Written;
 import io.qonnect.agent.reconcile.Outcome.Phase;
@@ -50,6 +52,11 @@ public final class Reconciler {
         this.claims = new Claims(api, marks);
         this.marks = marks;
         this.components = new ComponentApplier(api, marks, permit, linked);
+    }
+
+    /** Returns the cluster's API, for requests that change no object of a command. */
+    public MemberApi api() {
+        return api;
     }
 
     /** Returns the Services that commands leave alone. */
@@ -250,10 +257,22 @@ public final class Reconciler {
         if (entry == null || entry.goneSince() != null) {
             return current;
         }
-        if (hasPods(component, current)) {
+        if (hasPods(component, current) || hasOperatedPods(entry)) {
             throw ApiFailure.ending("a pod of " + component);
         }
         return notes.write(component, current, entry.gone(since, claims.remaining(component, entry)));
+    }
+
+    private boolean hasOperatedPods(ComponentEntry entry) throws ApiFailure {
+        for (ObjectRef ref : entry.orphaned() ? List.<ObjectRef>of() : entry.objects()) {
+            Optional<OperatedKind> kind = OperatedKinds.of(ref);
+            if (kind.isPresent()
+                    && !api.list("v1", "Pod", ref.namespace(), kind.get().podLabel() + "=" + ref.name())
+                            .isEmpty()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns whether a component has pods, not counting those of workloads that it gave up. */
@@ -268,7 +287,7 @@ public final class Reconciler {
     }
 
     /**
-     * Records the results of a component's Jobs, unless the inventory entry was changed in the meantime or the
+     * Records the results of a component's Jobs or of its proof, unless the inventory entry was changed in the meantime or the
      * inventory is unreadable.
      */
     public AppInventory noteEnds(

@@ -316,8 +316,9 @@ class PodDiagnosisTest {
     @ParameterizedTest
     @CsvSource({
         "Initialization, true",
-        "Waiting For Platform, true",
+        "Waiting For Platform, false",
         "Building Kit, true",
+        "Build Complete, true",
         "Deploying, true",
         "Running, false",
         "Error, false",

@@ -210,7 +210,7 @@ class DriftCorrectorTest {
                         new Stamp(7, 2).text(),
                         false,
                         ObjectView.Health.Current,
-                        0,
+                        null,
                         null,
                         null,
                         null));

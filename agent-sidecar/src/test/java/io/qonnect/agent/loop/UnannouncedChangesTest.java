@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.CronJobView;
 import io.qonnect.agent.observe.ObjectView;
+import io.qonnect.agent.observe.OperatedPods;
 import io.qonnect.agent.observe.Owner;
 import io.qonnect.agent.observe.PodView;
 import io.qonnect.agent.observe.StabilityPeriod;
@@ -29,7 +30,7 @@ class UnannouncedChangesTest {
     private static final ComponentKey METER = ComponentKey.parse("shop/shop/meter");
     private static final Stamp STAMP = new Stamp(7, 1);
     private static final ObjectRef INTEGRATION = new ObjectRef("camel.apache.org/v1", "Integration", "shop", "tick");
-    private static final Owner OF_PODS = Owner.ofIntegration("shop", "tick");
+    private static final Owner OF_PODS = Owner.ofOperated("shop", "tick");
 
     private final SimulatedThreads threads = new SimulatedThreads();
     private final RecordedReports said = new RecordedReports();
@@ -50,7 +51,7 @@ class UnannouncedChangesTest {
                         STAMP.text(),
                         false,
                         ObjectView.Health.Current,
-                        cronJob == null ? 1 : 0,
+                        cronJob == null ? new OperatedPods(OF_PODS, 1, true, "", null, null, null, null) : null,
                         null,
                         null,
                         cronJob));

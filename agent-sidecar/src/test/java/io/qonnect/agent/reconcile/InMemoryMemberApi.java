@@ -461,6 +461,22 @@ public final class InMemoryMemberApi implements MemberApi {
                 .toList();
     }
 
+    /** The architecture of all nodes. */
+    public String architecture = "amd64";
+
+    /** The log of every pod that has ended. */
+    public String log = "";
+
+    @Override
+    public boolean hasNodes(String labelSelector) {
+        return !labelSelector.equals("kubernetes.io/arch!=" + architecture);
+    }
+
+    @Override
+    public String lastLog(ObjectRef pod) {
+        return log;
+    }
+
     @Override
     public void patchMetadata(ObjectRef ref, JsonNode read, ObjectNode metadata) throws ApiFailure {
         ObjectNode live = objects.get(ref);

@@ -299,7 +299,8 @@ class LinkApplierTest {
                                         Map.of(),
                                         Set.of(),
                                         List.of(),
-                                        true)),
+                                        true,
+                                        false)),
                         null));
 
         apply();

@@ -48,7 +48,7 @@ public final class Listings {
                     column("STATE", c -> c.state().name()),
                     copies("CLUSTER", false, CopyStatus::cluster),
                     copies("COPY", false, c -> c.state().name()),
-                    copies("READY", false, CopyStatus::ready),
+                    copies("READY", false, CopyStatus::pods),
                     copies("GENERATION", false, c -> Long.toString(c.generation())),
                     copies("STAMP", true, CopyStatus::stamp),
                     new Listing.Column<>("WHY", true, Listings::why)),

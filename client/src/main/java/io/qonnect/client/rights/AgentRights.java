@@ -251,6 +251,21 @@ public final class AgentRights {
                 List.of("batch"),
                 List.of("cronjobs/status"),
                 List.of("patch")));
+        rules.add(new Rule(
+                "Whether Camel K works here, to which registry it pushes, and what it has built.",
+                List.of("camel.apache.org"),
+                List.of("integrationkits", "integrationplatforms"),
+                List.of("get", "list")));
+        rules.add(new Rule(
+                "Why an integration has crashed, which only its log says. Without this rule the exit code is reported.",
+                List.of(""),
+                List.of("pods/log"),
+                List.of("get")));
+        rules.add(new Rule(
+                "What KEDA may put to sleep is held at one pod until that pod has proved itself.",
+                List.of("keda.sh"),
+                List.of("scaledobjects"),
+                List.of("get", "patch")));
         pluralsByGroup()
                 .forEach((group, plurals) -> rules.add(new Rule(
                         "The objects of applications, which are put back when others change them.",

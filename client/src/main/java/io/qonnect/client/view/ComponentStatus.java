@@ -56,6 +56,7 @@ public record ComponentStatus(
      * @param message the agent's message about the problem; null = no problem
      * @param missing number of pods that are not ready and keep the copy from being Available; completed Jobs do not
      *     count
+     * @param idle whether its autoscaler has put it to sleep
      */
     public record CopyStatus(
             String cluster,
@@ -68,10 +69,16 @@ public record ComponentStatus(
             String reason,
             @Nullable String code,
             @Nullable String message,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) int missing) {
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) int missing,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean idle) {
         /** Whether the agent reports that the copy cannot become available by itself. */
         public boolean failed() {
             return isFailed(seen);
+        }
+
+        /** Returns the ready pods for a table: {@code 1/1}, or {@code idle}. */
+        public String pods() {
+            return idle ? "idle" : ready;
         }
 
         /** Whether the copy has ready pods, as far as is known. */
@@ -278,7 +285,8 @@ public record ComponentStatus(
                 message,
                 report.filter(r -> r.condition() != CopyCondition.Available)
                         .map(r -> Math.max(0, r.wantedReplicas() - r.readyReplicas()))
-                        .orElse(0));
+                        .orElse(0),
+                report.filter(ComponentReport::idle).isPresent());
     }
 
     /** Returns the Jobs for which an old copy stays. */

@@ -5,19 +5,38 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The Kubernetes version and the kinds that the API server of a cluster serves.
  *
  * @param version as {@code /version} states it, such as {@code v1.33.4+k3s1}
  * @param kinds names of kinds by API version, such as {@code Deployment} under {@code apps/v1}
+ * @param operators operators that work there, of {@link #CAMEL_K} and {@link #KEDA}; null = the agent does not say
+ * @param kamelets Kamelets as {@code NAMESPACE/NAME}, or as {@code NAME} if every namespace can use them; null = unknown
  */
-public record ServedApi(String version, Map<String, List<String>> kinds) {
+public record ServedApi(
+        String version,
+        Map<String, List<String>> kinds,
+        @Nullable List<String> operators,
+        @Nullable List<String> kamelets) {
+    public static final String CAMEL_K = "Camel K";
+    public static final String KEDA = "KEDA";
+
     public ServedApi {
         Map<String, List<String>> sorted = new TreeMap<>();
         if (kinds != null) {
             kinds.forEach((apiVersion, names) -> sorted.put(apiVersion, List.copyOf(new TreeSet<>(names))));
         }
         kinds = Collections.unmodifiableMap(sorted);
+    }
+
+    /** Creates the API of a cluster whose operators are unknown. */
+    public ServedApi(String version, Map<String, List<String>> kinds) {
+        this(version, kinds, null, null);
+    }
+
+    public boolean serves(String apiVersion, String kind) {
+        return kinds.getOrDefault(apiVersion, List.of()).contains(kind);
     }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.report.BuiltImage;
 import io.qonnect.kb.report.ReportPosition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  *     agent would wait for ever for an object that another component has
  * @param keep objects that it no longer lists and that must not be removed yet, as {@link ObjectIds} names them. One
  *     that is among {@code objects} all the same is applied only while the component still has it
+ * @param images images that other clusters have built for its objects. The agent takes those that fit its cluster
  */
 public record Command(
         ComponentKey component,
@@ -39,7 +41,8 @@ public record Command(
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean forGood,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean adopt,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<JsonNode> shared,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> keep) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> keep,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BuiltImage> images) {
     /** Creates a command that has nothing in common with other components. */
     public Command(
             ComponentKey component,
@@ -51,7 +54,19 @@ public record Command(
             List<JsonNode> objects,
             boolean forGood,
             boolean adopt) {
-        this(component, stamp, generation, action, replicas, heard, objects, forGood, adopt, List.of(), List.of());
+        this(
+                component,
+                stamp,
+                generation,
+                action,
+                replicas,
+                heard,
+                objects,
+                forGood,
+                adopt,
+                List.of(),
+                List.of(),
+                List.of());
     }
 
     /** Creates a command that adopts no objects. */
@@ -106,10 +121,12 @@ public record Command(
         objects = objects == null ? List.of() : List.copyOf(objects);
         shared = shared == null ? List.of() : List.copyOf(shared);
         keep = keep == null ? List.of() : List.copyOf(keep);
+        images = images == null ? List.of() : List.copyOf(images);
     }
 
     /** Returns the command with other objects. */
     public Command withObjects(List<JsonNode> own, List<JsonNode> ofOthers, List<String> kept) {
-        return new Command(component, stamp, generation, action, replicas, heard, own, forGood, adopt, ofOthers, kept);
+        return new Command(
+                component, stamp, generation, action, replicas, heard, own, forGood, adopt, ofOthers, kept, images);
     }
 }

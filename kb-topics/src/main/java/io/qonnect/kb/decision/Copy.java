@@ -3,6 +3,7 @@ package io.qonnect.kb.decision;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.report.BuiltImage;
 import io.qonnect.kb.report.ReportPosition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  *     data stays
  * @param schedules what the copy does with its CronJobs; null = they run as their manifests say
  * @param unannounced whether external-dns is told to ignore this copy of an entry, because another copy has the name
+ * @param images images that other copies had built when this one was decided on
  */
 public record Copy(
         String component,
@@ -52,9 +54,11 @@ public record Copy(
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean claims,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean stray,
         @Nullable Schedules schedules,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean unannounced) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean unannounced,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BuiltImage> images) {
     public Copy {
         bindings = bindings == null ? List.of() : List.copyOf(bindings);
+        images = images == null ? List.of() : List.copyOf(images);
         request = request == null ? Resources.ZERO : request;
     }
 

@@ -2,6 +2,7 @@ package io.qonnect.kb.decision;
 
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.report.BuiltImage;
 import io.qonnect.kb.report.ReportPosition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ public final class CopyBuilder {
     private boolean claims;
     private boolean stray;
     private boolean unannounced;
+    private List<BuiltImage> images = List.of();
     private @Nullable Schedules schedules;
 
     CopyBuilder(String component, String cluster, CopyState state, Stamp stamp) {
@@ -96,6 +98,11 @@ public final class CopyBuilder {
         return this;
     }
 
+    public CopyBuilder images(List<BuiltImage> images) {
+        this.images = images;
+        return this;
+    }
+
     public Copy build() {
         return new Copy(
                 component,
@@ -115,6 +122,7 @@ public final class CopyBuilder {
                 claims,
                 stray,
                 schedules,
-                unannounced);
+                unannounced,
+                images);
     }
 }

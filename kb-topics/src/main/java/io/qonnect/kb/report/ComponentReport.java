@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param work its CronJobs and unfinished Jobs; null = it has none, or its agent is too old to say
  * @param entries addresses at which users reach the copy, by object such as {@code Service/web}; an empty list = the
  *     object has none yet
+ * @param idle whether it is Available without a pod, because its autoscaler has put it to sleep
+ * @param images images that an operator has built for its objects
  */
 public record ComponentReport(
         ComponentKey component,
@@ -43,9 +45,18 @@ public record ComponentReport(
         @Nullable String kept,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean deadlinePaused,
         @Nullable Work work,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<String>> entries) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<String>> entries,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean idle,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BuiltImage> images) {
+    /** Reason of a copy that is on its usual way to Available. Its deadline runs, but nothing is wrong. */
+    public static final String STARTING = "Starting";
+
+    /** Reason of a copy whose program cannot read its own source, and would fail in every cluster. */
+    public static final String INVALID_SOURCE = "InvalidSource";
+
     public ComponentReport {
         entries = entries == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(entries));
+        images = images == null ? List.of() : List.copyOf(images);
     }
 
     /** Creates the report of a component that has work to do. */
@@ -73,7 +84,9 @@ public record ComponentReport(
                 null,
                 false,
                 null,
-                Map.of());
+                Map.of(),
+                false,
+                List.of());
     }
 
     /** Returns a copy for a component that has done all its work. */
@@ -92,7 +105,9 @@ public record ComponentReport(
                 kept,
                 deadlinePaused,
                 work,
-                entries);
+                entries,
+                idle,
+                images);
     }
 
     /** Returns a copy for a component that left claims. */
@@ -111,7 +126,9 @@ public record ComponentReport(
                 claims,
                 deadlinePaused,
                 work,
-                entries);
+                entries,
+                idle,
+                images);
     }
 
     /** Returns a copy for a component whose deadline does not run. */
@@ -130,7 +147,9 @@ public record ComponentReport(
                 kept,
                 true,
                 work,
-                entries);
+                entries,
+                idle,
+                images);
     }
 
     /** Returns a copy with these CronJobs and unfinished Jobs. */
@@ -149,7 +168,9 @@ public record ComponentReport(
                 kept,
                 deadlinePaused,
                 seen.equals(Work.NONE) ? null : seen,
-                entries);
+                entries,
+                idle,
+                images);
     }
 
     /** Returns the CronJobs and unfinished Jobs, or {@link Work#NONE}. */
@@ -173,7 +194,9 @@ public record ComponentReport(
                 kept,
                 deadlinePaused,
                 work,
-                addresses);
+                addresses,
+                idle,
+                images);
     }
 
     /** Returns a copy with another reason and message. */
@@ -192,6 +215,55 @@ public record ComponentReport(
                 kept,
                 deadlinePaused,
                 work,
-                entries);
+                entries,
+                idle,
+                images);
+    }
+
+    /** Returns a copy that is in another condition, without a reason. */
+    public ComponentReport withCondition(CopyCondition other, boolean asleep) {
+        return new ComponentReport(
+                component,
+                stamp,
+                generation,
+                other,
+                podsScheduled,
+                readyReplicas,
+                wantedReplicas,
+                null,
+                null,
+                completed,
+                kept,
+                false,
+                work,
+                entries,
+                asleep,
+                images);
+    }
+
+    /** Returns a copy with these images. */
+    public ComponentReport withImages(List<BuiltImage> built) {
+        return new ComponentReport(
+                component,
+                stamp,
+                generation,
+                condition,
+                podsScheduled,
+                readyReplicas,
+                wantedReplicas,
+                reason,
+                message,
+                completed,
+                kept,
+                deadlinePaused,
+                work,
+                entries,
+                idle,
+                built);
+    }
+
+    /** Whether the reason says what the copy waits for in normal work, rather than what is wrong. */
+    public boolean waitsAsUsual() {
+        return deadlinePaused || STARTING.equals(reason);
     }
 }

@@ -1,7 +1,9 @@
 package io.qonnect.planner.copies;
 
+import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.planner.capacity.FreeCapacity;
+import io.qonnect.planner.needs.ComponentNeeds;
 import io.qonnect.planner.selection.ClusterAvailability;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,12 @@ record ApplicationClusters(AppKey application, boolean exclusive, ClusterFacts f
         return closed != null || !exclusive || isWatched(cluster)
                 ? closed
                 : new Closed(NO_WATCHDOG, cluster + " has no watchdog, without which nothing exclusive starts there");
+    }
+
+    @Override
+    public @Nullable Closed lack(String cluster, ComponentSpec component) {
+        return ComponentNeeds.lack(
+                component, application.namespace(), cluster, facts.servedApi(cluster), facts::hasOperatorAnywhere);
     }
 
     private boolean isWatched(String cluster) {

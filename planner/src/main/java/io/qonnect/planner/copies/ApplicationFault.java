@@ -1,5 +1,6 @@
 package io.qonnect.planner.copies;
 
+import io.qonnect.kb.report.ComponentReport;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -28,6 +29,7 @@ final class ApplicationFault {
         String text = seen.text();
         return reason != null
                 && (reason.equals("InvalidImageName")
+                        || reason.equals(ComponentReport.INVALID_SOURCE)
                         || (NOT_STARTED.contains(reason)
                                 && text != null
                                 && NO_COMMAND.matcher(text).find()));

@@ -1,5 +1,6 @@
 package io.qonnect.planner.copies;
 
+import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.link.Route;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
@@ -56,6 +57,13 @@ public interface ClusterFacts {
     /** Returns the kinds that were requested and that the cluster does not serve; null = unknown. */
     @Nullable
     List<String> missingKinds(String cluster);
+
+    /** Returns the kinds, operators and Kamelets of the cluster; null = its agent reports none. */
+    @Nullable
+    ServedApi servedApi(String cluster);
+
+    /** Whether any registered cluster reports that this operator works there. */
+    boolean hasOperatorAnywhere(String operator);
 
     /**
      * Whether all reports that existed when the term began are read. Until then, the last known report of a copy may be

@@ -9,6 +9,7 @@ import io.qonnect.kb.decision.Extent;
 import io.qonnect.kb.decision.Kept;
 import io.qonnect.kb.decision.Schedules;
 import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.report.BuiltImage;
 import io.qonnect.kb.report.ReportPosition;
 import java.time.Instant;
 import java.util.Collections;
@@ -44,6 +45,9 @@ final class CopyDraft {
     /** See {@link Copy#unannounced()}. */
     boolean unannounced;
 
+    /** See {@link Copy#images()}. */
+    List<BuiltImage> images = List.of();
+
     /** See {@link Schedules#suspended()}. */
     private final Set<String> suspended = new TreeSet<>();
 
@@ -77,6 +81,7 @@ final class CopyDraft {
         claims = copy.claims();
         stray = copy.stray();
         unannounced = copy.unannounced();
+        images = copy.images();
         suspended.addAll(copy.suspended());
         if (copy.schedules() != null) {
             lastRuns.putAll(copy.schedules().lastRuns());
@@ -232,6 +237,7 @@ final class CopyDraft {
                 .stray(stray && state == CopyState.Retired)
                 .schedules((before == null || fresh) ? schedules() : before.schedules())
                 .unannounced(unannounced)
+                .images(images)
                 .build();
     }
 

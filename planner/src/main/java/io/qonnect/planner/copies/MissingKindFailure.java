@@ -1,5 +1,6 @@
 package io.qonnect.planner.copies;
 
+import io.qonnect.planner.needs.ComponentNeeds;
 import java.util.List;
 import java.util.Map;
 
@@ -9,7 +10,7 @@ import java.util.Map;
  */
 public final class MissingKindFailure {
     /** Reason code in the agents' reports. */
-    public static final String REASON = "KindNotServed";
+    public static final String REASON = ComponentNeeds.NO_KIND;
 
     /** Maximum number of such failures before no other cluster is tried. Every decision lists them all. */
     private static final int MAX_CLUSTERS = 32;

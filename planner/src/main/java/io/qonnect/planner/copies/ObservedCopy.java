@@ -1,6 +1,7 @@
 package io.qonnect.planner.copies;
 
 import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.report.BuiltImage;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.Work;
 import java.util.List;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param kept claims that stay on the cluster although the copy is gone, for display; null = none
  * @param work CronJobs and unfinished Jobs of the copy
  * @param entries addresses at which users reach the copy, by object; an empty list = none yet
+ * @param images images that an operator has built for the copy
  * @param history history of the copy at that stamp
  */
 public record ObservedCopy(
@@ -36,4 +38,5 @@ public record ObservedCopy(
         @Nullable String kept,
         Work work,
         Map<String, List<String>> entries,
+        List<BuiltImage> images,
         CopyHistory history) {}

@@ -9,11 +9,16 @@ import io.qonnect.planner.selection.RemainingCapacity;
 import io.qonnect.qos.explain.Explanation;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Enters a chosen cluster into the decision, with its reasons and the capacity that it takes, or why there is none. */
 final class PickRecorder {
+    private static final int MAX_NAMED_LACKS = 3;
+
     private final DecisionDraft draft;
     private final PlanningInput input;
     private final RemainingCapacity room;
@@ -82,13 +87,25 @@ final class PickRecorder {
         if (!lastResort) {
             String message = pick.kind() == Pick.Kind.Stuck
                     ? pick.text()
-                    : Explanation.pending(refused(scores, pick)).get(0);
+                    : Explanation.pending(refused(scores, pick)).get(0) + lacks(name, pick);
             draft.pending.put(name, new Pending(name, pick.reasons(), message));
         }
         Set<String> full = pick.full();
         if (full != null && !tied) {
             draft.full.put(name, full);
         }
+    }
+
+    /** Names what the first few clusters lack that could take the component otherwise; empty = none lacks anything. */
+    private String lacks(String name, Pick pick) {
+        ComponentSpec component = input.spec().component(name).orElseThrow();
+        return new TreeSet<>(pick.refused().keySet())
+                .stream()
+                        .map(cluster -> room.lack(cluster, component))
+                        .filter(Objects::nonNull)
+                        .limit(MAX_NAMED_LACKS)
+                        .map(lack -> " " + lack.text() + ".")
+                        .collect(Collectors.joining());
     }
 
     /** Returns the scores with each listed candidate counted by its present reason for rejection. */

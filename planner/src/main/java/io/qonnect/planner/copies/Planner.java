@@ -79,6 +79,7 @@ public final class Planner {
         GraceRule.apply(draft);
         HandoverRule.apply(draft);
         ExclusiveRule.recordGrace(draft);
+        BuiltImageRule.apply(draft);
     }
 
     private static Plan nothing(PlanningInput input, long wakeAt) {

@@ -31,6 +31,7 @@ final class ClusterReports {
     private String incarnation = "";
     private long sequence;
     final Map<ComponentKey, Entry> components = new HashMap<>();
+    final ReportedApi served = new ReportedApi();
     private int busy;
 
     /** Heartbeats of an agent that reaches its API server, since the agent started or the cluster was Lost. */

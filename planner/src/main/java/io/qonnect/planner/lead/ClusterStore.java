@@ -2,6 +2,7 @@ package io.qonnect.planner.lead;
 
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
@@ -124,7 +125,8 @@ final class ClusterStore implements ClusterFacts {
         }
         if (report.heartbeat() != null) {
             links.heartbeat(cluster, report.heartbeat().takesLinks());
-            boolean kinds = of.kinds(report.heartbeat(), nanos);
+            boolean served = of.served.follow(report);
+            boolean kinds = of.kinds(report.heartbeat(), nanos) || served;
             boolean room = ledger.heartbeat(cluster, report.incarnation()) || kinds;
             boolean present = !read.old() && of.beat(report.heartbeat());
             return present ? Change.Present : room ? Change.Room : Change.Nothing;
@@ -240,6 +242,21 @@ final class ClusterStore implements ClusterFacts {
     }
 
     @Override
+    public @Nullable ServedApi servedApi(String cluster) {
+        ClusterReports of = reports.get(cluster);
+        return of == null ? null : of.served.api();
+    }
+
+    @Override
+    public boolean hasOperatorAnywhere(String operator) {
+        return registered().stream()
+                .map(this::servedApi)
+                .anyMatch(api -> api != null
+                        && api.operators() != null
+                        && api.operators().contains(operator));
+    }
+
+    @Override
     public boolean isCaughtUp(String cluster) {
         return caughtUp.contains(cluster);
     }
@@ -344,6 +361,7 @@ final class ClusterStore implements ClusterFacts {
                 report.kept(),
                 report.workOrNone(),
                 report.entries(),
+                report.images(),
                 entry.history());
     }
 

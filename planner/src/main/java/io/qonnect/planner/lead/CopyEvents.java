@@ -55,7 +55,7 @@ final class CopyEvents {
             return known ? Optional.empty() : Optional.of(event(at, reason, cluster, now.component(), message));
         }
         String trouble = NUMBERS.matcher(message).replaceAll("");
-        return works || trouble.equals(reported.put(place, trouble))
+        return works || now.waitsAsUsual() || trouble.equals(reported.put(place, trouble))
                 ? Optional.empty()
                 : Optional.of(event(at, "CopyTrouble", cluster, now.component(), message));
     }

@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /**
  * Reports serving copies that are not Available for longer than the progress deadline, once each. They are not moved,
- * because the application itself may be at fault.
+ * because the application itself may be at fault. The time of a build or an image pull does not count.
  */
 final class UnavailableCopyEvents {
     private final long patience;
@@ -44,7 +44,9 @@ final class UnavailableCopyEvents {
     }
 
     void reported(String cluster, ComponentReport report, long nanos) {
-        if (report.condition() == CopyCondition.Available || report.condition() == CopyCondition.Gone) {
+        if (report.condition() == CopyCondition.Available
+                || report.condition() == CopyCondition.Gone
+                || report.deadlinePaused()) {
             forget(cluster, report.component());
             return;
         }

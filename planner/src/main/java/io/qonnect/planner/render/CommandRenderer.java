@@ -12,6 +12,7 @@ import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.JsonHash;
+import io.qonnect.planner.camel.CamelObjects;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -103,7 +104,10 @@ public final class CommandRenderer {
                 copy.heard(),
                 objects,
                 false,
-                component.adopt());
+                component.adopt(),
+                List.of(),
+                List.of(),
+                copy.images());
     }
 
     private static void scale(ObjectNode object, ComponentSpec component, Copy copy, Set<String> autoscaled) {
@@ -129,11 +133,10 @@ public final class CommandRenderer {
             Map<String, Set<String>> reads,
             Set<String> autoscaled) {
         String kind = object.path("kind").asText();
-        if (isOfCamelK(object) && object.path("spec") instanceof ObjectNode spec) {
-            boolean keda = spec.at("/traits/keda/enabled").asBoolean();
-            if (keda || autoscaled.contains(name(object))) {
-                spec.remove("replicas");
-            }
+        if (CamelObjects.isIntegration(object)
+                && (CamelObjects.isScaledByKeda(object) || autoscaled.contains(name(object)))
+                && object.path("spec") instanceof ObjectNode spec) {
+            spec.remove("replicas");
         }
         if (kind.equals("Job")) {
             child(child(object, "metadata"), "annotations").put(Command.WISHED, JsonHash.of(manifest));
@@ -149,10 +152,6 @@ public final class CommandRenderer {
         if (!read.isEmpty()) {
             child(child(template, "metadata"), "annotations").put(BINDINGS_HASH, values.hash(read));
         }
-    }
-
-    private static boolean isOfCamelK(JsonNode object) {
-        return object.path("apiVersion").asText().startsWith("camel.apache.org/");
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.qonnect.planner.selection;
 
+import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.planner.capacity.FreeCapacity;
 import io.qonnect.qos.filter.Codes;
 import org.jspecify.annotations.Nullable;
@@ -9,6 +10,11 @@ public interface ClusterAvailability {
     /** Returns why the cluster accepts no new copies, apart from capacity; null = it accepts them. */
     @Nullable
     Closed closed(String cluster);
+
+    /** Returns what the cluster lacks to run a component, such as a kind or an operator; null = nothing that is known. */
+    default @Nullable Closed lack(String cluster, ComponentSpec component) {
+        return null;
+    }
 
     /** Returns the capacity of the cluster for a component. */
     FreeCapacity free(String cluster, String component);

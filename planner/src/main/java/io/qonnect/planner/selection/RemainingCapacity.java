@@ -43,11 +43,20 @@ public final class RemainingCapacity {
         if (closed != null) {
             return closed;
         }
+        ClusterAvailability.Closed lack = lack(cluster, component);
+        if (lack != null) {
+            return lack;
+        }
         CurrentPlace old = oldCopies.in(cluster, component.name());
         boolean fits = old == null
                 ? free(cluster, component).takes(component.totalRequest(), component.onOneNode())
                 : refusesGrowth(old, component) == null;
         return fits ? bar.against(cluster, component.name()) : full(cluster, component);
+    }
+
+    /** Returns what the cluster lacks to run the component; null = nothing that is known. */
+    public ClusterAvailability.@Nullable Closed lack(String cluster, ComponentSpec component) {
+        return availability.lack(cluster, component);
     }
 
     /** Refuses what the bar refuses, from now on. */

@@ -3,6 +3,7 @@ package io.qonnect.planner.lead;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.event.Event;
+import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,5 +51,16 @@ class CopyEventsTest {
         stage.says("front", "a", CopyCondition.Available);
         crashes(2);
         assertThat(troubles()).hasSize(2);
+    }
+
+    @Test
+    void warnsOfNothingInAUsualStart() {
+        stage.pauses("front", "a", "BuildingKit");
+        stage.says("front", "a", CopyCondition.Progressing, ComponentReport.STARTING, "0/1 ready replicas");
+        stage.says("front", "a", CopyCondition.Available);
+        stage.pauses("front", "a", "BuildingKit");
+        stage.pass(stage.progressDeadline().multipliedBy(2));
+
+        assertThat(stage.eventCodes()).doesNotContain("CopyTrouble", "CopyNotAvailable");
     }
 }

@@ -107,6 +107,7 @@ final class SimInventory {
                 Map.of(),
                 Set.of(),
                 givenUp,
+                false,
                 false);
         store(app, ObjectHandover.take(command, entry, of(app)));
         return entry;

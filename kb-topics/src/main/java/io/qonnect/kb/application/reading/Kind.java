@@ -79,7 +79,7 @@ public enum Kind {
     }
 
     /** Whether the kind belongs to a group outside Kubernetes. */
-    boolean isOfOthers() {
+    public boolean isOfOthers() {
         return this == Custom || this == Kamelet || isIntegration();
     }
 

@@ -1,0 +1,77 @@
+package io.qonnect.agent.camel;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.agent.operators.OperatorSurvey;
+import io.qonnect.agent.reconcile.ApiFailure;
+import io.qonnect.agent.reconcile.MemberApi;
+import io.qonnect.kb.cluster.ServedApi;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Camel K as a cluster has it installed.
+ *
+ * @param operators the Deployments of its operators; none if they run outside the cluster
+ * @param platforms the IntegrationPlatforms that are Ready
+ */
+public record CamelInstallation(List<JsonNode> operators, List<JsonNode> platforms) {
+    private static final String PLATFORM = "IntegrationPlatform";
+
+    public static boolean isDefinedIn(ServedApi served) {
+        return served.serves(CamelKind.API, "Integration");
+    }
+
+    public static CamelInstallation read(MemberApi api) throws ApiFailure {
+        List<JsonNode> platforms =
+                api.serves(CamelKind.API, PLATFORM) ? api.list(CamelKind.API, PLATFORM, "", "") : List.of();
+        return new CamelInstallation(
+                api.list("apps/v1", "Deployment", "", CamelKind.GROUP + "/component=operator"),
+                platforms.stream()
+                        .filter(platform ->
+                                platform.at("/status/phase").asText().equals("Ready"))
+                        .toList());
+    }
+
+    /** Whether an operator works. A platform stays Ready when its operator ends, so it counts only if no operator is seen. */
+    public boolean works() {
+        return operators.isEmpty() ? !platforms.isEmpty() : operators.stream().anyMatch(OperatorSurvey::isReady);
+    }
+
+    /** Whether an image is in the registry and organization of this cluster's builds. */
+    boolean pushesTo(String image) {
+        return platforms.stream()
+                .map(platform -> platform.at("/status/build/registry"))
+                .anyMatch(registry -> registry.has("address")
+                        && image.startsWith(registry.path("address").asText() + "/"
+                                + (registry.has("organization")
+                                        ? registry.path("organization").asText() + "/"
+                                        : "")));
+    }
+
+    /**
+     * Returns the Kamelets in the form of {@link ServedApi#kamelets()}: those in the namespace of an operator serve all
+     * namespaces. Returns null if a platform names a repository, whose Kamelets only the operator knows.
+     */
+    public @Nullable List<String> kamelets(MemberApi api) throws ApiFailure {
+        boolean remote = platforms.stream()
+                .flatMap(platform -> platform.at("/status/kamelet/repositories").findValuesAsText("uri").stream())
+                .anyMatch(uri -> !uri.equals("none"));
+        if (remote || !api.serves(CamelKind.API, "Kamelet")) {
+            return null;
+        }
+        Set<String> shared = Stream.concat(operators.stream(), platforms.stream())
+                .map(object -> object.at("/metadata/namespace").asText())
+                .collect(Collectors.toSet());
+        Set<String> names = new TreeSet<>();
+        api.forEach(CamelKind.API, "Kamelet", "", "", kamelet -> {
+            String namespace = kamelet.at("/metadata/namespace").asText();
+            names.add((shared.contains(namespace) ? "" : namespace + "/")
+                    + kamelet.at("/metadata/name").asText());
+        });
+        return List.copyOf(names);
+    }
+}

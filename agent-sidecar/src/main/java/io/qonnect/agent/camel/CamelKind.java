@@ -1,0 +1,128 @@
+package io.qonnect.agent.camel;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.agent.health.StatusConditions;
+import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.observe.BuildResult;
+import io.qonnect.agent.observe.HealthIssue;
+import io.qonnect.agent.observe.ObjectView.Health;
+import io.qonnect.agent.observe.OperatedPods;
+import io.qonnect.agent.observe.Owner;
+import io.qonnect.agent.operators.OperatedKind;
+import io.qonnect.agent.reconcile.ApiFailure;
+import io.qonnect.agent.reconcile.MemberApi;
+import io.qonnect.agent.scaling.Autoscaler;
+import io.qonnect.kb.command.Command;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.record.JsonHash;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Integrations and Pipes of Camel K. For a Pipe, the operator creates an Integration of the same name and labels. */
+public final class CamelKind implements OperatedKind {
+    static final String GROUP = "camel.apache.org";
+    static final String API = GROUP + "/v1";
+    static final String POD_LABEL = GROUP + "/integration";
+
+    @Override
+    public boolean isFor(ObjectRef ref) {
+        return ref.group().equals(GROUP)
+                && (ref.kind().equals("Integration") || ref.kind().equals("Pipe"));
+    }
+
+    @Override
+    public Health health(JsonNode object) {
+        return CamelStatus.health(object);
+    }
+
+    @Override
+    public HealthIssue trouble(JsonNode object, ObjectRef ref, boolean failed) {
+        return CamelStatus.trouble(object, ref, failed);
+    }
+
+    @Override
+    public String podLabel() {
+        return POD_LABEL;
+    }
+
+    @Override
+    public String revisionOf(JsonNode pod) {
+        for (JsonNode container : pod.at("/spec/containers")) {
+            for (JsonNode variable : container.path("env")) {
+                if (variable.path("name").asText().equals("CAMEL_K_DIGEST")) {
+                    return variable.path("value").asText();
+                }
+            }
+        }
+        return "";
+    }
+
+    @Override
+    public OperatedPods pods(JsonNode object, ObjectRef ref) {
+        boolean permanent = StatusConditions.is(object, "DeploymentAvailable", "True");
+        JsonNode kit = object.at("/status/integrationKit");
+        return new OperatedPods(
+                Owner.ofOperated(ref.namespace(), ref.name()),
+                permanent
+                        ? object.at("/spec/replicas").asInt(1)
+                        : object.at("/status/replicas").asInt(),
+                permanent,
+                permanent ? object.at("/status/digest").asText() : "",
+                ref.kind().equals("Pipe") ? new ObjectRef(API, "Integration", ref.namespace(), ref.name()) : null,
+                CamelStatus.missingKamelets(object),
+                kit.has("name")
+                        ? new ObjectRef(
+                                API,
+                                CamelKits.KIND,
+                                kit.path("namespace").asText(ref.namespace()),
+                                kit.path("name").asText())
+                        : null,
+                ImageReuse.taken(object));
+    }
+
+    @Override
+    public Optional<Autoscaler> autoscaler(JsonNode object) {
+        ObjectRef ref = ObjectRef.of(object);
+        JsonNode trait = CamelTraits.of(object, "keda");
+        return trait.path("enabled").asBoolean()
+                ? Optional.of(Autoscaler.ofKeda(ref, ref.name(), trait))
+                : Optional.empty();
+    }
+
+    @Override
+    public void complete(ObjectNode object, @Nullable JsonNode live, Command command, MemberApi api) throws ApiFailure {
+        // the image comes last, because an integration with an image of its own gets no defaults
+        boolean builds = CamelDefaults.isBuiltByOperator(object);
+        CamelDefaults.add(object, live);
+        if (builds) {
+            ImageReuse.add(object, live, source(ObjectRef.of(object), command), command.images(), api);
+        }
+    }
+
+    @Override
+    public BuildResult read(ObjectRef build, MemberApi api) throws ApiFailure {
+        return CamelKits.read(build, api);
+    }
+
+    @Override
+    public Optional<HealthIssue> causeIn(String log) {
+        return CamelLog.cause(log);
+    }
+
+    /** The Kamelets of the command count, too, because their dependencies are in the image. */
+    @Override
+    public String source(ObjectRef ref, Command command) {
+        ArrayNode parts = Json.mapper().createArrayNode();
+        for (JsonNode object : command.objects()) {
+            ObjectRef other = ObjectRef.of(object);
+            if (other.isSameObjectAs(ref) || other.kind().equals("Kamelet")) {
+                ObjectNode part = object.deepCopy();
+                part.withObject("/spec").remove("replicas");
+                parts.add(part.path("spec")).add(part.at("/metadata/annotations"));
+            }
+        }
+        return JsonHash.of(parts).substring(0, 16);
+    }
+}

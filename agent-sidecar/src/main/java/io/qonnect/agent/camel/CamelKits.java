@@ -1,0 +1,75 @@
+package io.qonnect.agent.camel;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.observe.BuildResult;
+import io.qonnect.agent.reconcile.ApiFailure;
+import io.qonnect.agent.reconcile.MemberApi;
+import io.qonnect.kb.report.BuiltImage;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Reads IntegrationKits. An Integration can stay in the phase Building Kit although its kit has failed. */
+final class CamelKits {
+    static final String KIND = "IntegrationKit";
+
+    private static final List<String> ARCHITECTURES = List.of("amd64", "arm64");
+
+    private CamelKits() {}
+
+    static BuildResult read(ObjectRef ref, MemberApi api) throws ApiFailure {
+        JsonNode kit = api.find(ref).orElse(MissingNode.getInstance());
+        JsonNode status = kit.path("status");
+        return switch (status.path("phase").asText()) {
+            case "Error" ->
+                new BuildResult(
+                        ref,
+                        "the build of the kit " + ref.namespace() + "/" + ref.name() + " failed: "
+                                + status.at("/failure/reason").asText("Camel K gives no reason"),
+                        null,
+                        false); // the kit may be built again
+            case "Ready" -> new BuildResult(ref, null, image(kit, api), true);
+            default -> new BuildResult(ref, null, null, false);
+        };
+    }
+
+    /** Returns the image of a kit with jars; null = it is a native program, or the nodes have several architectures. */
+    private static @Nullable BuiltImage image(JsonNode kit, MemberApi api) throws ApiFailure {
+        JsonNode status = kit.path("status");
+        String layout =
+                kit.at("/metadata/labels").path(CamelKind.GROUP + "/kit.layout").asText();
+        String architecture = layout.equals("fast-jar") ? architecture(api) : "";
+        if (architecture.isEmpty()) {
+            return null;
+        }
+        // Quarkus loads the folder quarkus by itself
+        String classpath = status.path("artifacts").findValuesAsText("target").stream()
+                .map(file -> file.substring(0, file.lastIndexOf('/') + 1) + "*")
+                .filter(folder -> !folder.endsWith("/quarkus/*"))
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(":"));
+        return new BuiltImage(
+                "",
+                "",
+                status.path("image").asText(),
+                architecture,
+                Map.of(
+                        "camel.runtime-provider", status.path("runtimeProvider").asText(),
+                        "camel.runtime-version", status.path("runtimeVersion").asText(),
+                        "jvm.classpath", classpath));
+    }
+
+    /** Returns the architecture that all nodes have; empty = there is none. */
+    static String architecture(MemberApi api) throws ApiFailure {
+        for (String architecture : ARCHITECTURES) {
+            if (!api.hasNodes("kubernetes.io/arch!=" + architecture)) {
+                return architecture;
+            }
+        }
+        return "";
+    }
+}

@@ -1,0 +1,54 @@
+package io.qonnect.agent.camel;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.record.Json;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Reads and sets traits. Camel K takes them from the spec or from annotations, which older Pipes must use. */
+final class CamelTraits {
+    static final String ANNOTATION = "trait.camel.apache.org/";
+
+    private static final Pattern AFTER_DASH = Pattern.compile("-([a-z])");
+
+    private CamelTraits() {}
+
+    /** Returns the properties of a trait, by their names in the spec; a missing node if the object does not name it. */
+    static JsonNode of(JsonNode object, String trait) {
+        ObjectNode properties = Json.mapper().createObjectNode();
+        boolean named = false;
+        for (JsonNode spec : List.of(object.at("/spec/integration"), object.path("spec"))) {
+            if (spec.path("traits").path(trait) instanceof ObjectNode own) {
+                properties.setAll(own);
+                named = true;
+            }
+        }
+        String start = ANNOTATION + trait + ".";
+        for (Map.Entry<String, JsonNode> annotation :
+                object.at("/metadata/annotations").properties()) {
+            if (annotation.getKey().startsWith(start)) {
+                properties.set(specName(annotation.getKey().substring(start.length())), annotation.getValue());
+            }
+        }
+        return named || !properties.isEmpty() ? properties : MissingNode.getInstance();
+    }
+
+    /** @param property trait and property as annotations name them, such as {@code camel.runtime-version} */
+    static void set(ObjectNode object, String property, String value) {
+        if (object.path("kind").asText().equals("Pipe") && !object.path("spec").has("traits")) {
+            object.withObject("/metadata/annotations").put(ANNOTATION + property, value);
+        } else {
+            int dot = property.indexOf('.');
+            object.withObject("/spec/traits/" + property.substring(0, dot))
+                    .put(specName(property.substring(dot + 1)), value);
+        }
+    }
+
+    private static String specName(String property) {
+        return AFTER_DASH.matcher(property).replaceAll(letter -> letter.group(1).toUpperCase(Locale.ROOT));
+    }
+}

@@ -1,0 +1,101 @@
+package io.qonnect.agent.camel;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.observe.HealthIssue;
+import io.qonnect.agent.reconcile.ApiFailure;
+import io.qonnect.agent.reconcile.MemberApi;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.report.BuiltImage;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets an integration run the image that another cluster has built for the same manifests, as {@code kamel promote} does. The
+ * choice is made when the integration is created, and an annotation keeps it, so that a running integration never changes.
+ */
+final class ImageReuse {
+    private static final Logger LOG = LoggerFactory.getLogger(ImageReuse.class);
+    private static final String TAKEN = "qonnect.io/built-image";
+
+    /** The traits that another cluster may set. */
+    private static final List<String> SETTINGS =
+            List.of("camel.runtime-provider", "camel.runtime-version", "jvm.classpath");
+
+    private ImageReuse() {}
+
+    /** Returns the image that a live object has taken from another cluster; null = none. */
+    static @Nullable BuiltImage taken(JsonNode live) {
+        String text = live.at("/metadata/annotations").path(TAKEN).asText();
+        return text.isEmpty()
+                ? null
+                : Json.tryRead(text.getBytes(StandardCharsets.UTF_8), BuiltImage.class)
+                        .orElse(null);
+    }
+
+    /**
+     * @param live the live object; null = there is none
+     * @param source hash of the object's manifests
+     */
+    static void add(ObjectNode object, @Nullable JsonNode live, String source, List<BuiltImage> offered, MemberApi api)
+            throws ApiFailure {
+        ObjectRef ref = ObjectRef.of(object);
+        BuiltImage image = live == null ? choose(ref, source, offered, api) : taken(live);
+        if (image == null || !image.source().equals(source)) {
+            return;
+        }
+        if (live != null && cannotPull(ref, image, api)) {
+            LOG.info(
+                    "an image of another cluster cannot be pulled, so it is built here object={} image={}",
+                    ref.text(),
+                    image.image());
+            return;
+        }
+        object.withObject("/metadata/annotations").put(TAKEN, Json.text(image));
+        String ownClasspath = CamelTraits.of(object, "jvm").path("classpath").asText();
+        CamelTraits.set(object, "container.image", image.image());
+        image.settings().forEach((property, value) -> {
+            boolean extended = property.equals("jvm.classpath") && !ownClasspath.isEmpty();
+            if (SETTINGS.contains(property)) {
+                CamelTraits.set(object, property, extended ? value + ":" + ownClasspath : value);
+            }
+        });
+    }
+
+    /** The pods are asked, because Camel K's status names a failed pull only for a while. */
+    private static boolean cannotPull(ObjectRef ref, BuiltImage image, MemberApi api) throws ApiFailure {
+        return api.list("v1", "Pod", ref.namespace(), CamelKind.POD_LABEL + "=" + ref.name()).stream()
+                .flatMap(pod -> pod.at("/status/containerStatuses").valueStream())
+                .anyMatch(container -> container.path("image").asText().equals(image.image())
+                        && HealthIssue.FAILED_PULL.contains(
+                                container.at("/state/waiting/reason").asText()));
+    }
+
+    /** An image is taken only from the registry to which this cluster's own builds go. */
+    private static @Nullable BuiltImage choose(ObjectRef ref, String source, List<BuiltImage> offered, MemberApi api)
+            throws ApiFailure {
+        try {
+            for (BuiltImage image : offered) {
+                if (image.object().equals(ref.id())
+                        && image.source().equals(source)
+                        && CamelInstallation.read(api).pushesTo(image.image())
+                        && image.architecture().equals(CamelKits.architecture(api))) {
+                    return image;
+                }
+            }
+        } catch (ApiFailure failure) {
+            if (!failure.lacksRight()) {
+                throw failure;
+            }
+            LOG.info(
+                    "the registry of this cluster is unknown, so the image is built here object={} why={}",
+                    ref.text(),
+                    failure.getMessage());
+        }
+        return null;
+    }
+}

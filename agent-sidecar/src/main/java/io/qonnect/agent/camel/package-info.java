@@ -1,0 +1,5 @@
+/** What the agent knows of Camel K: the status of integrations, their traits, kits and Kamelets. */
+@NullMarked
+package io.qonnect.agent.camel;
+
+import org.jspecify.annotations.NullMarked;

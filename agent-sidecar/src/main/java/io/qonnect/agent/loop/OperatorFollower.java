@@ -1,0 +1,165 @@
+package io.qonnect.agent.loop;
+
+import io.qonnect.agent.inventory.ComponentEntry;
+import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.observe.BuildResult;
+import io.qonnect.agent.observe.HealthIssue;
+import io.qonnect.agent.observe.ObservedCluster;
+import io.qonnect.agent.observe.OperatedObject;
+import io.qonnect.agent.operators.OperatedKind;
+import io.qonnect.agent.operators.OperatedKinds;
+import io.qonnect.agent.reconcile.ApiFailure;
+import io.qonnect.agent.reconcile.MemberApi;
+import io.qonnect.kb.command.Command;
+import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.report.BuiltImage;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyCondition;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads what the status of an operator's object does not say: its build, and the log of a pod that has crashed. Offers the
+ * built images to other clusters. Used only in the loop's thread.
+ */
+final class OperatorFollower {
+    private static final Logger LOG = LoggerFactory.getLogger(OperatorFollower.class);
+    private static final long INTERVAL_MILLIS = 5_000;
+
+    /** Maximum number of images that a component offers, because every decision repeats them. */
+    private static final int MAX_IMAGES = 4;
+
+    private final MemberApi api;
+    private final Threads threads;
+    private final ObservedCluster watched;
+    private final Consumer<ComponentKey> look;
+    private final Consumer<ComponentKey> apply;
+
+    /** What was asked for within the last interval. */
+    private final Set<String> reading = new HashSet<>();
+
+    /**
+     * @param look reports the current state of a component, if the state has changed
+     * @param apply executes the newest command of a component again
+     */
+    OperatorFollower(
+            MemberApi api,
+            Threads threads,
+            ObservedCluster watched,
+            Consumer<ComponentKey> look,
+            Consumer<ComponentKey> apply) {
+        this.api = api;
+        this.threads = threads;
+        this.watched = watched;
+        this.look = look;
+        this.apply = apply;
+    }
+
+    /** Returns the report with the images that an Available component runs. */
+    ComponentReport follow(ComponentReport seen, ComponentEntry entry, @Nullable Command command) {
+        List<BuiltImage> images = new ArrayList<>();
+        for (OperatedObject object : operated(entry)) {
+            BuildResult result = object.build();
+            ObjectRef build = object.pods().build();
+            if (build != null && (result == null || !result.ended())) {
+                readBuild(seen.component(), object.ref(), build);
+            }
+            if (object.lacksTakenImage()) {
+                giveUpImage(seen.component());
+            }
+            object.unexplainedCrash().ifPresent(pod -> readLog(seen.component(), object.ref(), pod));
+            BuiltImage own = result == null ? null : result.image();
+            if (object.pods().taken() != null) {
+                images.add(object.pods().taken());
+            } else if (own != null && command != null && command.stamp().equals(entry.stamp())) {
+                String source = OperatedKinds.of(object.ref()).orElseThrow().source(object.ref(), command);
+                images.add(new BuiltImage(object.ref().id(), source, own.image(), own.architecture(), own.settings()));
+            }
+        }
+        return seen.condition() == CopyCondition.Available && !images.isEmpty()
+                ? seen.withImages(images.subList(0, Math.min(MAX_IMAGES, images.size())))
+                : seen;
+    }
+
+    /** Has the command applied again, which then leaves out the image that cannot be pulled. */
+    private void giveUpImage(ComponentKey key) {
+        String reader = key + " image";
+        if (reading.add(reader)) {
+            threads.later(0, () -> apply.accept(key));
+            rest(key, reader);
+        }
+    }
+
+    private void rest(ComponentKey key, String reader) {
+        threads.later(INTERVAL_MILLIS, () -> {
+            reading.remove(reader);
+            look.accept(key);
+        });
+    }
+
+    private List<OperatedObject> operated(ComponentEntry entry) {
+        return entry.objects().stream()
+                .filter(ref -> OperatedKinds.of(ref).isPresent())
+                .flatMap(ref -> OperatedObject.of(ref, watched).stream())
+                .toList();
+    }
+
+    private void readBuild(ComponentKey key, ObjectRef object, ObjectRef build) {
+        OperatedKind kind = OperatedKinds.of(object).orElseThrow();
+        read(
+                key,
+                build,
+                () -> kind.read(build, api),
+                new BuildResult(build, null, null, true),
+                result -> watched.built(object, result));
+    }
+
+    private void readLog(ComponentKey key, ObjectRef object, ObjectRef pod) {
+        OperatedKind kind = OperatedKinds.of(object).orElseThrow();
+        read(
+                key,
+                pod,
+                () -> kind.causeIn(api.lastLog(pod)),
+                Optional.<HealthIssue>empty(),
+                cause -> watched.ended(pod, cause));
+    }
+
+    private interface Request<T> {
+        T send() throws ApiFailure;
+    }
+
+    /**
+     * Reads something at most once in an interval, and looks at the component afterwards.
+     *
+     * @param forbidden what is stored if the agent lacks the right, so that it does not ask again
+     */
+    private <T> void read(ComponentKey key, ObjectRef what, Request<T> request, T forbidden, Consumer<T> store) {
+        String reader = key + " " + what.text();
+        if (!reading.add(reader)) {
+            return;
+        }
+        threads.work(key.application(), () -> {
+            try {
+                T answer = request.send();
+                threads.tell(() -> store.accept(answer));
+            } catch (ApiFailure failure) {
+                LOG.info("an object of an operator cannot be read object={} why={}", what.text(), failure.getMessage());
+                if (failure.lacksRight()) {
+                    threads.tell(() -> store.accept(forbidden));
+                }
+            } finally {
+                threads.tell(() -> {
+                    threads.later(0, () -> look.accept(key));
+                    rest(key, reader);
+                });
+            }
+        });
+    }
+}

@@ -1,0 +1,52 @@
+package io.qonnect.agent.operators;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.agent.camel.CamelInstallation;
+import io.qonnect.agent.reconcile.ApiFailure;
+import io.qonnect.agent.reconcile.MemberApi;
+import io.qonnect.agent.scaling.Autoscaler;
+import io.qonnect.kb.cluster.ServedApi;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds the operators that work in the cluster, and its Kamelets. A cluster without their kinds is asked nothing. */
+public final class OperatorSurvey {
+    private static final String KEDA_LABELS = "app=keda-operator";
+
+    private final MemberApi api;
+
+    public OperatorSurvey(MemberApi api) {
+        this.api = api;
+    }
+
+    /** Returns the API with operators and Kamelets; without them if the agent lacks the right to look. */
+    public ServedApi complete(ServedApi served) throws ApiFailure {
+        try {
+            List<String> operators = new ArrayList<>();
+            List<String> kamelets = null;
+            if (CamelInstallation.isDefinedIn(served)) {
+                CamelInstallation camel = CamelInstallation.read(api);
+                if (camel.works()) {
+                    operators.add(ServedApi.CAMEL_K);
+                    kamelets = camel.kamelets(api);
+                }
+            }
+            if (served.serves(Autoscaler.KEDA_API, Autoscaler.SCALED_OBJECT)
+                    && api.list("apps/v1", "Deployment", "", KEDA_LABELS).stream()
+                            .anyMatch(OperatorSurvey::isReady)) {
+                operators.add(ServedApi.KEDA);
+            }
+            return new ServedApi(served.version(), served.kinds(), operators, kamelets);
+        } catch (ApiFailure failure) {
+            if (!failure.lacksRight()) {
+                throw failure;
+            }
+            return served;
+        }
+    }
+
+    /** Whether the Deployment of an operator has a ready pod. */
+    public static boolean isReady(JsonNode deployment) {
+        return deployment.at("/status/readyReplicas").asInt() > 0;
+    }
+}

@@ -1,0 +1,24 @@
+package io.qonnect.agent.kubernetes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.agent.loop.AgentLoop;
+import io.qonnect.agent.observe.ObjectView;
+import io.qonnect.agent.observe.PodView;
+
+/** Passes objects of the API server to an agent's loop, as its watches do. */
+public final class WatchFeed {
+    private WatchFeed() {}
+
+    public static void pod(AgentLoop loop, JsonNode object, boolean deleted) {
+        PodView pod = Views.pod(object);
+        var unused = deleted ? loop.watched().podGone(pod.id()) : loop.watched().pod(pod);
+        loop.changed(pod.owner());
+    }
+
+    public static void object(AgentLoop loop, JsonNode object) {
+        ObjectView view = Conditions.view(
+                object, object.path("apiVersion").asText(), object.path("kind").asText());
+        loop.watched().object(view);
+        loop.changed(view.owner());
+    }
+}

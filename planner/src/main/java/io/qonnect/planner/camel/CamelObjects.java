@@ -1,0 +1,79 @@
+package io.qonnect.planner.camel;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads what the manifest of an Integration or Pipe asks of its cluster. */
+public final class CamelObjects {
+    /** Matches the name of a Kamelet in an endpoint, and the endpoint's options. */
+    private static final Pattern KAMELET_URI =
+            Pattern.compile("^kamelet:(?://)?([a-z0-9][-a-z0-9.]*)(?:/[^?]*)?(?:\\?(.*))?$");
+
+    /** Names that stand for the ends of a Kamelet's own route. */
+    private static final Set<String> RESERVED = Set.of("source", "sink");
+
+    private static final String ANNOTATION = "trait.camel.apache.org/";
+
+    private CamelObjects() {}
+
+    public static boolean isIntegration(JsonNode manifest) {
+        return isOfCamelK(manifest, "Integration") || isOfCamelK(manifest, "Pipe");
+    }
+
+    public static boolean isKamelet(JsonNode manifest) {
+        return isOfCamelK(manifest, "Kamelet");
+    }
+
+    private static boolean isOfCamelK(JsonNode object, String kind) {
+        return object.path("apiVersion").asText().startsWith("camel.apache.org/")
+                && object.path("kind").asText().equals(kind);
+    }
+
+    /** Whether the operator creates a ScaledObject of KEDA for an integration. */
+    public static boolean isScaledByKeda(JsonNode integration) {
+        return trait(integration, "keda", "enabled").asBoolean();
+    }
+
+    /**
+     * Returns the Kamelets that an integration takes from its cluster, as {@code NAME} or {@code NAMESPACE/NAME}. Returns none
+     * if the integration has jars or an image of its own, which may hold any Kamelet.
+     */
+    public static Set<String> kamelets(JsonNode integration) {
+        JsonNode spec = integration.path("spec");
+        Set<String> names = new TreeSet<>();
+        boolean ownJars = spec.findValues("dependencies").stream()
+                .flatMap(JsonNode::valueStream)
+                .anyMatch(dependency -> !dependency.asText().startsWith("camel:"));
+        if (ownJars || !trait(integration, "container", "image").isMissingNode()) {
+            return names;
+        }
+        for (JsonNode ref : spec.findValues("ref")) {
+            if (ref.path("kind").asText().equals("Kamelet")) {
+                names.add((ref.has("namespace") ? ref.path("namespace").asText() + "/" : "")
+                        + ref.path("name").asText());
+            }
+        }
+        for (String field : List.of("uri", "to", "from")) {
+            for (JsonNode uri : spec.findValues(field)) {
+                Matcher kamelet = KAMELET_URI.matcher(uri.asText());
+                if (kamelet.matches()
+                        && !RESERVED.contains(kamelet.group(1))
+                        && !String.valueOf(kamelet.group(2)).contains("kameletNamespace")) {
+                    names.add(kamelet.group(1));
+                }
+            }
+        }
+        return names;
+    }
+
+    private static JsonNode trait(JsonNode integration, String trait, String property) {
+        JsonNode annotated = integration.at("/metadata/annotations").path(ANNOTATION + trait + "." + property);
+        return annotated.isMissingNode()
+                ? integration.at("/spec/traits").path(trait).path(property)
+                : annotated;
+    }
+}

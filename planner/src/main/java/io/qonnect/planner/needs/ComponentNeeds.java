@@ -1,0 +1,89 @@
+package io.qonnect.planner.needs;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.reading.Kind;
+import io.qonnect.kb.cluster.ServedApi;
+import io.qonnect.planner.camel.CamelObjects;
+import io.qonnect.planner.selection.ClusterAvailability.Closed;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Finds what a cluster lacks to run a component, from what its agent reports. An agent that reports nothing excludes nothing. */
+public final class ComponentNeeds {
+    /** Reason codes, as records contain them. */
+    public static final String NO_KIND = "KindNotServed";
+
+    public static final String NO_OPERATOR = "NoOperator";
+    public static final String NO_KAMELET = "NoKamelet";
+
+    private ComponentNeeds() {}
+
+    /**
+     * Returns the first thing that a cluster lacks; null = nothing that is known.
+     *
+     * @param namespace namespace of the application
+     * @param api what the cluster reports; null = nothing
+     * @param isSeen whether any cluster reports an operator. If none does, the operators may run in a way that agents cannot
+     *     see, and all clusters with the kind are tried
+     */
+    public static @Nullable Closed lack(
+            ComponentSpec component,
+            String namespace,
+            String cluster,
+            @Nullable ServedApi api,
+            Predicate<String> isSeen) {
+        if (api == null) {
+            return null;
+        }
+        for (JsonNode manifest : component.manifests()) {
+            String apiVersion = manifest.path("apiVersion").asText();
+            String kind = manifest.path("kind").asText();
+            if (Kind.of(apiVersion, kind).filter(Kind::isOfOthers).isEmpty()) {
+                continue;
+            }
+            if (!api.serves(apiVersion, kind)) {
+                return new Closed(NO_KIND, cluster + " does not serve " + kind + " of " + apiVersion);
+            }
+            for (String operator : operators(manifest)) {
+                if (api.operators() != null && !api.operators().contains(operator) && isSeen.test(operator)) {
+                    return new Closed(NO_OPERATOR, cluster + " has no operator of " + operator + " that works");
+                }
+            }
+            List<String> missing = missingKamelets(manifest, component, namespace, api.kamelets());
+            if (!missing.isEmpty()) {
+                return new Closed(NO_KAMELET, cluster + " has no Kamelet " + String.join(", ", missing));
+            }
+        }
+        return null;
+    }
+
+    private static List<String> operators(JsonNode manifest) {
+        if (CamelObjects.isIntegration(manifest)) {
+            return CamelObjects.isScaledByKeda(manifest)
+                    ? List.of(ServedApi.CAMEL_K, ServedApi.KEDA)
+                    : List.of(ServedApi.CAMEL_K);
+        }
+        return manifest.path("apiVersion").asText().startsWith("keda.sh/") ? List.of(ServedApi.KEDA) : List.of();
+    }
+
+    private static List<String> missingKamelets(
+            JsonNode manifest, ComponentSpec component, String namespace, @Nullable List<String> installed) {
+        if (installed == null || !CamelObjects.isIntegration(manifest)) {
+            return List.of();
+        }
+        Set<String> usable = new HashSet<>(installed);
+        component.manifests().stream()
+                .filter(CamelObjects::isKamelet)
+                .forEach(own ->
+                        usable.add(namespace + "/" + own.at("/metadata/name").asText()));
+        return CamelObjects.kamelets(manifest).stream()
+                .filter(name -> !usable.contains(name)
+                        && !usable.contains(namespace + "/" + name)
+                        && !usable.contains(name.substring(name.indexOf('/') + 1)))
+                .toList();
+    }
+}
