@@ -211,7 +211,7 @@ final class JointRule {
         if (!place.mayMove() || !offers) {
             return Freedom.ForLimits;
         }
-        long until = rule.cooldownEnd(present.component);
+        long until = new OfferGate(draft).cooldownEnd(present.component);
         if (input.facts().nanos() < until) {
             draft.wakeAt(until);
             return Freedom.ForLimits;

@@ -34,6 +34,7 @@ final class PlaceRule {
     private final PlanningInput input;
     private final ScoreSheet sheet;
     private final RemainingCapacity room;
+    private final OfferGate offerGate;
 
     /** Components that stay in a draining cluster until their destination gives them a turn. */
     private final Set<String> awaitTurn = new HashSet<>();
@@ -43,6 +44,7 @@ final class PlaceRule {
         this.input = draft.input;
         this.sheet = sheet;
         this.room = draft.room;
+        this.offerGate = new OfferGate(draft);
     }
 
     static void apply(DecisionDraft draft) {
@@ -140,7 +142,7 @@ final class PlaceRule {
         }
         CurrentPlace place = place(component, present, offers, tooFar);
         Pick pick = keep(open, present, place);
-        return postpones(open, pick) ? pick(open, offers, tooFar) : cooled(component, present, pick);
+        return postpones(open, pick) ? pick(open, offers, tooFar) : offerGate.cooled(component, present, pick);
     }
 
     /**
@@ -178,8 +180,8 @@ final class PlaceRule {
                 present.cluster,
                 holds.request(),
                 holds.replicas(),
-                offers && mayMove(component, present),
-                newWish(present),
+                offers && offerGate.mayMove(component, present),
+                offerGate.newWish(present),
                 leave == null ? tooFar : leave);
     }
 
@@ -280,61 +282,6 @@ final class PlaceRule {
                 room,
                 new EarlierAttempts(barred, input.full().getOrDefault(component.name(), Set.of())),
                 input.spec().minImprovementPercent());
-    }
-
-    /**
-     * Whether the component may move. A new wish may move any component, and a failed move is retried on a few other
-     * clusters. Otherwise only a serving component without unfinished moves or trials may move.
-     */
-    private boolean mayMove(ComponentSpec component, CopyDraft present) {
-        if (draft.exhausted(component.name()) || SlowClusters.isOnTrial(draft, component.name())) {
-            return false;
-        }
-        return newWish(present) || failedMove(component.name(), present) || settled(component.name(), present);
-    }
-
-    private boolean newWish(CopyDraft present) {
-        return input.newGeneration() || present.generation < input.wish().generation();
-    }
-
-    private boolean failedMove(String component, CopyDraft present) {
-        String target = draft.target(component);
-        return present.is(CopyState.Serving)
-                && target != null
-                && !draft.isTarget(present)
-                && draft.failuresOf(component).containsKey(target);
-    }
-
-    private boolean settled(String component, CopyDraft present) {
-        return present.is(CopyState.Serving)
-                && draft.confirmed(present)
-                && draft.copiesOf(component).stream().allMatch(c -> c == present || c.is(CopyState.Retired));
-    }
-
-    /**
-     * Delays a better offer within a generation until the component's cooldown is over and its destination has a turn free.
-     * A single price change may produce offers for all of them.
-     */
-    private Pick cooled(ComponentSpec component, CopyDraft present, Pick pick) {
-        boolean waits = pick.kind() == Pick.Kind.Offer && !newWish(present) && draft.isTarget(present);
-        String destination = pick.cluster();
-        if (!waits || destination == null) {
-            return pick;
-        }
-        long until = cooldownEnd(component.name());
-        if (input.facts().nanos() >= until) {
-            return draft.hasTurn(MoveReason.Offer, destination) ? pick : stay(present, pick, "others move first");
-        }
-        draft.wakeAt(until);
-        return stay(present, pick, "its cooldown is not over");
-    }
-
-    long cooldownEnd(String component) {
-        return input.clocks().placedSince(component) + input.spec().cooldownSeconds() * 1_000_000_000L;
-    }
-
-    private static Pick stay(CopyDraft present, Pick offer, String why) {
-        return new Pick(Pick.Kind.Stay, present.cluster, 0, why, Map.of(), offer.refused(), null);
     }
 
     /** Returns a pick for a component that should leave but is tried nowhere else. */
