@@ -101,8 +101,8 @@
   breaks: 'a component with claims moves without its data'
   patches:
     - source: io/qonnect/planner/copies/ClaimRule.java
-      find: 'return allowed ? home : null;'
-      put: 'return allowed ? null : home;'
+      find: 'return wished || stillBound ? home : null;'
+      put: 'return wished || stillBound ? null : home;'
 
 - name: new-binding-keeps-the-stamp
   breaks: 'a copy keeps its stamp when its bindings change'
