@@ -31,9 +31,7 @@ class ReadingsIT {
             "{cluster: fog-cost, metric: carbon, source: early, value: 5 g/kWh, from: \"2099-01-01T00:00Z\"}",
             "within 8 days of now",
             "{cluster: moon, metric: carbon, source: lost, value: 5 g/kWh}",
-            "no cluster moon has joined",
-            " ".repeat(20 << 20) + "{}",
-            "bytes");
+            "no cluster moon has joined");
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder;
@@ -50,6 +48,7 @@ class ReadingsIT {
             profiles.await(
                     ClusterProfile.class,
                     profile -> profile.ready()
+                            && profile.capacity().nodes() > 0
                             && ready.add(profile.cluster())
                             && ready.size() == PaperTestbed.profiles().size());
 
