@@ -32,18 +32,26 @@ final class ClaimRule {
                         && !manifest.path("spec").path("volumeClaimTemplates").isEmpty());
     }
 
-    /** Records the cluster that holds the data of each component, which is where it last served. */
+    /** Updates the cluster that holds the data of each component, which is where it last served. */
     static void apply(DecisionDraft draft) {
         ClusterFacts facts = draft.input.facts();
         draft.forgetKept(kept -> facts.forgotten(kept.cluster()));
         draft.homes.values().removeIf(facts::forgotten);
         draft.homes.keySet().removeIf(component -> !wantsClaims(draft, component));
+        recordHomes(draft);
+    }
+
+    /**
+     * Makes the cluster of each serving copy with claims the home of its component. The decision that gives a copy its
+     * claims must record that too: the next decision may be of a version that lists the claims under another component.
+     */
+    static void recordHomes(DecisionDraft draft) {
         for (CopyDraft copy : draft.all()) {
             if (draft.isTarget(copy)
                     && copy.is(CopyState.Serving)
                     && copy.claims()
                     && wantsClaims(draft, copy.component)
-                    && !facts.forgotten(copy.cluster)
+                    && !draft.input.facts().forgotten(copy.cluster)
                     && hasWritten(draft, copy)) {
                 draft.homes.put(copy.component, copy.cluster);
             }

@@ -78,6 +78,7 @@ public final class Planner {
         EntryOverlap.apply(draft);
         GraceRule.apply(draft);
         HandoverRule.apply(draft);
+        ClaimRule.recordHomes(draft);
         ExclusiveRule.recordGrace(draft);
         BuiltImageRule.apply(draft);
     }

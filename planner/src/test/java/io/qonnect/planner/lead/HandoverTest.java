@@ -56,6 +56,17 @@ class HandoverTest {
         assertThat(lead.decision().homes()).isEqualTo(Map.of("db", "a"));
     }
 
+    /** The lead may end after any decision, and the next one may begin with a newer version. */
+    @Test
+    void recordsTheHomeInTheDecisionThatGivesAServingCopyItsClaim() {
+        serve(spec(component("db", deployment("db"))), "db a=0.9 b=0.5");
+        int decided = lead.log.size();
+
+        publish(spec(component("db", claim("data"), deployment("db"))), "db a=0.9 b=0.5");
+
+        assertThat(lead.log.get(decided).homes()).isEqualTo(Map.of("db", "a"));
+    }
+
     @Test
     void holdsAnObjectUntilItsNewComponentServesElsewhere() {
         serve(spec(component("shop", deployment("db"), deployment("web"))), "shop a=0.9 b=0.5");
