@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Binds each consumer to a copy of its provider. Order of preference: the Serving copy at the provider's chosen cluster
  * once it is confirmed, the Serving copy already bound, any Serving copy, and finally the Preparing copy, whose address
  * is known. A copy of an older generation cannot be rendered and keeps its bindings. If such a copy is bound to one
- * that no longer runs, it is updated in place to the newest wish, if that wish allows the cluster.
+ * that no longer runs, it is updated in place to the newest wish, if that wish allows the cluster and fits there.
  */
 final class BindingRule {
     private final DecisionDraft draft;
@@ -50,7 +50,8 @@ final class BindingRule {
             if (!broken(consumer) || !draft.reachable(consumer)) {
                 return;
             }
-            if (!mayRunNewest(consumer)) {
+            // capacity was taken only for the copy in the chosen cluster
+            if (!mayRunNewest(consumer) || !(draft.isTarget(consumer) || draft.grow(consumer, component))) {
                 explainBroken(consumer);
                 return;
             }

@@ -1,5 +1,6 @@
 package io.qonnect.planner.copies;
 
+import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.Choice;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
@@ -110,8 +111,22 @@ final class DecisionDraft {
         if (copy == null || (isTarget(copy) && !copy.is(CopyState.Stranded)) || !hasPods(copy)) {
             return null;
         }
+        return placeOf(copy);
+    }
+
+    private CurrentPlace placeOf(CopyDraft copy) {
         Extent holds = holds(copy);
-        return new CurrentPlace(cluster, holds.request(), holds.replicas(), false, true, null);
+        return new CurrentPlace(copy.cluster, holds.request(), holds.replicas(), false, true, null);
+    }
+
+    /** Takes the capacity that a copy needs to grow to the request of a component. Returns whether its cluster has it. */
+    boolean grow(CopyDraft copy, ComponentSpec component) {
+        CurrentPlace place = placeOf(copy);
+        if (room.refusesGrowth(place, component) != null) {
+            return false;
+        }
+        room.grow(copy.cluster, place.request(), component);
+        return true;
     }
 
     /** The pods of a Stranded copy keep their nodes, unless they are exclusive and a watchdog has stopped them. */

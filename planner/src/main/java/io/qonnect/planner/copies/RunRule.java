@@ -3,8 +3,6 @@ package io.qonnect.planner.copies;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
-import io.qonnect.kb.decision.Extent;
-import io.qonnect.planner.selection.CurrentPlace;
 
 /**
  * Starts a copy on the cluster chosen for each component, reusing a Draining or Retired copy there, and retires
@@ -111,16 +109,7 @@ final class RunRule {
 
     /** Whether the cluster has capacity for the copy to grow to its new request; if so, takes that capacity. */
     private static boolean grows(DecisionDraft draft, ComponentSpec component, CopyDraft copy) {
-        if (!draft.pending.containsKey(component.name())) {
-            // the cluster was chosen as if no copy were there, so the full request is taken already
-            return true;
-        }
-        Extent holds = draft.holds(copy);
-        CurrentPlace here = new CurrentPlace(copy.cluster, holds.request(), holds.replicas(), false, true, null);
-        if (draft.room.refusesGrowth(here, component) != null) {
-            return false;
-        }
-        draft.room.grow(copy.cluster, holds.request(), component);
-        return true;
+        // without a pending entry the cluster was chosen as if no copy were there, so the full request is taken already
+        return !draft.pending.containsKey(component.name()) || draft.grow(copy, component);
     }
 }
