@@ -45,6 +45,9 @@ final class ClusterStore implements ClusterFacts {
     private final Distances distances = new Distances();
     private long nanos;
 
+    /** Time until which decisions wait for the reports of live clusters. */
+    private long reportsAwaitedUntil = Long.MIN_VALUE;
+
     ClusterStore(Liveness liveness, int movesAtOnce) {
         this.liveness = liveness;
         moveLimiter = new MoveLimiter(movesAtOnce, ledger::readyNodes);
@@ -223,6 +226,23 @@ final class ClusterStore implements ClusterFacts {
     void termStarts() {
         caughtUp.clear();
         silences.forgetQuestions();
+    }
+
+    /** Lets decisions wait for the reports of all live clusters, but only until a time: one topic must not stop the rest. */
+    void awaitReports(long until) {
+        reportsAwaitedUntil = until;
+    }
+
+    /**
+     * Whether decisions must wait, because a cluster would be passed over only for what this replica has yet to read. The
+     * component would then stay in a worse cluster.
+     */
+    boolean isUnsure(long now) {
+        return liveness.isUnsure(now)
+                || (now < reportsAwaitedUntil
+                        && reports.keySet().stream()
+                                .anyMatch(cluster ->
+                                        !caughtUp.contains(cluster) && liveness.state(cluster) == ClusterState.Alive));
     }
 
     void readToEnd(String cluster) {

@@ -248,6 +248,7 @@ public final class LeadCore {
 
     private void begin(Arrival arrival) {
         if (leadership.begins()) {
+            clusters.awaitReports(arrival.nanos() + settings.liveness().lostAfter());
             applications.touchAll();
             effects.add(new Effect.Emit(decisionEvents.event(
                     arrival.at(),
@@ -313,7 +314,7 @@ public final class LeadCore {
         endIf(arrival, leadership.advance(now));
         applications.archive();
         applications.touchDue(now);
-        if (leadership.mayDecide(now) && !clusters.liveness().isUnsure(now)) {
+        if (leadership.mayDecide(now) && !clusters.isUnsure(now)) {
             if (leadership.barrierDue(now) || logTrimmer.barrierDue()) {
                 barrier(arrival);
             }

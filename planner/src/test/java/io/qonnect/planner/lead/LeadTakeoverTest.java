@@ -47,9 +47,28 @@ class LeadTakeoverTest {
         stage.give(new Input.ReportsCaughtUp("b"));
         stage.give(new Input.PartitionCaughtUp(0));
         stage.drain();
+        stage.give(new Input.ReportsCaughtUp("c"));
+        stage.give(new Input.ReportsCaughtUp("a"));
+        stage.drain();
+
+        assertThat(stage.states()).containsExactly("front@a:Preparing");
+        assertThat(stage.decision().stamp()).isEqualTo(new Stamp(6, 1));
+    }
+
+    @Test
+    void passesOverAClusterWhoseReportsAreNotReadInTime() {
+        stage.endTerm();
+        stage.give(new Input.TermGranted(6, "term-b"));
+        stage.give(new Input.LeaseRenewed(Long.MAX_VALUE));
+        stage.give(new Input.SharedCaughtUp());
+        stage.give(new Input.PartitionCaughtUp(0));
+        stage.give(new Input.ReportsCaughtUp("b"));
+        stage.wish(ShopWishes.wish(ShopWishes.one(), 1));
+        stage.sheet("front a=0.9 b=0.5");
+
+        stage.pass(stage.lostAfter());
 
         assertThat(stage.states()).containsExactly("front@b:Preparing");
-        assertThat(stage.decision().stamp()).isEqualTo(new Stamp(6, 1));
     }
 
     /** Otherwise the first newer leader would roll out every consumer. */
