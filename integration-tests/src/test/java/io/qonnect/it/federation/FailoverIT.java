@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @OnFleet
@@ -43,6 +44,7 @@ class FailoverIT {
     }
 
     @Test
+    @Tag("slow")
     void keepsOldCopyWhenClusterReturnsFirst() {
         // Next to its provider, web is bound to an address with which it crashes, so the replacement never becomes
         // available.
@@ -77,6 +79,7 @@ class FailoverIT {
     }
 
     @Test
+    @Tag("slow")
     void finishesRetirementWhenLostClusterReturns() {
         App app = App.named("late").component("web", "cloud").on("cloud-performance");
         fleet.publish(app);

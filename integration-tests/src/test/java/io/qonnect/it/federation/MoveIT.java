@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @OnFleet
@@ -31,6 +32,7 @@ class MoveIT {
     }
 
     @Test
+    @Tag("slow")
     void followsSpecChangeDuringMove() {
         App app = placed("turns");
         try (AvailabilityWatch watching = fleet.watch(app.name())) {
@@ -50,6 +52,7 @@ class MoveIT {
     }
 
     @Test
+    @Tag("slow")
     void rollsBackWhenConsumerFailsWithNewBinding() {
         App app = App.named("crashes")
                 .component("db", "edge")
@@ -83,6 +86,7 @@ class MoveIT {
     }
 
     @Test
+    @Tag("slow")
     void survivesLossOfTargetWhileSourceDrains() {
         App app = App.named("drains").component("web", "fog");
         fleet.publishServing(app, 1);

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
@@ -57,6 +58,7 @@ class UsersIT {
      */
     @Test
     @Order(2)
+    @Tag("slow")
     void noticeNothingWhenAgentNodeIsDrained() {
         long lost = lostClusters();
         RealCluster cluster = real.federation().real().cluster(PERFORMANCE);
