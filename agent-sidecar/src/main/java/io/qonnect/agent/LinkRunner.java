@@ -8,7 +8,6 @@ import io.qonnect.agent.link.ClusterSetState;
 import io.qonnect.agent.link.ExportedServices;
 import io.qonnect.agent.link.LinkKeeper;
 import io.qonnect.agent.link.LinkListener;
-import io.qonnect.agent.link.PeerProber;
 import io.qonnect.agent.link.WayProber;
 import io.qonnect.agent.loop.ReportSink;
 import io.qonnect.agent.loop.Threads;
@@ -29,12 +28,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,9 +40,6 @@ import org.slf4j.LoggerFactory;
  */
 final class LinkRunner implements LinkListener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LinkRunner.class);
-
-    /** Mean pause between rounds of probes. Each pause is up to a fifth longer or shorter, so that agents spread out. */
-    private static final long ROUND_MILLIS = 10_000;
 
     private static final int CHECKERS = 8;
     private static final int CONNECT_MILLIS = 2_000;
@@ -61,17 +53,18 @@ final class LinkRunner implements LinkListener, AutoCloseable {
     private final WayProber ways;
     private final ExecutorService checkers = Workers.of(CHECKERS, "ways");
 
-    /** Runs what may block for seconds: probes in one thread, DNS and lists in the other. */
-    private final ScheduledExecutorService probes = executor("peers");
+    /** Runs DNS look-ups and lists, which may block for seconds. */
+    private final RoundTimer lookUps = new RoundTimer("links");
 
-    private final ScheduledExecutorService lookUps = executor("links");
-    private final PeerProber prober = new PeerProber();
-    private volatile Peers peers = new Peers(List.of());
-    private boolean started;
+    private final ProbeRounds agents;
+
+    /** Has a thread of its own, so that addresses that do not answer delay no measurement between clusters. */
+    private final ProbeRounds addresses;
+
+    private volatile boolean started;
 
     // used in the loop's thread
     private boolean listed;
-    private List<NetworkReport.Connection> connections = List.of();
     private @Nullable NetworkReport reported;
 
     LinkRunner(KubeClients clients, Threads threads, ReportSink reports, LinkKeeper keeper) {
@@ -81,11 +74,13 @@ final class LinkRunner implements LinkListener, AutoCloseable {
         this.keeper = keeper;
         this.watch = new ExportWatch(clients, threads, exported, this::changed, this::listed);
         this.ways = new WayProber(threads, this::check, new Outside(), keeper::accept, keeper::report);
+        this.agents = new ProbeRounds("peers", () -> threads.tell(this::reportNetwork));
+        this.addresses = new ProbeRounds("addresses", () -> threads.tell(this::reportNetwork));
     }
 
     private synchronized void check(Runnable task) {
         if (!checkers.isShutdown()) {
-            checkers.execute(() -> runLogged(task));
+            checkers.execute(() -> RoundTimer.runLogged(task));
         }
     }
 
@@ -107,16 +102,6 @@ final class LinkRunner implements LinkListener, AutoCloseable {
         }
     }
 
-    private static ScheduledExecutorService executor(String name) {
-        ThreadFactory factory = task -> {
-            Thread thread = new Thread(task, name);
-            thread.setDaemon(true);
-            return thread;
-        };
-        // tasks that come after the end are dropped
-        return new ScheduledThreadPoolExecutor(1, factory, new ThreadPoolExecutor.DiscardPolicy());
-    }
-
     @Override
     public void links(Links links) {
         threads.tell(() -> ways.accept(links));
@@ -125,9 +110,13 @@ final class LinkRunner implements LinkListener, AutoCloseable {
 
     @Override
     public void peers(Peers newest) {
-        peers = newest;
-        start();
-        probes.execute(this::probe);
+        if (!newest.withoutDriver()) {
+            start();
+        }
+        Map<Boolean, List<Peers.Peer>> named =
+                newest.peers().stream().collect(Collectors.partitioningBy(Peers.Peer::namedByApplication));
+        agents.probe(named.getOrDefault(false, List.of()));
+        addresses.probe(named.getOrDefault(true, List.of()));
     }
 
     private synchronized void start() {
@@ -135,29 +124,8 @@ final class LinkRunner implements LinkListener, AutoCloseable {
             started = true;
             watch.start();
             // not at once: the links that were read with these must be known before anything counts as left over
-            later(lookUps, this::findLeftovers);
-            repeat(probes, this::probe);
-            repeat(lookUps, () -> threads.tell(this::resolveBalancers));
-        }
-    }
-
-    private static void later(ScheduledExecutorService executor, Runnable task) {
-        long pause = ThreadLocalRandom.current().nextLong(ROUND_MILLIS * 4 / 5, ROUND_MILLIS * 6 / 5);
-        var unused = executor.schedule(() -> runLogged(task), pause, TimeUnit.MILLISECONDS);
-    }
-
-    private static void repeat(ScheduledExecutorService executor, Runnable task) {
-        later(executor, () -> {
-            runLogged(task);
-            repeat(executor, task);
-        });
-    }
-
-    private static void runLogged(Runnable task) {
-        try {
-            task.run();
-        } catch (RuntimeException failed) {
-            LOG.error("a task for the links failed with an unexpected error", failed);
+            lookUps.later(this::findLeftovers);
+            lookUps.repeat(() -> threads.tell(this::resolveBalancers));
         }
     }
 
@@ -167,16 +135,8 @@ final class LinkRunner implements LinkListener, AutoCloseable {
                     .forEach((application, objects) -> threads.tell(() -> keeper.found(application, objects)));
         } catch (ApiFailure failure) {
             LOG.info("the objects of links cannot be listed yet why={}", failure.getMessage());
-            later(lookUps, this::findLeftovers);
+            lookUps.later(this::findLeftovers);
         }
-    }
-
-    private void probe() {
-        List<NetworkReport.Connection> results = prober.round(peers);
-        threads.tell(() -> {
-            connections = results;
-            reportNetwork();
-        });
     }
 
     private void listed() {
@@ -205,8 +165,12 @@ final class LinkRunner implements LinkListener, AutoCloseable {
     }
 
     private void reportNetwork() {
-        NetworkReport report = new NetworkReport(exported.probe(), exported.podRanges(), connections);
-        if (listed && !report.equals(reported)) {
+        NetworkReport report = new NetworkReport(
+                exported.probe(),
+                exported.podRanges(),
+                Stream.concat(agents.results().stream(), addresses.results().stream())
+                        .toList());
+        if ((listed || !started) && !report.equals(reported)) {
             reported = report;
             reports.network(report);
         }
@@ -247,7 +211,8 @@ final class LinkRunner implements LinkListener, AutoCloseable {
         started = true;
         watch.close();
         checkers.shutdownNow();
-        probes.shutdownNow();
-        lookUps.shutdownNow();
+        agents.close();
+        addresses.close();
+        lookUps.close();
     }
 }

@@ -222,7 +222,7 @@ public final class CommandReader implements Runnable, AutoCloseable {
         byte[] value = record.value();
         try {
             if (key.equals(Peers.KEY)) {
-                pendingPeers = value == null ? new Peers(List.of()) : Json.read(value, Peers.class);
+                pendingPeers = value == null ? new Peers(List.of(), true) : Json.read(value, Peers.class);
             } else {
                 Links read = value == null
                         ? Links.none(AppKey.parse(key.substring(Links.KEY.length())))

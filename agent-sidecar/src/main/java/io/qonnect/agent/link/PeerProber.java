@@ -5,6 +5,8 @@ import io.qonnect.kb.link.Peers;
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.report.NetworkReport;
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
@@ -20,12 +22,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects to the agents of other clusters, and keeps the time or the failure of each. A round tries a limited number
+ * Connects to the agents of other clusters, or to the addresses that applications name, and keeps the time or the failure of each. A round tries a limited number
  * of peers, those that waited longest. Used by one thread.
  */
 public final class PeerProber {
     private static final int PEERS_PER_ROUND = 16;
     private static final int TIMEOUT_MILLIS = 2_000;
+    private static final int FIRST_TRIES = 5;
     private static final int MAX_ANSWER = 80;
 
     private final Map<String, Result> results = new TreeMap<>();
@@ -50,7 +53,7 @@ public final class PeerProber {
                 .sorted(Comparator.comparingLong((Peers.Peer peer) -> waited(peer, begun))
                         .reversed())
                 .limit(PEERS_PER_ROUND)
-                .forEachOrdered(this::probe);
+                .forEachOrdered(this::measure);
         long now = System.nanoTime();
         return results.values().stream().map(result -> connection(result, now)).toList();
     }
@@ -69,12 +72,25 @@ public final class PeerProber {
                 result.failure());
     }
 
-    private void probe(Peers.Peer peer) {
+    /** A placement waits for the first result for an address, so that result must not rest on one slow connection. */
+    private void measure(Peers.Peer peer) {
+        int tries = peer.namedByApplication() && !results.containsKey(peer.cluster()) ? FIRST_TRIES : 1;
+        boolean connected = true;
+        for (int i = 0; i < tries && connected; i++) {
+            connected = probe(peer);
+        }
+    }
+
+    /** Returns whether the connection succeeded. */
+    private boolean probe(Peers.Peer peer) {
         Result last = results.get(peer.cluster());
         SmoothedLatency times = last == null ? new SmoothedLatency() : last.times();
         String failure;
         try (Socket socket = new Socket()) {
             InetSocketAddress address = new InetSocketAddress(peer.address(), peer.port());
+            if (peer.namedByApplication() && isOfThisHost(address)) {
+                throw new ConnectException("loopback and link-local addresses are not measured");
+            }
             long begun = System.nanoTime();
             socket.connect(address, TIMEOUT_MILLIS);
             double millis = (System.nanoTime() - begun) / 1e6;
@@ -90,6 +106,13 @@ public final class PeerProber {
             failure = String.valueOf(failed.getMessage()).toLowerCase(Locale.ROOT);
         }
         results.put(peer.cluster(), new Result(peer, times, System.nanoTime(), failure));
+        return failure == null;
+    }
+
+    /** Applications must not make the agent connect to its own pod, or to the metadata service of its node. */
+    private static boolean isOfThisHost(InetSocketAddress address) {
+        InetAddress host = address.getAddress();
+        return host != null && (host.isLoopbackAddress() || host.isAnyLocalAddress() || host.isLinkLocalAddress());
     }
 
     /** Returns what is wrong with the answer; null = it names the cluster. The words of others are not repeated. */

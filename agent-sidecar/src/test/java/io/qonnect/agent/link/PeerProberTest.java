@@ -9,6 +9,8 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PeerProberTest {
     private static final InetSocketAddress ANY_PORT = InetSocketAddress.createUnresolved("127.0.0.1", 0);
@@ -57,6 +59,17 @@ class PeerProberTest {
 
             assertThat(prober.round(many)).hasSize(16);
             assertThat(prober.round(many)).hasSize(20);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"127.0.0.1", "localhost", "0.0.0.0", "[::ffff:127.0.0.1]"})
+    void measuresNoAddressOfItsOwnHostForAnApplication(String host) throws IOException {
+        try (ProbePort own = new ProbePort(ANY_PORT, "edge")) {
+            Peers named = new Peers(List.of(Peers.Peer.at(host + ":" + own.port())));
+
+            assertThat(prober.round(named).get(0).failure())
+                    .isEqualTo("loopback and link-local addresses are not measured");
         }
     }
 }

@@ -8,6 +8,7 @@ import io.qonnect.client.view.NetworkView;
 import io.qonnect.client.view.View;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.link.LoadBalancerSettings;
+import io.qonnect.kb.report.NetworkReport;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
 import java.time.Instant;
 import java.util.List;
@@ -61,7 +62,10 @@ public final class ClusterDescription {
         Connectivity declared = ClusterNetwork.unknown(cluster)
                 .with(view.clusters().get(cluster))
                 .connectivity();
-        if (declared.equals(Connectivity.NONE)) {
+        List<NetworkReport.Connection> measured =
+                view.network().report(cluster).map(NetworkReport::connections).orElse(List.of());
+        if (declared.equals(Connectivity.NONE)
+                && measured.stream().noneMatch(one -> one.peer().namedByApplication())) {
             return List.of();
         }
         Table table = new Table(List.of("", ""));
@@ -78,12 +82,9 @@ public final class ClusterDescription {
                 .forEach((key, value) -> table.row(List.of("annotation", Texts.plain(key + "=" + value))));
         declared.distances()
                 .forEach((to, time) -> table.row(List.of("to " + Texts.plain(to), Texts.plain(time) + ", declared")));
-        view.network().report(cluster).stream()
-                .flatMap(report -> report.connections().stream())
-                .forEach(one -> table.row(List.of(
-                        "to " + Texts.plain(one.peer().cluster()),
-                        NetworkView.result(one) + ", by "
-                                + Texts.plain(one.peer().way()))));
+        measured.forEach(one -> table.row(List.of(
+                "to " + Texts.plain(one.peer().cluster()),
+                NetworkView.result(one) + ", by " + Texts.plain(one.peer().way()))));
         return table.rowsOnly().lines().toList();
     }
 }

@@ -18,6 +18,7 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Converts an accepted wish to an Application document. Reading the document gives the same wish, with bit-identical
@@ -68,7 +69,9 @@ public final class WishToApplication {
         if (!component.tiers().isEmpty()) {
             texts(at, "tier", component.tiers().stream().map(Tier::name).toList());
         }
-        if (!component.connectivity().isEmpty() || !component.foreignServices().isEmpty()) {
+        if (!component.connectivity().isEmpty()
+                || !component.foreignServices().isEmpty()
+                || !component.addresses().isEmpty()) {
             ArrayNode edges = at.putArray("connectivity");
             component.connectivity().forEach(e -> edge(edges.addObject(), e));
             component
@@ -76,6 +79,9 @@ public final class WishToApplication {
                     .forEach(service -> edges.addObject()
                             .put("application", service.application().toString())
                             .put("service", service.service()));
+            component
+                    .addresses()
+                    .forEach(called -> limit(edges.addObject().put("address", called.address()), called.maxLatency()));
         }
         if (!component.affinity().equals(ClusterAffinity.ANY)) {
             affinity(at.putObject("placement").putObject("clusterAffinity"), component.affinity());
@@ -102,8 +108,12 @@ public final class WishToApplication {
     }
 
     private static void edge(ObjectNode at, Edge edge) {
-        at.put("target", edge.target()).put("service", edge.service()).put("port", edge.port());
-        Edge.Limit limit = edge.maxLatency();
+        limit(
+                at.put("target", edge.target()).put("service", edge.service()).put("port", edge.port()),
+                edge.maxLatency());
+    }
+
+    private static void limit(ObjectNode at, Edge.@Nullable Limit limit) {
         if (limit != null) {
             at.put("maxLatency", limit.text()).put("enforcement", limit.preferred() ? "Preferred" : "Required");
         }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Entries of {@code connectivity} that name another application. */
+/** Entries of {@code connectivity} that name another application, or an address. */
 class ForeignServiceTest {
     private static ApplicationSpec read(String connectivity) {
         String document = """
@@ -33,12 +33,14 @@ class ForeignServiceTest {
 
     @Test
     void survivesBeingWrittenBack() {
-        ApplicationSpec spec = read("{application: billing, service: api}, {application: sales/stock, service: db}");
+        ApplicationSpec spec = read(
+                "{application: billing, service: api}, {application: sales/stock, service: db}, {address: 'Kafka.example.org:9092', maxLatency: 20 ms}, {address: '[fd00::1]:80'}");
 
         assertThat(spec.components().get(0).connectivity()).isEmpty();
         assertThat(spec.components().get(0).foreignServices())
                 .extracting(ForeignService::host)
                 .containsExactly("api.billing", "db.sales");
+        assertThat(spec.addresses()).containsExactly("[fd00::1]:80", "kafka.example.org:9092");
         byte[] written = Json.bytes(WishToApplication.document(AppKey.parse("shop"), spec));
         assertThat(ApplicationReader.read(written).orElseThrow().spec()).isEqualTo(spec);
     }
@@ -51,6 +53,12 @@ class ForeignServiceTest {
                     {application: billing, service: API}                     | API
                     {application: billing, service: api, maxLatency: 20 ms}  | maxLatency
                     {application: billing, service: api, target: till}       | target
+                    {address: kafka.example.org}                             | one host and its port
+                    {address: "a:9092,b:9092"}                               | one host and its port
+                    {address: "http://a:80"}                                 | one host and its port
+                    {address: "a:65536"}                                     | one host and its port
+                    {address: "a:1"}, {address: "A:1"}                       | names a:1 again
+                    {address: "a:1", target: till}                           | target
                     """)
     void refusesWrongEntry(String entry, String named) {
         assertThatThrownBy(() -> read(entry)).hasMessageContaining(named);

@@ -3,6 +3,9 @@ package io.qonnect.kb.application;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,5 +48,13 @@ public record ApplicationSpec(
 
     public Optional<ComponentSpec> component(String name) {
         return components.stream().filter(c -> c.name().equals(name)).findFirst();
+    }
+
+    /** Returns the addresses outside the application that its components should be close to. */
+    public Set<String> addresses() {
+        return components.stream()
+                .flatMap(component -> component.addresses().stream())
+                .map(CalledAddress::address)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 }

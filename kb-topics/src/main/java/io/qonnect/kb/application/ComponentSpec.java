@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param adopt whether existing objects of the same names, created by others, are taken over
  * @param shared objects that it uses and that other components list, see {@link SharedObjects}
  * @param foreignServices the Services of other applications that it calls
+ * @param addresses the addresses outside the application that it should be close to
  * @param entry what makes it the users' entry; null = it is an ordinary component
  * @param serviceLevel what its users must get; null = the wish does not say
  */
@@ -43,6 +44,7 @@ public record ComponentSpec(
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean adopt,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> shared,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ForeignService> foreignServices,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CalledAddress> addresses,
         @Nullable Entry entry,
         @Nullable ServiceLevel serviceLevel) {
     public ComponentSpec {
@@ -52,6 +54,7 @@ public record ComponentSpec(
         manifests = List.copyOf(manifests);
         shared = shared == null ? List.of() : List.copyOf(shared);
         foreignServices = foreignServices == null ? List.of() : List.copyOf(foreignServices);
+        addresses = addresses == null ? List.of() : List.copyOf(addresses);
     }
 
     /** Creates an ordinary component that uses only its own objects and its own application's Services. */
@@ -79,6 +82,7 @@ public record ComponentSpec(
                 manifests,
                 startDeadlineSeconds,
                 adopt,
+                List.of(),
                 List.of(),
                 List.of(),
                 null,
@@ -113,27 +117,31 @@ public record ComponentSpec(
 
     /** Returns a copy with another start deadline; null = none. */
     public ComponentSpec withStartDeadline(@Nullable Integer seconds) {
-        return with(manifests, seconds, shared, foreignServices, entry, serviceLevel);
+        return with(manifests, seconds, shared, foreignServices, addresses, entry, serviceLevel);
     }
 
     public ComponentSpec withManifests(List<JsonNode> others) {
-        return with(others, startDeadlineSeconds, shared, foreignServices, entry, serviceLevel);
+        return with(others, startDeadlineSeconds, shared, foreignServices, addresses, entry, serviceLevel);
     }
 
     public ComponentSpec withShared(List<String> others) {
-        return with(manifests, startDeadlineSeconds, others, foreignServices, entry, serviceLevel);
+        return with(manifests, startDeadlineSeconds, others, foreignServices, addresses, entry, serviceLevel);
     }
 
     public ComponentSpec withForeignServices(List<ForeignService> others) {
-        return with(manifests, startDeadlineSeconds, shared, others, entry, serviceLevel);
+        return with(manifests, startDeadlineSeconds, shared, others, addresses, entry, serviceLevel);
+    }
+
+    public ComponentSpec withAddresses(List<CalledAddress> others) {
+        return with(manifests, startDeadlineSeconds, shared, foreignServices, others, entry, serviceLevel);
     }
 
     public ComponentSpec withEntry(@Nullable Entry other) {
-        return with(manifests, startDeadlineSeconds, shared, foreignServices, other, serviceLevel);
+        return with(manifests, startDeadlineSeconds, shared, foreignServices, addresses, other, serviceLevel);
     }
 
     public ComponentSpec withServiceLevel(@Nullable ServiceLevel other) {
-        return with(manifests, startDeadlineSeconds, shared, foreignServices, entry, other);
+        return with(manifests, startDeadlineSeconds, shared, foreignServices, addresses, entry, other);
     }
 
     private ComponentSpec with(
@@ -141,6 +149,7 @@ public record ComponentSpec(
             @Nullable Integer deadline,
             List<String> sharedObjects,
             List<ForeignService> services,
+            List<CalledAddress> called,
             @Nullable Entry usersEntry,
             @Nullable ServiceLevel level) {
         return new ComponentSpec(
@@ -157,6 +166,7 @@ public record ComponentSpec(
                 adopt,
                 sharedObjects,
                 services,
+                called,
                 usersEntry,
                 level);
     }

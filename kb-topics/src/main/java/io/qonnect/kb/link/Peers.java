@@ -1,17 +1,26 @@
 package io.qonnect.kb.link;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.qonnect.kb.application.CalledAddress;
 import java.util.List;
 
 /**
  * Value of {@code commands.<cluster>} with the key {@code peers}: the agents to which this cluster's agent measures the
- * time of a connection.
+ * time of a connection, and the addresses that applications name.
+ *
+ * @param withoutDriver whether the cluster has no links, so that its agent only measures addresses
  */
-public record Peers(List<Peer> peers) {
+public record Peers(
+        List<Peer> peers,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean withoutDriver) {
     public static final String KEY = "peers";
 
     public Peers {
         peers = peers == null ? List.of() : List.copyOf(peers);
+    }
+
+    public Peers(List<Peer> peers) {
+        this(peers, false);
     }
 
     /**
@@ -28,6 +37,17 @@ public record Peers(List<Peer> peers) {
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean gateway) {
         public Peer(String cluster, String way, String address, int port) {
             this(cluster, way, address, port, false);
+        }
+
+        /** Returns the peer for an address that an application names. The address stands in place of a cluster's name. */
+        public static Peer at(String address) {
+            return new Peer(
+                    address, "a direct connection", CalledAddress.host(address), CalledAddress.port(address), true);
+        }
+
+        /** Whether this is an address that an application names, and no cluster. */
+        public boolean namedByApplication() {
+            return cluster.contains(":");
         }
     }
 }

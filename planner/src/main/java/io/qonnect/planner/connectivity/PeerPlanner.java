@@ -7,30 +7,40 @@ import io.qonnect.planner.connectivity.driver.ClusterNetwork;
 import io.qonnect.planner.connectivity.driver.Way;
 import io.qonnect.planner.connectivity.istio.IstioDriver;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Plans where the agent of a cluster connects to, to check the way to each other cluster and measure its time. */
 public final class PeerPlanner {
+    /** Number of addresses that an agent can try within the lifetime of a measurement, even if none answers. */
+    private static final int MAX_ADDRESSES = 64;
+
     private PeerPlanner() {}
 
     /**
-     * Returns the peers of a cluster; empty = the cluster has no driver.
+     * Returns the peers of a cluster; empty = the cluster has no driver, and no address is to be measured.
      *
      * @param probes endpoints of the probe port of each cluster's agent
+     * @param addresses the addresses that applications name, the most important first
      */
     public static Optional<Peers> plan(
-            ClusterNetwork here, Collection<ClusterNetwork> all, Function<String, ServiceEndpoints> probes) {
+            ClusterNetwork here,
+            Collection<ClusterNetwork> all,
+            Function<String, ServiceEndpoints> probes,
+            List<String> addresses) {
+        Stream<Peers.Peer> named = addresses.stream().limit(MAX_ADDRESSES).map(Peers.Peer::at);
         if (here.driver() == Driver.VALUES) {
-            return Optional.empty();
+            return addresses.isEmpty() ? Optional.empty() : Optional.of(new Peers(named.toList(), true));
         }
-        return Optional.of(new Peers(all.stream()
+        Stream<Peers.Peer> agents = all.stream()
                 .filter(to -> !to.cluster().equals(here.cluster()))
                 .flatMap(to ->
                         ConnectivityDrivers.way(here, to)
                                 .flatMap(way -> peer(here, to, way, probes.apply(to.cluster())))
-                                .stream())
-                .toList()));
+                                .stream());
+        return Optional.of(new Peers(Stream.concat(agents, named).toList()));
     }
 
     private static Optional<Peers.Peer> peer(ClusterNetwork here, ClusterNetwork to, Way way, ServiceEndpoints probe) {

@@ -53,7 +53,7 @@ final class JointRule {
     /** Chooses if distances or ways count. Returns whether they do. */
     static boolean apply(DecisionDraft draft, ScoreSheet sheet, PlaceRule rule) {
         ApplicationSpec spec = draft.input.spec();
-        if (spec.components().stream().allMatch(c -> c.connectivity().isEmpty())) {
+        if (!DistanceTable.hasConnections(spec)) {
             return false;
         }
         Set<String> clusters = new HashSet<>();
@@ -70,6 +70,7 @@ final class JointRule {
             return false;
         }
         boolean weighedBefore = draft.choices.values().stream().anyMatch(Choice::byDistance);
+        clusters.addAll(spec.addresses());
         DistanceTable table = new DistanceTable(spec, clusters, draft.input.facts()::distance, weighedBefore);
         if (!table.isWeighed() && !DistanceTable.hasLimits(spec) && ways.isEmpty()) {
             return false;
@@ -105,6 +106,7 @@ final class JointRule {
                 members.add(member);
             }
         }
+        spec.addresses().forEach(address -> members.add(Member.at(address)));
         ApplicationClusters clusters = new ApplicationClusters(input.application(), spec.isExclusive(), input.facts());
         return new JointSelector(members, table, ways, clusters, spec.minImprovementPercent())
                 .choose(destination -> draft.hasTurn(MoveReason.Offer, destination));

@@ -11,6 +11,7 @@ import io.qonnect.kb.report.Report;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.planner.lead.Arrival;
 import io.qonnect.planner.lead.Effect;
+import io.qonnect.planner.lead.FirstMeasurements;
 import io.qonnect.planner.lead.Input;
 import io.qonnect.planner.lead.LeadCore;
 import io.qonnect.planner.lead.Settings;
@@ -111,14 +112,15 @@ public final class DryRunLead {
      * @return the immediate decisions for the application, which may only start a move; empty = no decision is possible
      */
     public Optional<Decision> decide(Wish wish, Function<Map<String, List<String>>, ScoreSheet> scores) {
-        nanos += settings.liveness().suspectedAfter();
+        give(new Input.WishRead(0, wish));
+        // no agent measures for a dry run, so the lead's wait for that must be over
+        nanos += Math.max(settings.liveness().suspectedAfter(), FirstMeasurements.PATIENCE);
         heartbeats.forEach((cluster, beat) -> {
             if (ready.contains(cluster)) {
                 give(new Input.ReportRead(cluster, beat));
             }
         });
         lead();
-        give(new Input.WishRead(0, wish));
         Optional<Map<String, List<String>>> full = Optional.of(Map.of());
         for (int i = 0; i < MAX_SHEETS && full.isPresent(); i++) {
             give(new Input.SheetRead(scores.apply(full.get())));

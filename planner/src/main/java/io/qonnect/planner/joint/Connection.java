@@ -1,5 +1,6 @@
 package io.qonnect.planner.joint;
 
+import io.qonnect.kb.application.CalledAddress;
 import io.qonnect.kb.application.Edge;
 import io.qonnect.planner.connectivity.MissingWays;
 import io.qonnect.qos.objective.Amounts;
@@ -40,6 +41,19 @@ record Connection(
                 if (to != null && (edge.maxLatency() != null || table.isWeighed() || ways != null)) {
                     boolean heard = members.get(from).heard() && members.get(to).heard();
                     all.add(new Connection(from, to, edge.maxLatency(), ways, heard, false, table));
+                }
+            }
+            for (CalledAddress called : members.get(from).component().addresses()) {
+                Integer to = indexes.get(called.address());
+                if (to != null && (called.maxLatency() != null || table.isWeighed())) {
+                    all.add(new Connection(
+                            from,
+                            to,
+                            called.maxLatency(),
+                            null,
+                            members.get(from).heard(),
+                            false,
+                            table));
                 }
             }
         }

@@ -1,7 +1,6 @@
 package io.qonnect.planner.joint;
 
 import io.qonnect.kb.application.ApplicationSpec;
-import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.WhenUnknown;
 import java.util.Collection;
@@ -38,7 +37,7 @@ public final class DistanceTable {
     private final double unknown;
 
     /**
-     * @param among all clusters that its components are in or may go to
+     * @param among all clusters that its components are in or may go to, and the addresses that they name
      * @param weighedBefore whether distances are weighed even if none is known
      */
     public DistanceTable(ApplicationSpec spec, Collection<String> among, Source source, boolean weighedBefore) {
@@ -62,18 +61,20 @@ public final class DistanceTable {
 
     /** Whether distances may ever count for an application. */
     public static boolean concerns(ApplicationSpec spec) {
-        return hasLimits(spec)
-                || (spec.qos().weight(Objective.latency) > 0
-                        && spec.components().stream()
-                                .anyMatch(c -> !c.connectivity().isEmpty()));
+        return hasLimits(spec) || (spec.qos().weight(Objective.latency) > 0 && hasConnections(spec));
+    }
+
+    /** Whether any component names another one, or an address. */
+    public static boolean hasConnections(ApplicationSpec spec) {
+        return spec.components().stream()
+                .anyMatch(c -> !c.connectivity().isEmpty() || !c.addresses().isEmpty());
     }
 
     /** Whether any connection of an application has a {@code maxLatency}. */
     public static boolean hasLimits(ApplicationSpec spec) {
         return spec.components().stream()
-                .map(ComponentSpec::connectivity)
-                .flatMap(List::stream)
-                .anyMatch(edge -> edge.maxLatency() != null);
+                .anyMatch(c -> c.connectivity().stream().anyMatch(edge -> edge.maxLatency() != null)
+                        || c.addresses().stream().anyMatch(called -> called.maxLatency() != null));
     }
 
     /** Whether distances are an objective now. */

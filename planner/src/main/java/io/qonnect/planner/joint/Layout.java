@@ -91,7 +91,10 @@ public final class Layout {
             return List.of();
         }
         List<String> why = new ArrayList<>();
-        why.add(component + " -> " + cluster + ": placed together with " + partners(reaches)
+        boolean onlyAddresses = !reaches.isEmpty()
+                && reaches.stream().allMatch(r -> members.get(r.other()).isAddress());
+        why.add(component + " -> " + cluster
+                + (onlyAddresses ? ": placed by its distance to " : ": placed together with ") + partners(reaches)
                 + ", in one choice for the whole application.");
         reaches.stream().limit(MAX_NAMED).forEach(reach -> why.add(text(reach) + "."));
         better.forEach(other -> why.add("Not " + other + ", which is better for " + component + " alone: "
@@ -152,7 +155,8 @@ public final class Layout {
             return from + " calls " + to + " within " + there + connection.verdict(reach.millis());
         }
         String caller = from + " in " + (consumes ? reach.cluster() : there);
-        String called = to + " in " + (consumes ? there : reach.cluster());
+        String called =
+                members.get(connection.to()).isAddress() ? to : to + " in " + (consumes ? there : reach.cluster());
         return reach.whyNoWay() == null
                 ? caller + " calls " + called + " over " + connection.text(reach.millis())
                         + connection.verdict(reach.millis())

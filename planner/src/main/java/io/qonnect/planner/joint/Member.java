@@ -1,9 +1,14 @@
 package io.qonnect.planner.joint;
 
+import io.qonnect.kb.application.CalledAddress;
+import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.score.Candidate;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.planner.selection.CurrentPlace;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +47,22 @@ public record Member(
         boolean includes(Freedom other) {
             return compareTo(other) >= 0;
         }
+    }
+
+    /** Returns an address as a member that needs no room and never leaves its place, which has the address as its name. */
+    public static Member at(String address) {
+        return new Member(
+                new ComponentSpec(address, List.of(), 0, Resources.ZERO, ClusterAffinity.ANY, List.of(), List.of()),
+                new ComponentScores(address, List.of(), 0, Map.of(), List.of()),
+                Set.of(),
+                new CurrentPlace(address, Resources.ZERO, 0, false, false, null),
+                Freedom.None,
+                true,
+                null);
+    }
+
+    boolean isAddress() {
+        return CalledAddress.isValid(name());
     }
 
     String name() {

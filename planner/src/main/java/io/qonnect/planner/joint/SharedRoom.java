@@ -1,5 +1,6 @@
 package io.qonnect.planner.joint;
 
+import io.qonnect.kb.application.CalledAddress;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.planner.capacity.FreeCapacity;
 import io.qonnect.planner.selection.ClusterAvailability;
@@ -37,7 +38,7 @@ final class SharedRoom implements Search.Room, ClusterAvailability {
     public boolean holds(int cluster, BitSet components) {
         Boolean holds = answers.get(cluster).get(components);
         if (holds == null) {
-            holds = holds(clusters.get(cluster), components);
+            holds = CalledAddress.isValid(clusters.get(cluster)) || holds(clusters.get(cluster), components);
             answers.get(cluster).put((BitSet) components.clone(), holds);
         }
         return holds;
@@ -69,6 +70,11 @@ final class SharedRoom implements Search.Room, ClusterAvailability {
     @Override
     public @Nullable Closed closed(String cluster) {
         return availability.closed(cluster);
+    }
+
+    @Override
+    public @Nullable Closed lack(String cluster, ComponentSpec component) {
+        return availability.lack(cluster, component);
     }
 
     @Override

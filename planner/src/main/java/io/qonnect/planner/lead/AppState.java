@@ -22,6 +22,9 @@ final class AppState {
     @Nullable
     Wish wish;
 
+    /** Monotonic time at which the wish was read. */
+    long wishReadAt;
+
     @Nullable
     ScoreSheet sheet;
 

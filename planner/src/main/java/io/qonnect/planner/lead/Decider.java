@@ -6,6 +6,7 @@ import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.score.Rescore;
+import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.planner.copies.ClusterFacts;
 import io.qonnect.planner.copies.CopyLimits;
 import io.qonnect.planner.copies.Plan;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -151,14 +153,15 @@ final class Decider {
         state.clocks.restart(notBefore);
         countIncoming(state);
         for (int step = 0; step < MAX_STEPS; step++) {
-            Plan plan = plan(state, leadership.next(), arrival.at());
+            OptionalLong measuring = FirstMeasurements.awaitedUntil(state, clusters);
+            Plan plan = plan(state, measuring.isPresent() ? null : state.sheet, leadership.next(), arrival.at());
             failures(arrival, state, plan, effects);
             requestRescore(state, plan, effects);
             plan.silences().stream()
                     .filter(c -> clusters.silences().ask(c, arrival.nanos()))
                     .forEach(c -> effects.add(new Effect.ReadReports(c, arrival.nanos())));
-            applications.wakeAt(state.key, plan.wakeAt());
-            applications.setWaitsFor(state, plan.waitsFor());
+            applications.wakeAt(state.key, Math.min(plan.wakeAt(), measuring.orElse(Long.MAX_VALUE)));
+            applications.setWaitsFor(state, measuring.isPresent() ? Set.of(ClusterFacts.DISTANCES) : plan.waitsFor());
             moveLimiter.setWaiting(state.key, plan.waitsForTurns());
             Plan.Body body = plan.body();
             if (body == null) {
@@ -230,7 +233,7 @@ final class Decider {
         decide(state, decision.isLast() ? null : decision, arrival);
     }
 
-    private Plan plan(AppState state, Stamp stamp, Instant at) {
+    private Plan plan(AppState state, @Nullable ScoreSheet sheet, Stamp stamp, Instant at) {
         if (state.wish == null) {
             throw new IllegalStateException(state.key + " has no wish");
         }
@@ -238,7 +241,7 @@ final class Decider {
                 new PlanningInput(
                         state.wish,
                         state.decision,
-                        state.sheet,
+                        sheet,
                         state.failures,
                         state.full,
                         Set.copyOf(state.strays),

@@ -11,7 +11,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The round trips between clusters, as operators declare them and agents measure them. A declared one wins. What one
+ * The round trips between clusters, and from clusters to the addresses that applications name, as operators declare them and agents measure them. A declared one wins. What one
  * cluster says holds for both directions; where both say something, the worse counts.
  */
 final class Distances {
@@ -99,6 +99,11 @@ final class Distances {
         boolean any = changed;
         changed = false;
         return any;
+    }
+
+    /** Whether a cluster has reported a try to connect, successful or not. */
+    boolean hasTried(String cluster, String other) {
+        return get(measured, cluster, other) != null;
     }
 
     /** Returns the round trip between two different clusters; null = unknown. */

@@ -135,6 +135,7 @@ public final class LeadCore {
     private void wish(Arrival arrival, Input.WishRead read) {
         AppState state = applications.state(read.wish().application(), arrival.nanos());
         state.partition = read.partition();
+        state.wishReadAt = arrival.nanos();
         if (state.wish == null) {
             clusterInputs.findStrays(read.wish(), arrival.nanos());
         }

@@ -1,5 +1,6 @@
 package io.qonnect.planner.output;
 
+import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.decision.Copy;
@@ -66,12 +67,16 @@ public final class LinkReconciler {
     private final Set<AppKey> postponed = new HashSet<>();
 
     private final GuestIndex guestIndex = new GuestIndex();
+    private final AddressIndex addressIndex = new AddressIndex();
     private final TreeSet<AppKey> dirty = new TreeSet<>();
     private boolean peersDirty;
 
     /** Handles a record of {@code applications}. */
     public void wish(Wish wish) {
         change(wish.application(), application -> application.wish(wish));
+        peersDirty |= addressIndex.put(
+                wish.application(),
+                wish.wanted().map(ApplicationSpec::addresses).orElse(Set.of()));
     }
 
     /** Handles an effective decision about an application. */
@@ -177,13 +182,17 @@ public final class LinkReconciler {
             peersDirty = false;
             List<ClusterNetwork> all =
                     networks.keySet().stream().map(this::network).toList();
+            List<String> addresses = addressIndex.all();
             for (String cluster : clusters(Peers.KEY, networks.keySet())) {
                 if (caughtUp.contains(cluster)) {
                     send(
                             cluster,
                             Peers.KEY,
                             PeerPlanner.plan(
-                                    network(cluster), all, to -> probes.getOrDefault(to, ServiceEndpoints.NONE)),
+                                    network(cluster),
+                                    all,
+                                    to -> probes.getOrDefault(to, ServiceEndpoints.NONE),
+                                    networks.containsKey(cluster) ? addresses : List.of()),
                             out);
                 }
             }

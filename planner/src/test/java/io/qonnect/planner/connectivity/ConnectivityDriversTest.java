@@ -124,7 +124,7 @@ class ConnectivityDriversTest {
         List<ClusterNetwork> all =
                 Stream.of("a", "b", "c", "d").map(world::network).toList();
 
-        assertThat(PeerPlanner.plan(world.network("a"), all, to -> pod("10.2.0.5", "192.0.2.2"))
+        assertThat(PeerPlanner.plan(world.network("a"), all, to -> pod("10.2.0.5", "192.0.2.2"), List.of())
                         .orElseThrow()
                         .peers())
                 .containsExactly(

@@ -3,6 +3,7 @@ package io.qonnect.planner.output;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.application.CalledAddress;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ForeignService;
 import io.qonnect.kb.application.Wish;
@@ -12,9 +13,11 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.link.Connectivity;
+import io.qonnect.kb.link.Peers;
 import io.qonnect.kb.link.Route;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
+import io.qonnect.kb.record.UnreadableRecord;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.LinkReport;
 import io.qonnect.kb.report.Report;
@@ -22,6 +25,8 @@ import io.qonnect.planner.connectivity.LinkFixture;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -222,5 +227,30 @@ class LinkReconcilerTest {
                 .extracting(LinkReconcilerTest::text)
                 .hasSize(2)
                 .noneMatch(text -> text.endsWith("tombstone"));
+    }
+
+    @Test
+    void tellsAlsoAClusterWithoutDriverWhichAddressesToMeasure() throws UnreadableRecord {
+        links.registration("c", ClusterRegistration.open("c", Tier.fog, null, null, Map.of(), Map.of()));
+        links.caughtUp("c");
+        AppKey key = AppKey.parse("sensors");
+        ComponentSpec filter =
+                Bookinfo.component("filter", Tier.fog).withAddresses(List.of(new CalledAddress("broker:9092", null)));
+
+        links.wish(new SpecBuilder().component(filter).wish(key, 2));
+        assertThat(Json.read(Objects.requireNonNull(peersOf("c")), Peers.class))
+                .isEqualTo(new Peers(List.of(Peers.Peer.at("broker:9092")), true));
+
+        links.wish(SpecBuilder.deleted(key, 3));
+        assertThat(peersOf("c")).isNull();
+    }
+
+    private byte @Nullable [] peersOf(String cluster) {
+        return links.next(100).stream()
+                .filter(record ->
+                        record.cluster().equals(cluster) && record.recordKey().equals(Peers.KEY))
+                .findFirst()
+                .orElseThrow()
+                .value();
     }
 }

@@ -271,7 +271,8 @@ public final class ApplicationReader {
                             draft.startDeadline().orElse(startDeadline),
                             draft.adopt().orElse(adopt))
                     .withServiceLevel(draft.serviceLevel().orElse(null))
-                    .withForeignServices(connectivity.foreignServices(draft)));
+                    .withForeignServices(connectivity.foreignServices(draft))
+                    .withAddresses(connectivity.addresses(draft)));
         }
         return SharedObjects.resolve(new EntryReader(checks).split(drafts, components));
     }

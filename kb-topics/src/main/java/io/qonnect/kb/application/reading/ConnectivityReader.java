@@ -1,6 +1,7 @@
 package io.qonnect.kb.application.reading;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.application.CalledAddress;
 import io.qonnect.kb.application.Edge;
 import io.qonnect.kb.application.ForeignService;
 import io.qonnect.kb.application.Placeholders;
@@ -16,6 +17,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -29,6 +31,7 @@ import java.util.TreeSet;
  */
 final class ConnectivityReader {
     private static final String APPLICATION = "application";
+    private static final String ADDRESS = "address";
 
     private final Checks checks;
     private final Map<String, UnresolvedComponent> components = new LinkedHashMap<>();
@@ -43,10 +46,12 @@ final class ConnectivityReader {
         Set<String> targets = new LinkedHashSet<>();
         for (LocatedValue item :
                 consumer.at().field("connectivity").map(checks::items).orElse(List.of())) {
-            if (checks.isObject(item) && item.field(APPLICATION).isEmpty()) {
+            if (checks.isObject(item)
+                    && item.field(APPLICATION).isEmpty()
+                    && item.field(ADDRESS).isEmpty()) {
                 checks.fields(
                         item,
-                        List.of("target", APPLICATION, "port", "service", "maxLatency", "enforcement"),
+                        List.of("target", APPLICATION, ADDRESS, "port", "service", "maxLatency", "enforcement"),
                         Vocabulary.EDGE);
                 Edge.Limit limit = maxLatency(item).orElse(null);
                 provider(item, consumer).ifPresent(provider -> {
@@ -81,6 +86,36 @@ final class ConnectivityReader {
             });
         }
         return List.copyOf(services);
+    }
+
+    /** Returns the addresses outside the application that a component names. */
+    List<CalledAddress> addresses(UnresolvedComponent consumer) {
+        Map<String, CalledAddress> addresses = new LinkedHashMap<>();
+        for (LocatedValue item :
+                consumer.at().field("connectivity").map(LocatedValue::items).orElse(List.of())) {
+            item.field(ADDRESS).filter(at -> item.field(APPLICATION).isEmpty()).ifPresent(at -> {
+                checks.fields(item, List.of(ADDRESS, "maxLatency", "enforcement"), List.of());
+                Edge.Limit limit = maxLatency(item).orElse(null);
+                address(at)
+                        .filter(address -> addresses.put(address, new CalledAddress(address, limit)) != null)
+                        .ifPresent(address -> checks.add(item.problem(
+                                ApplicationCodes.DUPLICATE_EDGE,
+                                "names " + address + " again",
+                                "each address may be named once",
+                                "Remove one of the two")));
+            });
+        }
+        return List.copyOf(addresses.values());
+    }
+
+    private Optional<String> address(LocatedValue at) {
+        Optional<String> text = checks.text(at).map(written -> written.toLowerCase(Locale.ROOT));
+        if (text.isPresent() && !CalledAddress.isValid(text.get())) {
+            checks.add(
+                    at.wrong(Checks.VALUE, "it must be one host and its port", "Write it like kafka.example.org:9092"));
+            return Optional.empty();
+        }
+        return text;
     }
 
     private Optional<AppKey> application(LocatedValue at) {

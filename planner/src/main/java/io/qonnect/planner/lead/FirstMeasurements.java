@@ -1,0 +1,38 @@
+package io.qonnect.planner.lead;
+
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.ScoreSheet;
+import java.time.Duration;
+import java.util.OptionalLong;
+
+/**
+ * Holds a new version back until the clusters have measured the addresses that it names. It would otherwise start in
+ * whichever cluster answers first, and then move.
+ */
+public final class FirstMeasurements {
+    /** The longest wait, in nanoseconds. A try takes up to 2 s, and an older agent never answers. */
+    public static final long PATIENCE = Duration.ofSeconds(5).toNanos();
+
+    private FirstMeasurements() {}
+
+    /** Returns the time at which the wait ends at the latest; empty = nothing is awaited. */
+    static OptionalLong awaitedUntil(AppState state, ClusterStore clusters) {
+        ApplicationSpec spec = state.wish == null ? null : state.wish.spec();
+        ScoreSheet sheet = state.sheet;
+        long until = state.wishReadAt + PATIENCE;
+        if (spec == null
+                || sheet == null
+                || clusters.nanos() >= until
+                || (state.decision != null && state.decision.generation() >= sheet.generation())) {
+            return OptionalLong.empty();
+        }
+        boolean missing = spec.addresses().stream()
+                .anyMatch(address -> sheet.components().stream()
+                        .flatMap(scores -> scores.candidates().stream())
+                        .map(Candidate::cluster)
+                        .anyMatch(cluster -> clusters.state(cluster).heard()
+                                && !clusters.distances().hasTried(cluster, address)));
+        return missing ? OptionalLong.of(until) : OptionalLong.empty();
+    }
+}
