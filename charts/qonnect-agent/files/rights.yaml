@@ -156,6 +156,10 @@ rules:
 - apiGroups: ["apps"]
   resources: ["deployments", "statefulsets"]
   verbs: ["list", "patch"]
+# The same for integrations of Camel K.
+- apiGroups: ["camel.apache.org"]
+  resources: ["integrations", "pipes"]
+  verbs: ["list", "patch"]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

@@ -42,6 +42,8 @@ final class Watchdog implements Runnable {
     private long renewedAt;
     private boolean watching;
     private boolean silent;
+    private boolean stopsOperated;
+    private long checks;
 
     /**
      * @param kubeconfig path of the kubeconfig; null = use the credentials of the pod
@@ -81,12 +83,15 @@ final class Watchdog implements Runnable {
             }
             silence.read(asked, agent.map(KubeLeases.Beating::beat).orElse(null));
             if (!watching || asked - renewedAt >= fence.toNanos() / RENEWALS_PER_FENCE) {
-                leases.writeWatchdog(holder, fence);
+                leases.writeWatchdog(holder, fence, stopsOperated);
                 renewedAt = asked;
                 if (!watching) {
                     watching = true;
                     onWatching.run();
                 }
+            }
+            if (!stopsOperated && checks++ % CHECKS_PER_FENCE == 0) {
+                stopsOperated = exclusives.mayStopOperated();
             }
         } catch (ApiFailure unanswered) {
             LOG.warn("the leases cannot be read or written cluster={} why={}", name, unanswered.getMessage());

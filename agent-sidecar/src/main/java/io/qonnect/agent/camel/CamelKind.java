@@ -14,9 +14,13 @@ import io.qonnect.agent.operators.OperatedKind;
 import io.qonnect.agent.reconcile.ApiFailure;
 import io.qonnect.agent.reconcile.MemberApi;
 import io.qonnect.agent.scaling.Autoscaler;
+import io.qonnect.kb.camel.CamelObjects;
+import io.qonnect.kb.camel.IntegrationService;
+import io.qonnect.kb.camel.Traits;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.JsonHash;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -24,12 +28,18 @@ import org.jspecify.annotations.Nullable;
 public final class CamelKind implements OperatedKind {
     static final String GROUP = "camel.apache.org";
     static final String API = GROUP + "/v1";
-    static final String POD_LABEL = GROUP + "/integration";
+    static final String POD_LABEL = IntegrationService.POD_LABEL;
 
     @Override
     public boolean isFor(ObjectRef ref) {
         return ref.group().equals(GROUP)
                 && (ref.kind().equals("Integration") || ref.kind().equals("Pipe"));
+    }
+
+    /** Pipes come first, because the operator copies the replicas of a Pipe to its Integration. */
+    @Override
+    public List<Resource> resources() {
+        return List.of(new Resource(API, "pipes"), new Resource(API, "integrations"));
     }
 
     @Override
@@ -85,7 +95,7 @@ public final class CamelKind implements OperatedKind {
     @Override
     public Optional<Autoscaler> autoscaler(JsonNode object) {
         ObjectRef ref = ObjectRef.of(object);
-        JsonNode trait = CamelTraits.of(object, "keda");
+        JsonNode trait = Traits.of(object, "keda");
         return trait.path("enabled").asBoolean()
                 ? Optional.of(Autoscaler.ofKeda(ref, ref.name(), trait))
                 : Optional.empty();
@@ -93,10 +103,9 @@ public final class CamelKind implements OperatedKind {
 
     @Override
     public void complete(ObjectNode object, @Nullable JsonNode live, Command command, MemberApi api) throws ApiFailure {
-        // the image comes last, because an integration with an image of its own gets no defaults
-        boolean builds = CamelDefaults.isBuiltByOperator(object);
-        CamelDefaults.add(object, live);
-        if (builds) {
+        // an image of its own may have no health checks
+        if (CamelObjects.isBuiltByOperator(object)) {
+            HealthTrait.add(object, live);
             ImageReuse.add(object, live, source(ObjectRef.of(object), command), command.images(), api);
         }
     }

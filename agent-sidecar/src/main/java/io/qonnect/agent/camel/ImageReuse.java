@@ -6,6 +6,7 @@ import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.HealthIssue;
 import io.qonnect.agent.reconcile.ApiFailure;
 import io.qonnect.agent.reconcile.MemberApi;
+import io.qonnect.kb.camel.Traits;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.BuiltImage;
 import java.nio.charset.StandardCharsets;
@@ -56,12 +57,12 @@ final class ImageReuse {
             return;
         }
         object.withObject("/metadata/annotations").put(TAKEN, Json.text(image));
-        String ownClasspath = CamelTraits.of(object, "jvm").path("classpath").asText();
-        CamelTraits.set(object, "container.image", image.image());
+        String ownClasspath = Traits.of(object, "jvm").path("classpath").asText();
+        Traits.set(object, "container.image", image.image());
         image.settings().forEach((property, value) -> {
             boolean extended = property.equals("jvm.classpath") && !ownClasspath.isEmpty();
             if (SETTINGS.contains(property)) {
-                CamelTraits.set(object, property, extended ? value + ":" + ownClasspath : value);
+                Traits.set(object, property, extended ? value + ":" + ownClasspath : value);
             }
         });
     }

@@ -1,4 +1,4 @@
-/** What the agent knows of Camel K: the status of integrations, their traits, kits and Kamelets. */
+/** This package holds what the agent knows of Camel K: the status of integrations, their kits and Kamelets. */
 @NullMarked
 package io.qonnect.agent.camel;
 

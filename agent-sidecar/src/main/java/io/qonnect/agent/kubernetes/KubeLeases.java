@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.drift.OwnFields;
 import io.qonnect.agent.fence.FenceLease;
 import io.qonnect.agent.reconcile.ApiFailure;
+import io.qonnect.agent.reconcile.FenceMark;
 import io.qonnect.agent.reconcile.ObjectLabels;
 import io.qonnect.kb.record.Json;
 import java.time.Duration;
@@ -20,7 +21,7 @@ import java.util.Optional;
  */
 public final class KubeLeases {
     private static final String AGENT = "qonnect-agent";
-    private static final String WATCHDOG = "qonnect-watchdog";
+    private static final String WATCHDOG = FenceMark.WATCHDOG_LEASE.name();
     private static final String BEAT = "qonnect.io/beat";
     private static final String COLLECTION =
             "/apis/coordination.k8s.io/v1/namespaces/" + KubeMemberApi.NAMESPACE + "/leases";
@@ -97,9 +98,12 @@ public final class KubeLeases {
     }
 
     /** Writes the watchdog's Lease. If several watchdogs run, any of them may renew it, so conflicts are ignored. */
-    public void writeWatchdog(String holder, Duration fence) throws ApiFailure {
+    public void writeWatchdog(String holder, Duration fence, boolean stopsOperated) throws ApiFailure {
         ObjectNode object = lease(WATCHDOG, holder);
         object.withObject("/spec").put("leaseDurationSeconds", fence.toSeconds());
+        if (stopsOperated) {
+            object.withObject("/metadata/annotations").put(FenceMark.STOPS_OPERATED, "true");
+        }
         try {
             write(WATCHDOG, object, read(WATCHDOG).map(KubeLeases::version), WATCHDOG);
         } catch (ApiFailure failure) {

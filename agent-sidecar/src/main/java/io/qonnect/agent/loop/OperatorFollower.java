@@ -42,7 +42,7 @@ final class OperatorFollower {
     private final Consumer<ComponentKey> look;
     private final Consumer<ComponentKey> apply;
 
-    /** What was asked for within the last interval. */
+    /** The requests of the last interval. */
     private final Set<String> reading = new HashSet<>();
 
     /**

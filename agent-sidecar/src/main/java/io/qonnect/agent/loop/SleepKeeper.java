@@ -46,7 +46,7 @@ final class SleepKeeper {
     private final Map<AppKey, AppInventory> inventories;
     private final Consumer<ComponentKey> look;
 
-    /** What the keeper knows of one component at its newest command. */
+    /** The state of one component at its newest command. */
     static final class Sleep {
         private boolean working;
         private boolean proven;

@@ -11,11 +11,21 @@ import io.qonnect.agent.reconcile.ApiFailure;
 import io.qonnect.agent.reconcile.MemberApi;
 import io.qonnect.agent.scaling.Autoscaler;
 import io.qonnect.kb.command.Command;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A kind whose pods an operator creates, without QONNECT's labels. The kinds are listed in {@link OperatedKinds}. */
 public interface OperatedKind extends HealthRule {
+    /** A resource of the API server, by its plural name. */
+    record Resource(String apiVersion, String plural) {}
+
+    /**
+     * Returns the resources in the order in which the watchdog scales their objects to zero. The operator must run an
+     * exclusive object as a Deployment of the same name.
+     */
+    List<Resource> resources();
+
     /** Returns the label of the pods whose value is the name of their object. */
     String podLabel();
 

@@ -3,6 +3,7 @@ package io.qonnect.agent.operators;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.camel.CamelInstallation;
 import io.qonnect.agent.reconcile.ApiFailure;
+import io.qonnect.agent.reconcile.FenceMark;
 import io.qonnect.agent.reconcile.MemberApi;
 import io.qonnect.agent.scaling.Autoscaler;
 import io.qonnect.kb.cluster.ServedApi;
@@ -29,6 +30,11 @@ public final class OperatorSurvey {
                 if (camel.works()) {
                     operators.add(ServedApi.CAMEL_K);
                     kamelets = camel.kamelets(api);
+                }
+                if (api.find(FenceMark.WATCHDOG_LEASE)
+                        .filter(lease -> lease.at("/metadata/annotations").has(FenceMark.STOPS_OPERATED))
+                        .isPresent()) {
+                    operators.add(ServedApi.CAMEL_K_WATCHDOG);
                 }
             }
             if (served.serves(Autoscaler.KEDA_API, Autoscaler.SCALED_OBJECT)

@@ -113,6 +113,7 @@ final class ComponentApplier {
         Optional<Outcome> apply() throws ApiFailure {
             Map<ObjectRef, Optional<JsonNode>> live = readObjects();
             leaveShared(live);
+            new OperatorHandover(api, marks, command).take(live);
             foundNothing = live.values().stream().allMatch(Optional::isEmpty);
             Optional<Outcome> held = obstacles.first(command, inventory, live).or(() -> fenceObstacle(live));
             if (held.isEmpty()) {

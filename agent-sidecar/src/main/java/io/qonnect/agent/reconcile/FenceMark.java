@@ -2,6 +2,7 @@ package io.qonnect.agent.reconcile;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.record.Json;
 import java.util.Optional;
@@ -12,6 +13,13 @@ import java.util.Optional;
  */
 public final class FenceMark {
     public static final String FENCED = "qonnect.io/fenced";
+
+    /** Annotation of the watchdog's Lease, which says that the watchdog may stop the kinds of operators, too. */
+    public static final String STOPS_OPERATED = "qonnect.io/stops-operated-kinds";
+
+    /** The Lease that the watchdog renews. */
+    public static final ObjectRef WATCHDOG_LEASE =
+            new ObjectRef("coordination.k8s.io/v1", "Lease", "qonnect-system", "qonnect-watchdog");
 
     private static final String PREPARED = "prepared";
 

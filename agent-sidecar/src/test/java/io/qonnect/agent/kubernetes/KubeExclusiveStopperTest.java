@@ -2,16 +2,20 @@ package io.qonnect.agent.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.qonnect.agent.reconcile.ApiFailure;
+import io.qonnect.kb.record.Json;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -51,6 +55,37 @@ class KubeExclusiveStopperTest {
 
             assertThat(watchdog.waitFor()).as(output).isZero();
             assertThat(stopped).hasSize(DEPLOYMENTS);
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    @Test
+    void stopsAPipeBeforeItsDeploymentAndIgnoresKindsThatAreNotServed() throws IOException, ApiFailure {
+        List<String> patched = new CopyOnWriteArrayList<>();
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            String path = exchange.getRequestURI().getPath();
+            JsonNode patch = Json.mapper().readTree(exchange.getRequestBody());
+            if (patch.at("/spec/replicas").asInt(1) == 0) {
+                patched.add(path);
+            }
+            String items = path.endsWith("/pipes") ? "{\"metadata\":{\"namespace\":\"shop\",\"name\":\"clock\"}}" : "";
+            exchange.sendResponseHeaders(path.endsWith("/integrations") ? 404 : 200, 0);
+            exchange.getResponseBody()
+                    .write(("{\"metadata\":{},\"items\":[" + items + "]}").getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+        server.start();
+        try {
+            KubeHttp http =
+                    new KubeHttp("http://127.0.0.1:" + server.getAddress().getPort(), new OkHttpClient());
+
+            assertThat(new KubeExclusiveStopper(http).stop("1")).containsExactly("shop/clock");
+            assertThat(patched)
+                    .containsExactly(
+                            "/apis/camel.apache.org/v1/namespaces/shop/pipes/clock",
+                            "/apis/apps/v1/namespaces/shop/deployments/clock");
         } finally {
             server.stop(0);
         }

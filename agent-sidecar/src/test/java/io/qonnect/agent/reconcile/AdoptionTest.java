@@ -75,6 +75,27 @@ class AdoptionTest {
                 .containsExactly("{\"f:spec\":{\"f:paused\":{}}}", "{\"f:status\":{}}");
     }
 
+    @ParameterizedTest
+    @CsvSource({"hello, Applied", "other, Blocked"})
+    void takesTheServiceThatTheOperatorMadeForItsOwnIntegration(String owner, Phase phase) {
+        ObjectNode hello = (ObjectNode)
+                yaml(
+                        "{apiVersion: camel.apache.org/v1, kind: Integration, metadata: {name: hello, namespace: shop}, spec: {}}");
+        ObjectNode service = (ObjectNode)
+                yaml("{apiVersion: v1, kind: Service, metadata: {name: hello, namespace: shop}, spec: {}}");
+        run(1, false, hello);
+        ObjectNode operators = service.deepCopy();
+        operators
+                .withObject("/metadata")
+                .set(
+                        "ownerReferences",
+                        yaml("[{apiVersion: camel.apache.org/v1, kind: Integration, name: " + owner
+                                + ", controller: true}]"));
+        api.make(operators);
+
+        assertThat(run(2, false, service, hello).phase()).isEqualTo(phase);
+    }
+
     @Test
     void restartsPodsWhenTheirConfigurationChanges() {
         ObjectNode reading = deployment("web:1");

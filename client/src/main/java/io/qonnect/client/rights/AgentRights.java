@@ -63,7 +63,7 @@ public final class AgentRights {
                 + "---\n"
                 + "# The watchdog, which stops exclusive components when the agent is not heard. Not needed without"
                 + " such.\n"
-                + account(WATCHDOG, List.of(watchdogRule()), List.of(leaseRule()));
+                + account(WATCHDOG, watchdogRules(), List.of(leaseRule()));
     }
 
     /** Returns the role that the agent needs in addition for a connectivity driver; empty = it needs none. */
@@ -202,12 +202,18 @@ public final class AgentRights {
                 List.of("get", "create", "update"));
     }
 
-    private static Rule watchdogRule() {
-        return new Rule(
-                "Exclusive components are found by their label, and scaled to nothing.",
-                List.of("apps"),
-                List.of("deployments", "statefulsets"),
-                List.of("list", "patch"));
+    private static List<Rule> watchdogRules() {
+        return List.of(
+                new Rule(
+                        "Exclusive components are found by their label, and scaled to nothing.",
+                        List.of("apps"),
+                        List.of("deployments", "statefulsets"),
+                        List.of("list", "patch")),
+                new Rule(
+                        "The same for integrations of Camel K.",
+                        List.of("camel.apache.org"),
+                        List.of("integrations", "pipes"),
+                        List.of("list", "patch")));
     }
 
     private static List<Rule> clusterRules() {

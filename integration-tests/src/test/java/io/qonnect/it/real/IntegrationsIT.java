@@ -2,17 +2,20 @@ package io.qonnect.it.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.client.kafka.Follower;
 import io.qonnect.client.view.View;
 import io.qonnect.it.operations.Operator;
 import io.qonnect.kb.event.Event;
+import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.kubernetes.Resource;
 import io.qonnect.testbed.process.Folders;
+import io.qonnect.testbed.traffic.Traffic;
+import io.qonnect.testbed.traffic.TrafficSummary;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -41,6 +44,8 @@ class IntegrationsIT {
     private static final List<String> CLUSTERS = List.of("fog-energy", "cloud-performance");
     private static final Resource BUILDS = new Resource("camel.apache.org/v1", "builds");
     private static final Duration BUILD_TIME = Duration.ofMinutes(10);
+    private static final int STARTS = Integer.getInteger("qonnect.starts", 30);
+    private static final String TIMER = "flows: [{from: {uri: 'timer:t', steps: [{to: 'log:t'}]}}]";
     private static final int MOVES = Integer.getInteger("qonnect.moves", 10);
 
     private static final String APPLICATION = """
@@ -52,9 +57,12 @@ class IntegrationsIT {
     /** Traits that keep a start short on a small machine. */
     private static final String LEAN = "container: {limitCPU: '1'}, jvm: {options: ['-XX:TieredStopAtLevel=1']}";
 
-    private static final String SLEEPING = """
-            container: {image: 'localhost/camel-runtime:1', limitCPU: '1'}, health: {enabled: true, readinessPeriod: 2},
-              jvm: {jar: /deployments/quarkus-run.jar, options: ['-XX:TieredStopAtLevel=1']},
+    private static final String PREBUILT = "container: {image: 'localhost/camel-runtime:1', limitCPU: '1'},"
+            + " jvm: {jar: /deployments/quarkus-run.jar, options: ['-XX:TieredStopAtLevel=1']}";
+
+    private static final String HEALTHY = PREBUILT + ", health: {enabled: true, readinessPeriod: 2}";
+
+    private static final String SLEEPING = HEALTHY + ", " + """
               keda: {enabled: true, minReplicaCount: 0, maxReplicaCount: 1, pollingInterval: 2, cooldownPeriod: 10, triggers: [
                 {type: kafka, metadata: {bootstrapServers: '%s', consumerGroup: %2$s, topic: %2$s.in, offsetResetPolicy: earliest}}]}\
             """;
@@ -68,6 +76,7 @@ class IntegrationsIT {
         real = RealFederation.start(
                 Distribution.find(), options -> options.withMembers(2).withLeads(1));
         real.federation().real().installCamelK(kafka(), line -> System.out.println("[real] " + line));
+        real.federation().real().installWatchdogs(kafka());
         real.awaitClusters();
     }
 
@@ -181,6 +190,118 @@ class IntegrationsIT {
         }
     }
 
+    @Test
+    void movesATimerThatNeverTicksTwice() throws Exception {
+        String timer = """
+                {apiVersion: qonnect.io/v1alpha1, kind: Application, metadata: {name: clock},
+                 spec: {failover: {fencing: Strict}, components: [{name: clock, tier: [%s], manifests: [
+                   {apiVersion: camel.apache.org/v1, kind: Integration, metadata: {name: clock}, spec: {traits: {%s},
+                    flows: [{from: {uri: 'timer:clock?period=250', steps: [
+                      {setBody: {simple: '${date:now:yyyyMMddHHmmssSSS} ${env:HOSTNAME}'}}, {to: 'kafka:clock.out?brokers=%s'}]}}]}}]}]}}
+                """;
+        int before = builds();
+        try (Ticks ticks = new Ticks(real.federation(), "clock")) {
+            for (int move = 0; move <= MOVES; move++) {
+                serve("clock", timer.formatted(move % 2 == 0 ? "fog" : "cloud", LEAN, kafka()));
+            }
+            serve("clock", timer.formatted("fog, cloud", LEAN, kafka()));
+            int pods = ticks.turns().size();
+
+            // without its agent the cluster counts as lost, though its pods could go on
+            scale(CLUSTERS.get(0), "qonnect-system", "qonnect-agent", 0);
+            Instant begun = Instant.now();
+            real.await(
+                    "the timer ticks in the other cluster", () -> ticks.turns().size() > pods);
+            say("the timer has failed over after", begun, ticks.count() + " ticks in all");
+            scale(CLUSTERS.get(0), "qonnect-system", "qonnect-agent", 1);
+            real.awaitClusters();
+
+            assertThat(ticks.turns()).hasSizeGreaterThan(MOVES + 1).doesNotHaveDuplicates();
+            assertThat(builds()).isEqualTo(before + 1);
+        } finally {
+            delete("clock");
+        }
+    }
+
+    @Test
+    void isCalledByNameWhileItMovesToItsCallerAndAway() throws Exception {
+        String hello = """
+                {apiVersion: qonnect.io/v1alpha1, kind: Application, metadata: {name: hello}, spec: {components: [
+                  {name: caller, tier: cloud, manifests: [{apiVersion: v1, kind: ConfigMap, metadata: {name: caller}, data: {url: 'http://hello'}}]},
+                  {name: hello, tier: %s, manifests: [{apiVersion: camel.apache.org/v1, kind: Integration, metadata: {name: hello},
+                    spec: {traits: {%s}, flows: [{from: {uri: 'platform-http:/hello', steps: [{setBody: {constant: hello}}]}}]}}]}]}}
+                """;
+        try {
+            serve("hello", hello.formatted("fog", HEALTHY));
+            String address = real.federation()
+                    .member(CLUSTERS.get(1))
+                    .view()
+                    .get(Resource.SERVICES, "hello", "hello")
+                    .orElseThrow()
+                    .at("/spec/clusterIP")
+                    .asText();
+            try (Traffic calls = Traffic.at(address, "hello", 80, "/hello", 10)) {
+                calls.awaitAnswer(RealFederation.PATIENCE);
+                serve("hello", hello.formatted("cloud", HEALTHY));
+                serve("hello", hello.formatted("fog", HEALTHY));
+
+                TrafficSummary seen = calls.seen();
+                System.out.println("[camel] " + seen.text());
+                assertThat(seen.failed()).isEmpty();
+            }
+        } finally {
+            delete("hello");
+        }
+    }
+
+    @Test
+    void namesTheMissingOperator() throws Exception {
+        CLUSTERS.forEach(cluster -> scale(cluster, "camel-k", "camel-k-operator", 0));
+        try {
+            real.await(
+                    "no operator runs",
+                    () -> Operator.pods(real.federation(), "camel-k").isEmpty());
+            Instant begun = Instant.now();
+            publish("alone", 0, "Integration", TIMER + ", traits: {" + HEALTHY + "}");
+            real.await("the cause", () -> isSaid("alone", "operator of Camel K", begun));
+        } finally {
+            CLUSTERS.forEach(cluster -> scale(cluster, "camel-k", "camel-k-operator", 1));
+        }
+        real.await(
+                "it serves once the operator is back",
+                () -> real.run("get", "apps").contains(" Serving"));
+        delete("alone");
+    }
+
+    /** Three start at a time, so that Camel K's own probe meets pods that are not ready yet. */
+    @Test
+    void startsThirtyTimesWithoutAWarning() throws Exception {
+        for (int round = 0; round < STARTS / 3; round++) {
+            String traits = round % 2 == 0 ? HEALTHY : PREBUILT;
+            List<String> names = List.of("start-a" + round, "start-b" + round, "start-c" + round);
+            Instant begun = Instant.now();
+            for (String name : names) {
+                publish(name, name.hashCode() & 1, "Integration", TIMER + ", traits: {" + traits + "}");
+            }
+            real.await(names + " serve", () -> names.stream().allMatch(this::hasServed));
+            say("three starts took", begun, traits.equals(HEALTHY) ? "with health" : "without health");
+            for (String name : names) {
+                assertThat(warnings(name)).as(name).isEmpty();
+                real.run("delete", "app", name);
+            }
+        }
+    }
+
+    private boolean hasServed(String name) {
+        return events(name).stream().anyMatch(event -> event.reason().equals("CopyServing"));
+    }
+
+    private void scale(String cluster, String namespace, String deployment, int replicas) {
+        ObjectNode patch = Json.mapper().createObjectNode();
+        patch.putObject("spec").put("replicas", replicas);
+        real.federation().member(cluster).view().patch(Resource.DEPLOYMENTS, namespace, deployment, patch);
+    }
+
     private String kafka() {
         return real.federation().bootstrapServers();
     }
@@ -196,17 +317,27 @@ class IntegrationsIT {
     }
 
     /** @param place the clusters take turns */
-    private void publish(String name, int place, String kind, String spec, String... flags) throws IOException {
-        Path file = real.folder().resolve(name + ".yaml");
-        Files.writeString(file, APPLICATION.formatted(name, CLUSTERS.get(place % CLUSTERS.size()), kind, spec));
-        real.run(Stream.concat(Stream.of("publish", "-f", file.toString()), Stream.of(flags))
-                .toArray(String[]::new));
+    private static String application(String name, int place, String kind, String spec) {
+        return APPLICATION.formatted(name, CLUSTERS.get(place % CLUSTERS.size()), kind, spec);
+    }
+
+    private void publish(String name, int place, String kind, String spec) throws IOException {
+        real.run("publish", "-f", file(name, application(name, place, kind, spec)));
     }
 
     private void serve(String name, int place, String kind, String spec) throws IOException {
+        serve(name, application(name, place, kind, spec));
+    }
+
+    private void serve(String name, String application) throws IOException {
         Instant begun = Instant.now();
-        publish(name, place, kind, spec, "--wait", "--timeout", BUILD_TIME.toSeconds() + "s");
-        say(name + " serves in " + CLUSTERS.get(place % CLUSTERS.size()) + " after", begun, "");
+        real.run("publish", "-f", file(name, application), "--wait", "--timeout", BUILD_TIME.toSeconds() + "s");
+        say(name + " serves after", begun, "");
+    }
+
+    private String file(String name, String application) throws IOException {
+        return Files.writeString(real.folder().resolve(name + ".yaml"), application)
+                .toString();
     }
 
     private void delete(String name) {

@@ -23,6 +23,9 @@ public record ServedApi(
     public static final String CAMEL_K = "Camel K";
     public static final String KEDA = "KEDA";
 
+    /** Stands among the operators if the watchdog of the cluster can stop integrations. */
+    public static final String CAMEL_K_WATCHDOG = "watchdog for Camel K";
+
     public ServedApi {
         Map<String, List<String>> sorted = new TreeMap<>();
         if (kinds != null) {

@@ -1,6 +1,8 @@
 package io.qonnect.planner.copies;
 
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.camel.CamelObjects;
+import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.planner.capacity.FreeCapacity;
 import io.qonnect.planner.needs.ComponentNeeds;
@@ -26,8 +28,16 @@ record ApplicationClusters(AppKey application, boolean exclusive, ClusterFacts f
 
     @Override
     public @Nullable Closed lack(String cluster, ComponentSpec component) {
-        return ComponentNeeds.lack(
-                component, application.namespace(), cluster, facts.servedApi(cluster), facts::hasOperatorAnywhere);
+        ServedApi api = facts.servedApi(cluster);
+        Closed lack = ComponentNeeds.lack(component, application.namespace(), cluster, api, facts::hasOperatorAnywhere);
+        if (lack == null
+                && exclusive
+                && (api == null || api.operators() == null || !api.operators().contains(ServedApi.CAMEL_K_WATCHDOG))
+                && component.manifests().stream().anyMatch(CamelObjects::isIntegration)) {
+            return new Closed(
+                    NO_WATCHDOG, cluster + " has a watchdog that lacks the version or the rights to stop integrations");
+        }
+        return lack;
     }
 
     private boolean isWatched(String cluster) {

@@ -2,6 +2,7 @@ package io.qonnect.planner.copies;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.camel.CamelObjects;
 
 /** Determines how long the pods of a component may take to stop. */
 final class PodGrace {
@@ -15,7 +16,7 @@ final class PodGrace {
         int longest = 0;
         for (JsonNode manifest : component.manifests()) {
             JsonNode pod = manifest.path("spec").path("template").path("spec");
-            if (pod.isObject()) {
+            if (pod.isObject() || CamelObjects.isIntegration(manifest)) {
                 longest = Math.max(
                         longest, pod.path("terminationGracePeriodSeconds").asInt(DEFAULT_SECONDS));
             }

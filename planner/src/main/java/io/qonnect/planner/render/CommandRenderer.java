@@ -8,11 +8,11 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ConfigReferences;
 import io.qonnect.kb.application.ExternalDns;
 import io.qonnect.kb.application.reading.Kind;
+import io.qonnect.kb.camel.CamelObjects;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.JsonHash;
-import io.qonnect.planner.camel.CamelObjects;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -90,8 +90,8 @@ public final class CommandRenderer {
                 if (copy.unannounced()) {
                     ExternalDns.hide(object);
                 }
-                if (exclusive && SCALED.contains(object.path("kind").asText())) {
-                    child(child(object, "metadata"), "labels").put(Command.EXCLUSIVE, "true");
+                if (exclusive) {
+                    markExclusive(object);
                 }
             }
         }
@@ -108,6 +108,16 @@ public final class CommandRenderer {
                 List.of(),
                 List.of(),
                 copy.images());
+    }
+
+    private static void markExclusive(ObjectNode object) {
+        boolean integration = CamelObjects.isIntegration(object);
+        if (integration) {
+            CamelObjects.makeStoppable(object);
+        }
+        if (integration || SCALED.contains(object.path("kind").asText())) {
+            child(child(object, "metadata"), "labels").put(Command.EXCLUSIVE, "true");
+        }
     }
 
     private static void scale(ObjectNode object, ComponentSpec component, Copy copy, Set<String> autoscaled) {

@@ -5,6 +5,8 @@ import static io.qonnect.kb.fixture.ShopObjects.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.application.CalledAddress;
+import io.qonnect.kb.application.Edge;
 import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.Copy;
@@ -32,7 +34,12 @@ class ComponentNeedsTest {
             Map.of(CAMEL, List.of("Integration", "Kamelet", "Pipe"), "keda.sh/v1alpha1", List.of("ScaledObject"));
     private static final ServedApi PLAIN = new ServedApi("v1.34.3", Map.of(), List.of(), null);
     private static final ServedApi DEFINITIONS_ONLY = new ServedApi("v1.34.3", KINDS, List.of(), null);
+    private static final ServedApi FENCED =
+            new ServedApi("v1.34.3", KINDS, List.of(ServedApi.CAMEL_K, ServedApi.CAMEL_K_WATCHDOG), List.of());
     private static final String TIMER = "flows: [{from: {uri: 'timer:tick', steps: [{to: 'log:tick'}]}}]";
+
+    private static final BuiltImage IMAGE =
+            new BuiltImage("Integration/tick", "1a", "registry.example/kits/k@sha256:0", "amd64", Map.of());
 
     private final LeadFixture lead = new LeadFixture();
 
@@ -134,6 +141,76 @@ class ComponentNeedsTest {
     }
 
     @Test
+    void findsTheTraitsOfAnOlderPipe() {
+        reports("a", camel());
+        reports("b", new ServedApi("v1.34.3", KINDS, List.of(ServedApi.CAMEL_K, ServedApi.KEDA), List.of()));
+
+        publish(object(CAMEL, "Pipe", "tick", "integration: {traits: {keda: {enabled: true}}}"));
+
+        assertThat(lead.states()).containsExactly("web@b:Preparing");
+    }
+
+    @Test
+    void passesOverClustersWithoutTheKindInAJointChoice() {
+        reports("a", PLAIN);
+        reports("b", camel());
+        Stream.of("a", "b", "c")
+                .forEach(cluster -> lead.measures(cluster, DistancesTest.towards("broker:9092", 1.0, 0)));
+        CalledAddress broker = new CalledAddress("broker:9092", new Edge.Limit(20, "20 ms", false));
+
+        lead.wish(ShopWishes.wish(
+                spec(component("web", object(CAMEL, "Integration", "tick", TIMER))
+                        .withAddresses(List.of(broker))),
+                1));
+        lead.sheet("web a=0.9 b=0.8 c=0.7");
+
+        assertThat(lead.states()).containsExactly("web@b:Preparing");
+    }
+
+    @Test
+    void runsAnExclusiveIntegrationOnlyWhereTheWatchdogStopsIt() {
+        reports("a", camel());
+        reports("b", FENCED);
+        lead.watch(4_000, "a", "b");
+
+        publishExclusive(1, "web a=0.9 b=0.8");
+
+        assertThat(lead.states()).containsExactly("web@b:Preparing");
+    }
+
+    @Test
+    void stopsAnExclusiveIntegrationFirstAndStillTakesItsImageAlong() {
+        Stream.of("a", "b").forEach(cluster -> reports(cluster, FENCED));
+        lead.watch(4_000, "a", "b");
+        publishExclusive(1, "web a=0.9 b=0.8");
+        reportImage();
+
+        publishExclusive(2, "web b=0.9 a=TierMismatch");
+        assertThat(lead.states()).containsExactly("web@a:Retired");
+        assertThat(lead.the("web", "a").graceSeconds()).isEqualTo(30);
+        lead.says("web", "a", CopyCondition.Gone);
+
+        Command command = CommandRenderer.run(
+                LeadFixture.APP,
+                lead.the("web", "b"),
+                component("web", object(CAMEL, "Integration", "tick", TIMER)),
+                true);
+        JsonNode tick = command.objects().get(0);
+        assertThat(command.images()).containsExactly(IMAGE);
+        assertThat(tick.at("/metadata/labels").has(Command.EXCLUSIVE)).isTrue();
+        assertThat(tick.at("/spec/replicas").asInt()).isOne();
+        assertThat(tick.at("/spec/traits/cron/auto").asBoolean(true)).isFalse();
+    }
+
+    private void publishExclusive(long generation, String sheet) {
+        lead.wish(ShopWishes.wish(
+                spec(component("web", object(CAMEL, "Integration", "tick", TIMER)))
+                        .exclusive(),
+                generation));
+        lead.sheet(sheet);
+    }
+
+    @Test
     void staysWhereItRunsWhenTheOperatorEnds() {
         reports("a", camel());
         reports("b", camel());
@@ -154,6 +231,8 @@ class ComponentNeedsTest {
             Integration | flows: [{from: {uri: 'timer:t', steps: [{to: 'kamelet:feed'}]}}]         | c
             Integration | flows: [{from: {uri: 'kamelet:own'}}]                                    | a
             Integration | dependencies: ['mvn:org.example:kamelets:1'], flows: [{from: {uri: 'kamelet:feed'}}] | a
+            Integration | flows: [{routeTemplate: {id: feed}}, {from: {uri: 'kamelet:feed'}}]      | a
+            Integration | integrationKit: {name: mine}, flows: [{from: {uri: 'kamelet:feed'}}]     | a
             """)
     void goesWhereItsKameletsAre(String kind, String spec, String cluster) {
         reports("a", camel());
@@ -167,9 +246,20 @@ class ComponentNeedsTest {
 
     @Test
     void takesTheImageOfALostClusterAlong() {
-        BuiltImage image =
-                new BuiltImage("Integration/tick", "1a", "registry.example/kits/k@sha256:0", "amd64", Map.of());
         publish(object(CAMEL, "Integration", "tick", TIMER));
+        reportImage();
+
+        lead.silence("a");
+
+        Command command = CommandRenderer.run(
+                LeadFixture.APP,
+                lead.the("web", "b"),
+                component("web", object(CAMEL, "Integration", "tick", TIMER)),
+                false);
+        assertThat(command.images()).containsExactly(IMAGE);
+    }
+
+    private void reportImage() {
         Copy first = lead.the("web", "a");
         lead.report(
                 "a",
@@ -183,15 +273,6 @@ class ComponentNeedsTest {
                                 1,
                                 null,
                                 null)
-                        .withImages(List.of(image)));
-
-        lead.silence("a");
-
-        Command command = CommandRenderer.run(
-                LeadFixture.APP,
-                lead.the("web", "b"),
-                component("web", object(CAMEL, "Integration", "tick", TIMER)),
-                false);
-        assertThat(command.images()).containsExactly(image);
+                        .withImages(List.of(IMAGE)));
     }
 }

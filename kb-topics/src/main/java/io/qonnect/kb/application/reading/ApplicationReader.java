@@ -240,7 +240,7 @@ public final class ApplicationReader {
                 .map(reader::read)
                 .toList();
         checkUnique(drafts);
-        return drafts;
+        return IntegrationServices.add(drafts);
     }
 
     private List<ComponentSpec> components(

@@ -8,11 +8,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads traits from a Camel K Integration or Pipe, which configure the pods that its operator creates. */
+/** Reads the traits of an Integration or Pipe that configure its pods, with their places in the document for messages. */
 final class CamelTraits {
-    /** Default port of the Service that the operator creates. */
-    private static final int SERVICE_PORT = 80;
-
     /** Prefix of annotations that set a trait property, as in {@code trait.camel.apache.org/container.request-cpu}. */
     private static final String ANNOTATION = "trait.camel.apache.org/";
 
@@ -76,13 +73,5 @@ final class CamelTraits {
 
     private static Optional<LocatedValue> traitOf(LocatedValue spec, String name) {
         return spec.field("traits").flatMap(traits -> traits.field(name));
-    }
-
-    /** Returns the port of the Service that the operator creates, if the integration serves requests. */
-    static int servicePort(LocatedValue integration) {
-        return container(integration)
-                .flatMap(container -> container.field("servicePort"))
-                .map(port -> port.value().asInt(SERVICE_PORT))
-                .orElse(SERVICE_PORT);
     }
 }

@@ -6,6 +6,7 @@ import io.qonnect.kb.application.Edge;
 import io.qonnect.kb.application.ForeignService;
 import io.qonnect.kb.application.Placeholders;
 import io.qonnect.kb.application.Placeholders.Placeholder;
+import io.qonnect.kb.camel.IntegrationService;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.DnsLabel;
@@ -213,7 +214,7 @@ final class ConnectivityReader {
         Map<String, Set<Integer>> services = new TreeMap<>();
         provider.manifests().stream()
                 .filter(object -> object.kind().isIntegration())
-                .forEach(object -> services.put(object.name(), Set.of(CamelTraits.servicePort(object.at()))));
+                .forEach(object -> services.put(object.name(), Set.of(IntegrationService.port(object.object()))));
         return services;
     }
 

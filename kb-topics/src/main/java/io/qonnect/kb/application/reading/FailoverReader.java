@@ -1,6 +1,7 @@
 package io.qonnect.kb.application.reading;
 
 import io.qonnect.kb.application.Fencing;
+import io.qonnect.kb.camel.CamelObjects;
 import io.qonnect.kb.reader.Checks;
 import io.qonnect.kb.reader.LocatedValue;
 import java.util.List;
@@ -53,7 +54,8 @@ final class FailoverReader {
     }
 
     private void checkStops(Manifest object) {
-        if (!object.kind().canBeFenced()) {
+        if (!object.kind().canBeFenced()
+                || (object.kind().isIntegration() && !CamelObjects.canBeStopped(object.object()))) {
             refuse(object);
         } else if (object.kind() == Kind.StatefulSet && object.replicas() > 1 && !isParallel(object)) {
             checks.add(object.at()
@@ -74,7 +76,7 @@ final class FailoverReader {
                 .problem(
                         ApplicationCodes.CANNOT_BE_FENCED,
                         "is " + object.id() + ", whose pods nobody can stop in a cluster that is cut off",
-                        "with failover.fencing: Strict, pods are those of a Deployment or StatefulSet without"
+                        "with failover.fencing: Strict, pods are those of a Deployment, StatefulSet, Integration or Pipe without"
                                 + " autoscaler",
                         "Put it into another application, or leave fencing out"));
     }

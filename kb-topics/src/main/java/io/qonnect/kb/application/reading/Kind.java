@@ -121,7 +121,10 @@ public enum Kind {
 
     /** Whether the watchdog of a cluster can stop all that an object of this kind may run. */
     boolean canBeFenced() {
-        return hasReplicas() || (!hasTemplate() && this != HorizontalPodAutoscaler && !isOfOthers());
+        return hasReplicas()
+                || isIntegration()
+                || this == Kamelet
+                || (!hasTemplate() && this != HorizontalPodAutoscaler && !isOfOthers());
     }
 
     /** Whether the pods count towards the component's request. The pods of a DaemonSet depend on the cluster. */

@@ -26,4 +26,9 @@ record UnresolvedComponent(
         Optional<Integer> startDeadline,
         Optional<Boolean> adopt,
         Optional<ServiceLevel> serviceLevel,
-        List<Manifest> manifests) {}
+        List<Manifest> manifests) {
+    UnresolvedComponent withManifests(List<Manifest> others) {
+        return new UnresolvedComponent(
+                at, name, tiers, replicas, requested, affinity, startDeadline, adopt, serviceLevel, others);
+    }
+}

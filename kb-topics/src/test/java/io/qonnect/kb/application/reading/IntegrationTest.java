@@ -2,6 +2,7 @@ package io.qonnect.kb.application.reading;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Edge;
@@ -10,6 +11,7 @@ import io.qonnect.kb.reader.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -161,6 +163,54 @@ class IntegrationTest {
                 .spec();
         assertThat(spec.component("meter").orElseThrow().connectivity())
                 .containsExactly(new Edge("store", "store", 8080));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            flows: [{from: {uri: 'platform-http:/hello'}}]                                        | true
+            flows: [{rest: {path: /hello}}]                                                       | true
+            flows: [{from: {uri: 'netty-http:http://0.0.0.0:8080'}}]                              | true
+            sources: [{name: A.java, content: 'from("undertow:http://0.0.0.0:8080").to("log:a")'}] | true
+            traits: {service: {enabled: true}}                                                    | true
+            flows: [{from: {uri: 'timer:t', steps: [{to: 'netty-http:http://other'}]}}]           | false
+            flows: [{rest: {path: /hello}}], traits: {service: {type: NodePort}}                  | false
+            flows: [{rest: {path: /hello}}], traits: {service: {enabled: false}}                  | false
+            flows: [{rest: {path: /hello}}], traits: {ingress: {host: example.org}}               | false
+            """)
+    void listsTheServiceOfAnIntegrationThatServesHttp(String spec, boolean listed) {
+        List<JsonNode> manifests = read(spec).component("route").orElseThrow().manifests();
+
+        assertThat(manifests).hasSize(listed ? 2 : 1);
+    }
+
+    @Test
+    void givesTheServiceThePortsOfTheTraitAndSwitchesTheOperatorsOff() {
+        List<JsonNode> manifests =
+                read("flows: [{rest: {path: /a}}], traits: {container: {port: 8081, servicePort: 81}}")
+                        .component("route")
+                        .orElseThrow()
+                        .manifests();
+
+        assertThat(manifests.get(0).toString().replace('"', '\''))
+                .isEqualTo("{'apiVersion':'v1','kind':'Service','metadata':{'name':'route','namespace':'mini'},'spec':{"
+                        + "'selector':{'camel.apache.org/integration':'route'},"
+                        + "'ports':[{'name':'http','port':81,'targetPort':8081}]}}");
+        assertThat(manifests.get(1).at("/spec/traits/service/enabled").asBoolean(true))
+                .isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "replicas: 1 | true",
+                "traits: {keda: {enabled: true}} | false",
+                "traits: {cron: {schedule: '* * * * *'}} | false"
+            })
+    void mayBeExclusiveUnlessOthersStartItsPods(String spec, boolean accepted) {
+        String text = APPLICATION.formatted(spec) + "  failover: {fencing: Strict}\n";
+
+        assertThat(ApplicationReader.read(Texts.bytes(text)).isOk()).isEqualTo(accepted);
     }
 
     private static ApplicationSpec read(String spec) {

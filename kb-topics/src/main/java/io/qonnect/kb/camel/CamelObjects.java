@@ -1,13 +1,14 @@
-package io.qonnect.planner.camel;
+package io.qonnect.kb.camel;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads what the manifest of an Integration or Pipe asks of its cluster. */
+/** Reads what the manifest of an Integration or Pipe asks of its cluster and its operator. */
 public final class CamelObjects {
     /** Matches the name of a Kamelet in an endpoint, and the endpoint's options. */
     private static final Pattern KAMELET_URI =
@@ -16,7 +17,7 @@ public final class CamelObjects {
     /** Names that stand for the ends of a Kamelet's own route. */
     private static final Set<String> RESERVED = Set.of("source", "sink");
 
-    private static final String ANNOTATION = "trait.camel.apache.org/";
+    private static final Pattern CRON_URI = Pattern.compile("\\bcron:|cron-source");
 
     private CamelObjects() {}
 
@@ -33,14 +34,44 @@ public final class CamelObjects {
                 && object.path("kind").asText().equals(kind);
     }
 
+    /** Whether the operator builds the image, because the object names neither an image nor a kit. */
+    public static boolean isBuiltByOperator(JsonNode integration) {
+        return !Traits.of(integration, "container").has("image")
+                && !integration.path("spec").has("integrationKit")
+                && !integration.at("/spec/integration").has("integrationKit");
+    }
+
+    /** Whether the traits leave the integration a Deployment that nobody else scales. */
+    public static boolean canBeStopped(JsonNode integration) {
+        return !isScaledByKeda(integration)
+                && !Traits.of(integration, "cron").has("schedule")
+                && !Traits.of(integration, "knative-service").path("enabled").asBoolean();
+    }
+
+    /**
+     * Makes an integration one that stops when its replicas are set to zero. Camel K would otherwise turn a slow timer
+     * into a CronJob, or run the integration as a Knative service.
+     */
+    public static void makeStoppable(ObjectNode integration) {
+        ObjectNode spec = integration.withObject("/spec");
+        spec.put("replicas", spec.path("replicas").asInt(1));
+        // the component cron works only with the trait, which then schedules inside the pod
+        if (CRON_URI.matcher(spec.toString()).find()) {
+            Traits.set(integration, "cron.fallback", true);
+        } else {
+            Traits.set(integration, "cron.auto", false);
+        }
+        Traits.set(integration, "knative-service.enabled", false);
+    }
+
     /** Whether the operator creates a ScaledObject of KEDA for an integration. */
     public static boolean isScaledByKeda(JsonNode integration) {
-        return trait(integration, "keda", "enabled").asBoolean();
+        return Traits.of(integration, "keda").path("enabled").asBoolean();
     }
 
     /**
      * Returns the Kamelets that an integration takes from its cluster, as {@code NAME} or {@code NAMESPACE/NAME}. Returns none
-     * if the integration has jars or an image of its own, which may hold any Kamelet.
+     * if the integration has jars, an image or route templates of its own, which may hold any Kamelet.
      */
     public static Set<String> kamelets(JsonNode integration) {
         JsonNode spec = integration.path("spec");
@@ -48,7 +79,7 @@ public final class CamelObjects {
         boolean ownJars = spec.findValues("dependencies").stream()
                 .flatMap(JsonNode::valueStream)
                 .anyMatch(dependency -> !dependency.asText().startsWith("camel:"));
-        if (ownJars || !trait(integration, "container", "image").isMissingNode()) {
+        if (ownJars || !isBuiltByOperator(integration) || spec.findValue("routeTemplate") != null) {
             return names;
         }
         for (JsonNode ref : spec.findValues("ref")) {
@@ -68,12 +99,5 @@ public final class CamelObjects {
             }
         }
         return names;
-    }
-
-    private static JsonNode trait(JsonNode integration, String trait, String property) {
-        JsonNode annotated = integration.at("/metadata/annotations").path(ANNOTATION + trait + "." + property);
-        return annotated.isMissingNode()
-                ? integration.at("/spec/traits").path(trait).path(property)
-                : annotated;
     }
 }

@@ -1,8 +1,10 @@
-package io.qonnect.agent.camel;
+package io.qonnect.kb.camel;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.qonnect.kb.record.Json;
 import java.util.List;
 import java.util.Locale;
@@ -10,15 +12,15 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Reads and sets traits. Camel K takes them from the spec or from annotations, which older Pipes must use. */
-final class CamelTraits {
-    static final String ANNOTATION = "trait.camel.apache.org/";
+public final class Traits {
+    private static final String ANNOTATION = "trait.camel.apache.org/";
 
     private static final Pattern AFTER_DASH = Pattern.compile("-([a-z])");
 
-    private CamelTraits() {}
+    private Traits() {}
 
     /** Returns the properties of a trait, by their names in the spec; a missing node if the object does not name it. */
-    static JsonNode of(JsonNode object, String trait) {
+    public static JsonNode of(JsonNode object, String trait) {
         ObjectNode properties = Json.mapper().createObjectNode();
         boolean named = false;
         for (JsonNode spec : List.of(object.at("/spec/integration"), object.path("spec"))) {
@@ -37,14 +39,25 @@ final class CamelTraits {
         return named || !properties.isEmpty() ? properties : MissingNode.getInstance();
     }
 
-    /** @param property trait and property as annotations name them, such as {@code camel.runtime-version} */
-    static void set(ObjectNode object, String property, String value) {
-        if (object.path("kind").asText().equals("Pipe") && !object.path("spec").has("traits")) {
-            object.withObject("/metadata/annotations").put(ANNOTATION + property, value);
+    /** Sets a property of a trait. The name is written as in annotations, such as {@code camel.runtime-version}. */
+    public static void set(ObjectNode object, String property, String value) {
+        set(object, property, TextNode.valueOf(value));
+    }
+
+    public static void set(ObjectNode object, String property, boolean value) {
+        set(object, property, BooleanNode.valueOf(value));
+    }
+
+    /** An annotation wins over the spec, so a property that has one is set there. */
+    private static void set(ObjectNode object, String property, JsonNode value) {
+        if (object.at("/metadata/annotations").has(ANNOTATION + property)
+                || (object.path("kind").asText().equals("Pipe")
+                        && !object.path("spec").has("traits"))) {
+            object.withObject("/metadata/annotations").put(ANNOTATION + property, value.asText());
         } else {
             int dot = property.indexOf('.');
             object.withObject("/spec/traits/" + property.substring(0, dot))
-                    .put(specName(property.substring(dot + 1)), value);
+                    .set(specName(property.substring(dot + 1)), value);
         }
     }
 

@@ -1,0 +1,75 @@
+package io.qonnect.kb.camel;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.record.Json;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Writes out the Service that Camel K would create for an integration that serves HTTP. The operator's own Service could
+ * not be linked: it ends with its integration, and the operator undoes every change to it.
+ */
+public final class IntegrationService {
+    /** Label of an integration's pods, with its name. */
+    public static final String POD_LABEL = "camel.apache.org/integration";
+
+    private static final int SERVICE_PORT = 80;
+    private static final int CONTAINER_PORT = 8080;
+
+    /** Matches a consumer of HTTP in the JSON of a spec, in Camel's YAML, Java and XML. */
+    private static final Pattern SERVES_HTTP =
+            Pattern.compile("platform-http:|webhook-source|\"rest\":|\\brest\\(|<rest[ >]"
+                    + "|\\b(from|source)\\W{1,12}(uri\\W{1,12})?(rest|netty-http|undertow|jetty|servlet):");
+
+    /** Traits that need the operator's Service. */
+    private static final List<String> NEED_OWN_SERVICE =
+            List.of("ingress", "route", "gateway", "knative-service", "prometheus", "3scale");
+
+    private IntegrationService() {}
+
+    /**
+     * Returns the Service and switches the operator's own off; empty = the integration serves no HTTP, or configures the
+     * operator's Service, and is left unchanged.
+     */
+    public static Optional<ObjectNode> takeFrom(ObjectNode integration) {
+        JsonNode trait = Traits.of(integration, "service");
+        boolean serves = trait.has("enabled")
+                ? trait.path("enabled").asBoolean()
+                : SERVES_HTTP.matcher(integration.path("spec").toString()).find();
+        boolean configured = trait.size() > (trait.has("enabled") ? 1 : 0)
+                || integration.at("/spec/profile").asText().equalsIgnoreCase("Knative")
+                || NEED_OWN_SERVICE.stream().anyMatch(name -> isOn(Traits.of(integration, name)));
+        if (!serves || configured) {
+            return Optional.empty();
+        }
+        Traits.set(integration, "service.enabled", false);
+        return Optional.of(service(integration));
+    }
+
+    private static boolean isOn(JsonNode trait) {
+        return !trait.isMissingNode() && trait.path("enabled").asBoolean(true);
+    }
+
+    /** Returns the port of the integration's Service, whoever creates that. */
+    public static int port(JsonNode integration) {
+        return Traits.of(integration, "container").path("servicePort").asInt(SERVICE_PORT);
+    }
+
+    private static ObjectNode service(JsonNode integration) {
+        JsonNode container = Traits.of(integration, "container");
+        ObjectNode service =
+                Json.mapper().createObjectNode().put("apiVersion", "v1").put("kind", "Service");
+        service.set(
+                "metadata", integration.path("metadata").<ObjectNode>deepCopy().retain("name", "namespace"));
+        ObjectNode spec = service.putObject("spec");
+        spec.putObject("selector").set(POD_LABEL, integration.at("/metadata/name"));
+        spec.putArray("ports")
+                .addObject()
+                .put("name", container.path("servicePortName").asText("http"))
+                .put("port", port(integration))
+                .put("targetPort", container.path("port").asInt(CONTAINER_PORT));
+        return service;
+    }
+}
