@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.client.kafka.Follower;
 import io.qonnect.client.view.View;
 import io.qonnect.it.operations.Operator;
+import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -270,6 +272,7 @@ class IntegrationsIT {
         real.await(
                 "it serves once the operator is back",
                 () -> real.run("get", "apps").contains(" Serving"));
+        real.await("every cluster reports its operator again", this::haveOperators);
         delete("alone");
     }
 
@@ -290,6 +293,15 @@ class IntegrationsIT {
                 real.run("delete", "app", name);
             }
         }
+    }
+
+    private boolean haveOperators() {
+        View view = view(topic -> Topics.clusterOfReports(topic).isPresent());
+        return CLUSTERS.stream()
+                .allMatch(cluster -> view.servedApi(cluster)
+                        .map(ServedApi::operators)
+                        .filter(operators -> operators.contains(ServedApi.CAMEL_K))
+                        .isPresent());
     }
 
     private boolean hasServed(String name) {
@@ -355,13 +367,16 @@ class IntegrationsIT {
                 .sum();
     }
 
-    private List<Event> events(String name) {
+    private View view(Predicate<String> topics) {
         View view = new View();
-        try (Follower follower =
-                new Follower(real.federation().broker().access(), Topics.EVENTS::equals, view::accept)) {
+        try (Follower follower = new Follower(real.federation().broker().access(), topics, view::accept)) {
             follower.toEnd();
         }
-        return view.events().stream()
+        return view;
+    }
+
+    private List<Event> events(String name) {
+        return view(Topics.EVENTS::equals).events().stream()
                 .filter(event -> (name + "/" + name).equals(event.application()))
                 .toList();
     }

@@ -1,0 +1,4 @@
+@NullMarked
+package io.qonnect.agent.operators;
+
+import org.jspecify.annotations.NullMarked;
