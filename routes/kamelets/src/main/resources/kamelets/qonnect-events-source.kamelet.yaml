@@ -33,6 +33,11 @@ spec:
         description: Warning selects only events that may require action.
         type: string
         default: ""
+      reason:
+        title: Reason
+        description: Selects only events whose reason begins with this text, such as MoveStarted.
+        type: string
+        default: ""
       securityProtocol:
         title: Security protocol
         description: PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL.
@@ -65,6 +70,6 @@ spec:
         saslJaasConfig: "{{?saslJaasConfig}}"
       steps:
       - filter:
-          simple: "${body} contains '\"severity\":\"{{severity}}'"
+          simple: "${body} contains '\"severity\":\"{{severity}}' && ${body} contains '\"reason\":\"{{reason}}'"
           steps:
           - to: kamelet:sink

@@ -8,16 +8,19 @@ import io.qonnect.cli.Main;
 import io.qonnect.it.testbed.NeedsTools;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.process.Http;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.StreamSupport;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @NeedsTools
@@ -54,6 +57,19 @@ class DemoIT {
 
     @Test
     @Tag("slow")
+    @Timeout(value = 90, unit = TimeUnit.MINUTES)
+    void runsTheSensorsWithCamelK() throws Exception {
+        List<JsonNode> steps = stepsOf("--clusters", "real", "--camel-k");
+
+        JsonNode events = steps.get(steps.size() - 1).path("events");
+        assertThat(steps).hasSize(6);
+        assertThat(events.path("out").asInt())
+                .isPositive()
+                .isEqualTo(events.path("in").asInt());
+    }
+
+    @Test
+    @Tag("slow")
     void servesMetricsWhileItIsKept() throws Exception {
         Thread demo = new Thread(
                 () -> Main.run(new PrintWriter(out), new PrintWriter(err), "demo", "--clusters", "sim", "--keep"));
@@ -72,24 +88,19 @@ class DemoIT {
         }
     }
 
-    private List<JsonNode> runDemo(String clusterKind) throws Exception {
+    private List<JsonNode> stepsOf(String... flags) throws IOException {
         Path file = folder.resolve("report.json");
         out = new StringWriter();
         err = new StringWriter();
-
-        int code = Main.run(
-                new PrintWriter(out),
-                new PrintWriter(err),
-                "demo",
-                "--clusters",
-                clusterKind,
-                "--report",
-                file.toString());
-
+        String[] command = Stream.concat(Stream.of("demo", "--report", file.toString()), Stream.of(flags))
+                .toArray(String[]::new);
+        int code = Main.run(new PrintWriter(out), new PrintWriter(err), command);
         assertThat(code).as("%s%n%s", out, err).isZero();
-        JsonNode report = Json.mapper().readTree(file.toFile());
-        List<JsonNode> steps =
-                StreamSupport.stream(report.path("steps").spliterator(), false).toList();
+        return Json.mapper().readTree(file.toFile()).path("steps").valueStream().toList();
+    }
+
+    private List<JsonNode> runDemo(String clusterKind) throws Exception {
+        List<JsonNode> steps = stepsOf("--clusters", clusterKind);
         assertThat(steps).hasSize(7).allSatisfy(step -> {
             assertThat(step.path("ok").asBoolean()).isTrue();
             assertThat(step.path("millis").asLong()).isPositive();

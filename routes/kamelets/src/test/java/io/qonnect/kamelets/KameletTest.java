@@ -50,6 +50,7 @@ class KameletTest {
 
     private static final BlockingQueue<String> HEARD = new LinkedBlockingQueue<>();
     private static final BlockingQueue<String> PLACED = new LinkedBlockingQueue<>();
+    private static final BlockingQueue<String> MOVES = new LinkedBlockingQueue<>();
     private static final Main CAMEL = new Main();
 
     @TempDir
@@ -80,6 +81,9 @@ class KameletTest {
                 from("kamelet:qonnect-placements-source?group=test&begin=earliest&bootstrapServers="
                                 + broker.bootstrapServers())
                         .process(e -> PLACED.add(e.getMessage().getBody(String.class)));
+                from("kamelet:qonnect-events-source?group=moves&begin=earliest&reason=Move&bootstrapServers="
+                                + broker.bootstrapServers())
+                        .process(e -> MOVES.add(e.getMessage().getBody(String.class)));
             }
         });
         try (Admin admin = Admin.create(client())) {
@@ -156,6 +160,18 @@ class KameletTest {
         String heard = Objects.requireNonNull(HEARD.poll(60, TimeUnit.SECONDS), "no event was received");
         assertThat(heard).contains("\"severity\":\"Warning\"").contains("\"reason\":\"Tried\"");
         assertThat(HEARD).isEmpty();
+    }
+
+    @Test
+    void filtersEventsByReason() throws Exception {
+        for (String reason : List.of("CopyServing", "MoveStarted")) {
+            send(
+                    Topics.EVENTS,
+                    Json.bytes(new Event(
+                            Instant.EPOCH, Event.Severity.Normal, reason, "a test", null, null, null, "tried")));
+        }
+
+        assertThat(MOVES.poll(60, TimeUnit.SECONDS)).contains("\"reason\":\"MoveStarted\"");
     }
 
     @Test

@@ -10,6 +10,8 @@ import io.qonnect.client.SuggestedCommands;
 import io.qonnect.client.publish.SpecFile;
 import io.qonnect.client.text.Texts;
 import io.qonnect.kb.application.Application;
+import io.qonnect.testbed.TestbedException;
+import io.qonnect.testbed.command.demo.sensors.SensorsScenario;
 import io.qonnect.testbed.command.federation.CamelKFlag;
 import io.qonnect.testbed.command.federation.FederationFaults;
 import io.qonnect.testbed.command.federation.FederationFlags;
@@ -17,6 +19,7 @@ import io.qonnect.testbed.command.federation.NetworkHint;
 import io.qonnect.testbed.command.federation.ReportFile;
 import io.qonnect.testbed.command.federation.TemporaryFederation;
 import io.qonnect.testbed.federation.Distribution;
+import io.qonnect.testbed.federation.Federation;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -53,6 +56,30 @@ public final class DemoCommand extends LaboratoryCommand.Demo {
         flags.atLeast(flags.areReal() ? 3 : PAPER, 2);
         boolean withCamelK = camelK.isSet(flags);
         ReportFile.check(report);
+        return withCamelK ? sensors(console) : bookinfo(console);
+    }
+
+    private int sensors(Console console) throws InterruptedException {
+        console.say("Starting a federation ...");
+        try (TemporaryFederation own =
+                TemporaryFederation.start("demo", flags, console, options -> options.withMetrics(keep))) {
+            Federation federation = own.federation();
+            sayMetrics(console, own);
+            federation.real().installCamelK(federation.bootstrapServers(), line -> console.say("  " + line));
+            Path examples = Distribution.find().home().resolve("examples/sensors");
+            try (SensorsScenario scenario = new SensorsScenario(federation, examples, console::data)) {
+                ReportFile.write(report, DemoOutput.report(scenario.run(), true, conditions()));
+            }
+            console.data("No event was lost.");
+            own.dropFolder();
+            keepIfWanted(console, own);
+            return ExitCode.OK;
+        } catch (TestbedException failed) {
+            throw RequestFailed.notAccepted("The demonstration failed: " + failed.getMessage());
+        }
+    }
+
+    private int bookinfo(Console console) throws InterruptedException {
         // with one cluster per tier, a component bound to a tier could not move
         String example = flags.members() < PAPER ? "examples/bookinfo/application-anywhere.yaml" : "examples/bookinfo";
         Application application = SpecFile.read(Distribution.find().home().resolve(example))
@@ -71,15 +98,7 @@ public final class DemoCommand extends LaboratoryCommand.Demo {
                                 : Users.NONE,
                         result -> console.data(DemoOutput.step(result)),
                         line -> console.say("           " + line))) {
-            if (withCamelK) {
-                own.federation()
-                        .real()
-                        .installCamelK(own.federation().bootstrapServers(), line -> console.say("  " + line));
-            }
-            if (keep) {
-                console.say("Metrics for Prometheus: "
-                        + String.join(" ", own.federation().metricsAddresses().values()));
-            }
+            sayMetrics(console, own);
             List<StepResult> results = scenario.run();
             console.data("\n" + DemoOutput.table(results));
             scenario.savings()
@@ -110,7 +129,14 @@ public final class DemoCommand extends LaboratoryCommand.Demo {
         return conditions;
     }
 
-    private void end(Console console, TemporaryFederation own, boolean ok) throws InterruptedException {
+    private void sayMetrics(Console console, TemporaryFederation own) {
+        if (keep) {
+            console.say("Metrics for Prometheus: "
+                    + String.join(" ", own.federation().metricsAddresses().values()));
+        }
+    }
+
+    private void keepIfWanted(Console console, TemporaryFederation own) throws InterruptedException {
         if (keep) {
             console.say("The federation runs until you interrupt this. In another terminal:");
             console.say("  " + SuggestedCommands.PROGRAM + " get components --bootstrap-servers "
@@ -120,6 +146,10 @@ public final class DemoCommand extends LaboratoryCommand.Demo {
             }
             new CountDownLatch(1).await();
         }
+    }
+
+    private void end(Console console, TemporaryFederation own, boolean ok) throws InterruptedException {
+        keepIfWanted(console, own);
         if (!ok) {
             throw RequestFailed.notAccepted("Some steps failed; see the lines with \"wrong\" above.");
         }

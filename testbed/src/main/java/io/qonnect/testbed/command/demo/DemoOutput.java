@@ -80,7 +80,7 @@ final class DemoOutput {
     }
 
     /** Returns the report for the JSON file. */
-    static Map<String, Object> report(List<StepResult> results, boolean ok, Map<String, Object> conditions) {
+    static Map<String, Object> report(List<?> results, boolean ok, Map<String, Object> conditions) {
         Map<String, Object> report = new LinkedHashMap<>();
         report.put("ok", ok);
         report.put("steps", results);

@@ -9,7 +9,7 @@ public final class CamelKFlag {
             names = "--camel-k",
             description =
                     "Also run Camel K's operator, KEDA and a registry; needs --clusters real. The first time, building "
-                            + "them takes a quarter of an hour.")
+                            + "them takes a quarter of an hour. The demo then shows examples/sensors.")
     boolean wanted;
 
     /** Returns whether Camel K is wanted; fails if the clusters cannot run it. */
