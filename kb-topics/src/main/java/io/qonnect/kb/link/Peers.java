@@ -1,7 +1,7 @@
 package io.qonnect.kb.link;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.qonnect.kb.application.CalledAddress;
+import io.qonnect.kb.name.HostAndPort;
 import java.util.List;
 
 /**
@@ -41,13 +41,12 @@ public record Peers(
 
         /** Returns the peer for an address that an application names. The address stands in place of a cluster's name. */
         public static Peer at(String address) {
-            return new Peer(
-                    address, "a direct connection", CalledAddress.host(address), CalledAddress.port(address), true);
+            return new Peer(address, "a direct connection", HostAndPort.host(address), HostAndPort.port(address), true);
         }
 
         /** Whether this is an address that an application names, and no cluster. */
         public boolean namedByApplication() {
-            return cluster.contains(":");
+            return HostAndPort.is(cluster);
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.qonnect.planner.joint;
 
-import io.qonnect.kb.application.CalledAddress;
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.name.HostAndPort;
 import io.qonnect.kb.score.Candidate;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.planner.selection.CurrentPlace;
@@ -62,7 +62,7 @@ public record Member(
     }
 
     boolean isAddress() {
-        return CalledAddress.isValid(name());
+        return HostAndPort.is(name());
     }
 
     String name() {

@@ -1,7 +1,7 @@
 package io.qonnect.planner.joint;
 
-import io.qonnect.kb.application.CalledAddress;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.name.HostAndPort;
 import io.qonnect.planner.capacity.FreeCapacity;
 import io.qonnect.planner.selection.ClusterAvailability;
 import io.qonnect.planner.selection.CurrentPlace;
@@ -38,7 +38,7 @@ final class SharedRoom implements Search.Room, ClusterAvailability {
     public boolean holds(int cluster, BitSet components) {
         Boolean holds = answers.get(cluster).get(components);
         if (holds == null) {
-            holds = CalledAddress.isValid(clusters.get(cluster)) || holds(clusters.get(cluster), components);
+            holds = HostAndPort.is(clusters.get(cluster)) || holds(clusters.get(cluster), components);
             answers.get(cluster).put((BitSet) components.clone(), holds);
         }
         return holds;

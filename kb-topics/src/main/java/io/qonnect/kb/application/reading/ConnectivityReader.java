@@ -10,6 +10,7 @@ import io.qonnect.kb.camel.IntegrationService;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.DnsLabel;
+import io.qonnect.kb.name.HostAndPort;
 import io.qonnect.kb.reader.Checks;
 import io.qonnect.kb.reader.DidYouMean;
 import io.qonnect.kb.reader.LocatedValue;
@@ -111,7 +112,7 @@ final class ConnectivityReader {
 
     private Optional<String> address(LocatedValue at) {
         Optional<String> text = checks.text(at).map(written -> written.toLowerCase(Locale.ROOT));
-        if (text.isPresent() && !CalledAddress.isValid(text.get())) {
+        if (text.isPresent() && !HostAndPort.is(text.get())) {
             checks.add(
                     at.wrong(Checks.VALUE, "it must be one host and its port", "Write it like kafka.example.org:9092"));
             return Optional.empty();

@@ -1,0 +1,25 @@
+package io.qonnect.kb.name;
+
+import java.util.regex.Pattern;
+
+/** The form {@code HOST:PORT} in lower case, with an IPv6 address in brackets. No cluster or component has such a name. */
+public final class HostAndPort {
+    private static final Pattern FORM =
+            Pattern.compile("([a-z0-9](?:[-a-z0-9.]{0,251}[a-z0-9])?|\\[[0-9a-f:.]{2,45}]):([1-9][0-9]{0,4})");
+
+    private static final int MAX_PORT = 65535;
+
+    private HostAndPort() {}
+
+    public static boolean is(String address) {
+        return FORM.matcher(address).matches() && port(address) <= MAX_PORT;
+    }
+
+    public static String host(String address) {
+        return address.substring(0, address.lastIndexOf(':'));
+    }
+
+    public static int port(String address) {
+        return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
+    }
+}
