@@ -41,12 +41,14 @@ class AgentRightsTest {
     @Test
     void letWatchdogOnlyStopWorkloads() {
         assertThat(objects.get(8).at("/metadata/name").asText()).isEqualTo("qonnect-watchdog");
-        assertThat(objects.get(8).path("rules")).singleElement().satisfies(rule -> {
-            assertThat(rule.path("resources"))
-                    .extracting(JsonNode::asText)
-                    .containsExactly("deployments", "statefulsets");
-            assertThat(rule.path("verbs")).extracting(JsonNode::asText).containsExactly("list", "patch");
-        });
+        JsonNode rules = objects.get(8).path("rules");
+        assertThat(rules.valueStream().flatMap(rule -> rule.path("resources").valueStream()))
+                .extracting(JsonNode::asText)
+                .containsExactly("deployments", "statefulsets", "integrations", "pipes");
+        assertThat(rules)
+                .allSatisfy(rule -> assertThat(rule.path("verbs"))
+                        .extracting(JsonNode::asText)
+                        .containsExactly("list", "patch"));
         assertThat(objects.get(10).path("rules"))
                 .singleElement()
                 .satisfies(rule -> assertThat(rule.path("resources"))
