@@ -181,6 +181,9 @@ class IntegrationsIT {
                 serve("lazy", cluster, "Integration", relay);
                 real.await(
                         "it sleeps", () -> real.run("get", "components", "lazy").contains(" idle"));
+                real.await(
+                        "its last pod has ended",
+                        () -> Operator.pods(real.federation(), "lazy").isEmpty());
                 Instant begun = Instant.now();
                 events.sendOne();
                 real.await("the event has come back", () -> events.missing() == 0);

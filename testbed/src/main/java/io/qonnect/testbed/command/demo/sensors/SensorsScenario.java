@@ -4,6 +4,7 @@ import io.qonnect.client.kafka.Follower;
 import io.qonnect.client.kafka.Sender;
 import io.qonnect.client.text.Texts;
 import io.qonnect.client.view.View;
+import io.qonnect.kb.camel.IntegrationService;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.Tier;
@@ -16,6 +17,7 @@ import io.qonnect.kb.topic.Topics;
 import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.federation.Federation;
 import io.qonnect.testbed.federation.PaperCluster;
+import io.qonnect.testbed.kubernetes.Resource;
 import io.qonnect.testbed.process.Folders;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -99,6 +101,7 @@ public final class SensorsScenario implements AutoCloseable {
 
         webhooks.publish(example("sensors.yaml").replace("replicas: 1", "replicas: 0"));
         await("the scorer sleeps", this::isScorerIdle);
+        await("the scorer's last pod has ended", () -> !scorerHasPods());
         await("every reading has its alert", topics.answered());
         end("the sensor is switched off, and the scorer sleeps");
 
@@ -178,6 +181,18 @@ public final class SensorsScenario implements AutoCloseable {
                 .flatMap(cluster -> view.report(cluster, SCORER))
                 .filter(ComponentReport::idle)
                 .isPresent();
+    }
+
+    /** A copy is idle as soon as it wants no pod, while its last one may still take events. */
+    private boolean scorerHasPods() {
+        return !federation
+                .member(servesIn(SCORER).orElseThrow())
+                .view()
+                .list(
+                        Resource.PODS,
+                        SCORER.application().namespace(),
+                        IntegrationService.POD_LABEL + "=" + SCORER.component())
+                .isEmpty();
     }
 
     private void await(String what, BooleanSupplier condition) {
