@@ -9,6 +9,8 @@ import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
 import java.nio.charset.StandardCharsets;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,6 +45,15 @@ class ForeignServiceTest {
         assertThat(spec.addresses()).containsExactly("[fd00::1]:80", "kafka.example.org:9092");
         byte[] written = Json.bytes(WishToApplication.document(AppKey.parse("shop"), spec));
         assertThat(ApplicationReader.read(written).orElseThrow().spec()).isEqualTo(spec);
+    }
+
+    @Test
+    void refusesMoreAddressesThanTheLeadCanCompare() {
+        String entries = IntStream.rangeClosed(1, 17)
+                .mapToObj(port -> "{address: 'a:" + port + "'}")
+                .collect(Collectors.joining(", "));
+
+        assertThatThrownBy(() -> read(entries)).hasMessageContaining("names 17 addresses");
     }
 
     @ParameterizedTest

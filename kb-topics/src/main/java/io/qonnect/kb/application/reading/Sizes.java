@@ -20,6 +20,9 @@ final class Sizes {
     /** A decision names the endpoint of every edge, twice while a component moves. */
     private static final int MOST_EDGES = 2_000;
 
+    /** The lead compares every address with every cluster, and every agent measures it. */
+    private static final int MOST_ADDRESSES = 16;
+
     /** A host name has at most 253 characters, an address six more. */
     private static final int LARGEST_VALUE = 260;
 
@@ -41,6 +44,10 @@ final class Sizes {
         int edges = components.stream().mapToInt(c -> c.connectivity().size()).sum();
         if (edges > MOST_EDGES) {
             checks.add(tooMany("has " + edges + " entries of connectivity in all", MOST_EDGES));
+        }
+        int addresses = application.spec().addresses().size();
+        if (addresses > MOST_ADDRESSES) {
+            checks.add(tooMany("names " + addresses + " addresses", MOST_ADDRESSES));
         }
         for (ComponentSpec component : components) {
             long command = 0;
