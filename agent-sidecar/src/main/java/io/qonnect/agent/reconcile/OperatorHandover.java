@@ -5,14 +5,15 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.operators.OperatedKinds;
 import io.qonnect.kb.command.Command;
+import io.qonnect.kb.link.LinkKind;
 import io.qonnect.kb.record.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * Takes over an object that an operator has made for an object of the same command, once the command lists that object
- * itself. The Service of a running integration keeps its address that way.
+ * Takes over a Service that an operator has made for an object of the same command, once the command lists that Service
+ * itself, so that it keeps its address. Other kinds stay the operator's, which would go on writing them.
  */
 final class OperatorHandover {
     private final MemberApi api;
@@ -29,7 +30,10 @@ final class OperatorHandover {
     void take(Map<ObjectRef, Optional<JsonNode>> live) throws ApiFailure {
         for (ObjectRef ref : List.copyOf(live.keySet())) {
             JsonNode there = live.getOrDefault(ref, Optional.empty()).orElse(null);
-            if (there != null && !marks.isOfSystem(there) && isMadeForOneOf(there, live)) {
+            if (there != null
+                    && LinkKind.SERVICE.isKindOf(there)
+                    && !marks.isOfSystem(there)
+                    && isMadeForOneOf(there, live)) {
                 ObjectNode metadata = Json.mapper().createObjectNode().putNull("ownerReferences");
                 metadata.set(
                         "labels",
@@ -40,7 +44,7 @@ final class OperatorHandover {
         }
     }
 
-    /** The owner is matched by group and name, because the objects of a Pipe belong to its Integration. */
+    /** The owner is matched by apiVersion and name, because the objects of a Pipe belong to its Integration. */
     private boolean isMadeForOneOf(JsonNode object, Map<ObjectRef, Optional<JsonNode>> live) {
         return live.entrySet().stream()
                 .filter(own -> OperatedKinds.of(own.getKey()).isPresent())

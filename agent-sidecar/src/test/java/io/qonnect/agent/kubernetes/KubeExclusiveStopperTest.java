@@ -22,6 +22,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import okhttp3.OkHttpClient;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A watchdog that ran out of memory would stop nothing, just when the workloads are started elsewhere. */
 class KubeExclusiveStopperTest {
@@ -86,6 +88,27 @@ class KubeExclusiveStopperTest {
                     .containsExactly(
                             "/apis/camel.apache.org/v1/namespaces/shop/pipes/clock",
                             "/apis/apps/v1/namespaces/shop/deployments/clock");
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"200, true", "404, true", "403, false"})
+    void mayStopIntegrationsUnlessItIsForbiddenToListThem(int status, boolean may) throws IOException, ApiFailure {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(
+                    exchange.getRequestURI().getPath().endsWith("/integrations") ? status : 200, 0);
+            exchange.getResponseBody().write("{}".getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+        server.start();
+        try {
+            KubeHttp http =
+                    new KubeHttp("http://127.0.0.1:" + server.getAddress().getPort(), new OkHttpClient());
+
+            assertThat(new KubeExclusiveStopper(http).mayStopOperated()).isEqualTo(may);
         } finally {
             server.stop(0);
         }

@@ -76,13 +76,13 @@ class AdoptionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"hello, Applied", "other, Blocked"})
-    void takesTheServiceThatTheOperatorMadeForItsOwnIntegration(String owner, Phase phase) {
+    @CsvSource({"Service, hello, Applied", "Service, other, Blocked", "ConfigMap, hello, Blocked"})
+    void takesOnlyTheServiceThatTheOperatorMadeForItsOwnIntegration(String kind, String owner, Phase phase) {
         ObjectNode hello = (ObjectNode)
                 yaml(
                         "{apiVersion: camel.apache.org/v1, kind: Integration, metadata: {name: hello, namespace: shop}, spec: {}}");
         ObjectNode service = (ObjectNode)
-                yaml("{apiVersion: v1, kind: Service, metadata: {name: hello, namespace: shop}, spec: {}}");
+                yaml("{apiVersion: v1, kind: " + kind + ", metadata: {name: hello, namespace: shop}, spec: {}}");
         run(1, false, hello);
         ObjectNode operators = service.deepCopy();
         operators

@@ -1,14 +1,13 @@
 package io.qonnect.kb.camel;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads what the manifest of an Integration or Pipe asks of its cluster and its operator. */
+/** Reads what the manifest of an Integration or Pipe asks of its cluster. */
 public final class CamelObjects {
     /** Matches the name of a Kamelet in an endpoint, and the endpoint's options. */
     private static final Pattern KAMELET_URI =
@@ -16,8 +15,6 @@ public final class CamelObjects {
 
     /** Names that stand for the ends of a Kamelet's own route. */
     private static final Set<String> RESERVED = Set.of("source", "sink");
-
-    private static final Pattern CRON_URI = Pattern.compile("\\bcron:|cron-source");
 
     private CamelObjects() {}
 
@@ -39,29 +36,6 @@ public final class CamelObjects {
         return !Traits.of(integration, "container").has("image")
                 && !integration.path("spec").has("integrationKit")
                 && !integration.at("/spec/integration").has("integrationKit");
-    }
-
-    /** Whether the traits leave the integration a Deployment that nobody else scales. */
-    public static boolean canBeStopped(JsonNode integration) {
-        return !isScaledByKeda(integration)
-                && !Traits.of(integration, "cron").has("schedule")
-                && !Traits.of(integration, "knative-service").path("enabled").asBoolean();
-    }
-
-    /**
-     * Makes an integration one that stops when its replicas are set to zero. Camel K would otherwise turn a slow timer
-     * into a CronJob, or run the integration as a Knative service.
-     */
-    public static void makeStoppable(ObjectNode integration) {
-        ObjectNode spec = integration.withObject("/spec");
-        spec.put("replicas", spec.path("replicas").asInt(1));
-        // the component cron works only with the trait, which then schedules inside the pod
-        if (CRON_URI.matcher(spec.toString()).find()) {
-            Traits.set(integration, "cron.fallback", true);
-        } else {
-            Traits.set(integration, "cron.auto", false);
-        }
-        Traits.set(integration, "knative-service.enabled", false);
     }
 
     /** Whether the operator creates a ScaledObject of KEDA for an integration. */

@@ -56,7 +56,8 @@ public final class Traits {
             object.withObject("/metadata/annotations").put(ANNOTATION + property, value.asText());
         } else {
             int dot = property.indexOf('.');
-            object.withObject("/spec/traits/" + property.substring(0, dot))
+            // a trait in another form is refused by the reader, which goes on to find more problems
+            object.withObject("/spec/traits/" + property.substring(0, dot), JsonNode.OverwriteMode.ALL, true)
                     .set(specName(property.substring(dot + 1)), value);
         }
     }

@@ -9,6 +9,7 @@ import io.qonnect.kb.application.ConfigReferences;
 import io.qonnect.kb.application.ExternalDns;
 import io.qonnect.kb.application.reading.Kind;
 import io.qonnect.kb.camel.CamelObjects;
+import io.qonnect.kb.camel.ExclusiveIntegration;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.name.AppKey;
@@ -113,7 +114,7 @@ public final class CommandRenderer {
     private static void markExclusive(ObjectNode object) {
         boolean integration = CamelObjects.isIntegration(object);
         if (integration) {
-            CamelObjects.makeStoppable(object);
+            ExclusiveIntegration.makeStoppable(object);
         }
         if (integration || SCALED.contains(object.path("kind").asText())) {
             child(child(object, "metadata"), "labels").put(Command.EXCLUSIVE, "true");

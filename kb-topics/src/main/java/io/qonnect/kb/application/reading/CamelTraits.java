@@ -1,10 +1,12 @@
 package io.qonnect.kb.application.reading;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.qonnect.kb.reader.Checks;
 import io.qonnect.kb.reader.LocatedValue;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -16,6 +18,19 @@ final class CamelTraits {
     private static final Pattern AFTER_DASH = Pattern.compile("-([a-z])");
 
     private CamelTraits() {}
+
+    /** Checks that the spec, its traits and each trait are objects, because readers, leads and agents set traits. */
+    static void checkForm(LocatedValue integration, Checks checks) {
+        Predicate<LocatedValue> isObject = at -> !at.value().isNull() && checks.isObject(at);
+        integration
+                .field("spec")
+                .filter(isObject)
+                .flatMap(spec -> spec.field("traits"))
+                .filter(isObject)
+                .ifPresent(traits -> traits.fields().stream()
+                        .filter(trait -> !trait.value().isNull())
+                        .forEach(checks::isObject));
+    }
 
     /** Returns the trait {@code container}. */
     static Optional<LocatedValue> container(LocatedValue integration) {

@@ -129,6 +129,7 @@ final class ComponentReader {
         bindings.check(object);
         lists.check(object, pod);
         if (object.kind().isIntegration()) {
+            CamelTraits.checkForm(object.at(), checks);
             Optional<LocatedValue> container = CamelTraits.container(object.at());
             container.ifPresent(security::checkTrait);
             CamelTraits.securityContext(object.at()).ifPresent(security::checkTrait);

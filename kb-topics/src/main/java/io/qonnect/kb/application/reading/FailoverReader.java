@@ -1,7 +1,7 @@
 package io.qonnect.kb.application.reading;
 
 import io.qonnect.kb.application.Fencing;
-import io.qonnect.kb.camel.CamelObjects;
+import io.qonnect.kb.camel.ExclusiveIntegration;
 import io.qonnect.kb.reader.Checks;
 import io.qonnect.kb.reader.LocatedValue;
 import java.util.List;
@@ -55,7 +55,7 @@ final class FailoverReader {
 
     private void checkStops(Manifest object) {
         if (!object.kind().canBeFenced()
-                || (object.kind().isIntegration() && !CamelObjects.canBeStopped(object.object()))) {
+                || (object.kind().isIntegration() && !ExclusiveIntegration.canBeStopped(object.object()))) {
             refuse(object);
         } else if (object.kind() == Kind.StatefulSet && object.replicas() > 1 && !isParallel(object)) {
             checks.add(object.at()

@@ -205,12 +205,39 @@ class IntegrationTest {
             value = {
                 "replicas: 1 | true",
                 "traits: {keda: {enabled: true}} | false",
-                "traits: {cron: {schedule: '* * * * *'}} | false"
+                "traits: {cron: {schedule: '* * * * *'}} | false",
+                "traits: {deployer: {kind: cron-job}} | false",
+                "traits: {deployer: {kind: knative-service}} | false",
+                "traits: {deployer: {kind: deployment}} | true",
+                "traits: {knative-service: {enabled: true}} | false"
             })
     void mayBeExclusiveUnlessOthersStartItsPods(String spec, boolean accepted) {
         String text = APPLICATION.formatted(spec) + "  failover: {fencing: Strict}\n";
 
         assertThat(ApplicationReader.read(Texts.bytes(text)).isOk()).isEqualTo(accepted);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {flows: [{rest: {path: /a}}], traits: {service: true}} | traits.service
+            {flows: [{rest: {path: /a}}], traits: [service]}       | spec.traits
+            {traits: {cron: true}}                                 | traits.cron
+            'platform-http:/a'                                     | manifests[0].spec
+            """)
+    void refusesTraitsThatAreNoObjects(String spec, String place) {
+        byte[] text = Texts.bytes(APPLICATION.replace("{%s}", spec));
+
+        assertThat(ApplicationReader.read(text).problems())
+                .anySatisfy(problem -> assertThat(problem.sentence()).contains(place, "it must be an object"));
+    }
+
+    @Test
+    void takesTraitsWithoutAValueAsAbsent() {
+        assertThat(read("flows: [{rest: {path: /a}}], traits: {service: null}")
+                        .component("route")
+                        .orElseThrow()
+                        .manifests())
+                .hasSize(2);
     }
 
     private static ApplicationSpec read(String spec) {

@@ -1,0 +1,39 @@
+package io.qonnect.kb.camel;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.regex.Pattern;
+
+/** An integration that must never run twice has to be a Deployment, which the watchdog can scale to zero. */
+public final class ExclusiveIntegration {
+    private static final Pattern CRON_URI = Pattern.compile("\\bcron:|cron-source");
+
+    private ExclusiveIntegration() {}
+
+    /** Whether the traits leave the integration a Deployment that nobody else scales. */
+    public static boolean canBeStopped(JsonNode integration) {
+        return !CamelObjects.isScaledByKeda(integration)
+                && Traits.of(integration, "deployer")
+                        .path("kind")
+                        .asText("deployment")
+                        .equals("deployment")
+                && !Traits.of(integration, "cron").has("schedule")
+                && !Traits.of(integration, "knative-service").path("enabled").asBoolean();
+    }
+
+    /**
+     * Makes an integration one that stops when its replicas are set to zero. Camel K would otherwise turn a slow timer
+     * into a CronJob, or run the integration as a Knative service.
+     */
+    public static void makeStoppable(ObjectNode integration) {
+        ObjectNode spec = integration.withObject("/spec");
+        spec.put("replicas", spec.path("replicas").asInt(1));
+        // the component cron works only with the trait, which then schedules inside the pod
+        if (CRON_URI.matcher(spec.toString()).find()) {
+            Traits.set(integration, "cron.fallback", true);
+        } else {
+            Traits.set(integration, "cron.auto", false);
+        }
+        Traits.set(integration, "knative-service.enabled", false);
+    }
+}
