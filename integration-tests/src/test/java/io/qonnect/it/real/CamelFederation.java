@@ -1,0 +1,152 @@
+package io.qonnect.it.real;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.client.kafka.Follower;
+import io.qonnect.client.view.View;
+import io.qonnect.it.operations.Operator;
+import io.qonnect.kb.cluster.ServedApi;
+import io.qonnect.kb.event.Event;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.topic.Topics;
+import io.qonnect.testbed.kubernetes.Resource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Two clusters with real nodes, Camel K, KEDA and watchdogs, and what tests do with integrations in them. */
+final class CamelFederation {
+    static final List<String> CLUSTERS = List.of("fog-energy", "cloud-performance");
+    private static final Resource BUILDS = new Resource("camel.apache.org/v1", "builds");
+    static final Duration BUILD_TIME = Duration.ofMinutes(10);
+    private static final String APPLICATION = """
+            {apiVersion: qonnect.io/v1alpha1, kind: Application, metadata: {name: %1$s},
+             spec: {components: [{name: %1$s, tier: [cloud, fog], placement: {clusterAffinity: {clusterNames: [%2$s]}},
+               manifests: [{apiVersion: camel.apache.org/v1, kind: %3$s, metadata: {name: %1$s}, spec: {%4$s}}]}]}}
+            """;
+
+    private final RealFederation real;
+
+    /** Adds the operators and watchdogs to a federation that has just started. */
+    CamelFederation(RealFederation real) {
+        this.real = real;
+        real.federation().real().installCamelK(kafka(), line -> System.out.println("[real] " + line));
+        real.federation().real().installWatchdogs(kafka());
+        real.awaitClusters();
+    }
+
+    boolean isSaid(String name, String cause, Instant begun) {
+        Optional<String> line = real.run("describe", "app", name)
+                .lines()
+                .filter(one -> one.contains(cause))
+                .findFirst();
+        line.ifPresent(said -> say(name + ", after", begun, said.strip()));
+        return line.isPresent();
+    }
+
+    /** Returns the number of clusters that report an operator of Camel K. */
+    long operators() {
+        View view = view(topic -> Topics.clusterOfReports(topic).isPresent());
+        return CLUSTERS.stream()
+                .filter(cluster -> view.servedApi(cluster)
+                        .map(ServedApi::operators)
+                        .filter(operators -> operators.contains(ServedApi.CAMEL_K))
+                        .isPresent())
+                .count();
+    }
+
+    boolean hasServed(String name) {
+        return events(name).stream().anyMatch(event -> event.reason().equals("CopyServing"));
+    }
+
+    void scale(String cluster, String namespace, String deployment, int replicas) {
+        ObjectNode patch = Json.mapper().createObjectNode();
+        patch.putObject("spec").put("replicas", replicas);
+        real.federation().member(cluster).view().patch(Resource.DEPLOYMENTS, namespace, deployment, patch);
+    }
+
+    String kafka() {
+        return real.federation().bootstrapServers();
+    }
+
+    /** @param place the clusters take turns */
+    private static String application(String name, int place, String kind, String spec) {
+        return APPLICATION.formatted(name, CLUSTERS.get(place % CLUSTERS.size()), kind, spec);
+    }
+
+    void publish(String name, int place, String kind, String spec) throws IOException {
+        real.run("publish", "-f", file(name, application(name, place, kind, spec)));
+    }
+
+    void serve(String name, int place, String kind, String spec) throws IOException {
+        serve(name, application(name, place, kind, spec));
+    }
+
+    void serve(String name, String application) throws IOException {
+        Instant begun = Instant.now();
+        real.run("publish", "-f", file(name, application), "--wait", "--timeout", BUILD_TIME.toSeconds() + "s");
+        say(name + " serves after", begun, "");
+    }
+
+    private String file(String name, String application) throws IOException {
+        return Files.writeString(real.folder().resolve(name + ".yaml"), application)
+                .toString();
+    }
+
+    void delete(String name) {
+        real.run("delete", "app", name, "--wait");
+        assertThat(Operator.pods(real.federation(), name)).isEmpty();
+    }
+
+    int builds() {
+        return CLUSTERS.stream()
+                .mapToInt(cluster -> real.federation()
+                        .member(cluster)
+                        .view()
+                        .list(BUILDS, null, null)
+                        .size())
+                .sum();
+    }
+
+    private View view(Predicate<String> topics) {
+        View view = new View();
+        try (Follower follower = new Follower(real.federation().broker().access(), topics, view::accept)) {
+            follower.toEnd();
+        }
+        return view;
+    }
+
+    List<Event> events(String name) {
+        return view(Topics.EVENTS::equals).events().stream()
+                .filter(event -> (name + "/" + name).equals(event.application()))
+                .toList();
+    }
+
+    List<String> warnings(String name) {
+        return events(name).stream()
+                .filter(event -> event.severity() == Event.Severity.Warning)
+                .map(Event::message)
+                .toList();
+    }
+
+    static void say(String what, Instant begun, String more) {
+        System.out.println(
+                "[camel] " + what + " " + Duration.between(begun, Instant.now()).toSeconds() + " s " + more);
+    }
+
+    /** Returns the cluster IP of the Service that has the name of its application. */
+    String address(String cluster, String name) {
+        return real.federation()
+                .member(cluster)
+                .view()
+                .get(Resource.SERVICES, name, name)
+                .orElseThrow()
+                .at("/spec/clusterIP")
+                .asText();
+    }
+}
