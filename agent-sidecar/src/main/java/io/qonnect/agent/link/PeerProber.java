@@ -22,8 +22,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects to the agents of other clusters, or to the addresses that applications name, and keeps the time or the failure of each. A round tries a limited number
- * of peers, those that waited longest. Used by one thread.
+ * Connects to the agents of other clusters, or to the addresses that applications name, and keeps the time or the failure
+ * of each. A round tries a limited number of peers, those that waited longest. Used by one thread.
  */
 public final class PeerProber {
     private static final int PEERS_PER_ROUND = 16;

@@ -208,6 +208,11 @@ public final class Replay {
         }
 
         @Override
+        public @Nullable Closed lack(String cluster, ComponentSpec component) {
+            return null;
+        }
+
+        @Override
         public FreeCapacity free(String cluster, String component) {
             return new FreeCapacity(NODE, NODE, 1);
         }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Entries of {@code connectivity} that name another application, or an address. */
-class ForeignServiceTest {
+class OutsideConnectivityTest {
     private static ApplicationSpec read(String connectivity) {
         String document = """
                 apiVersion: qonnect.io/v1alpha1

@@ -114,7 +114,7 @@ public final class DryRunLead {
     public Optional<Decision> decide(Wish wish, Function<Map<String, List<String>>, ScoreSheet> scores) {
         give(new Input.WishRead(0, wish));
         // no agent measures for a dry run, so the lead's wait for that must be over
-        nanos += Math.max(settings.liveness().suspectedAfter(), FirstMeasurements.PATIENCE);
+        nanos += Math.max(settings.liveness().suspectedAfter(), FirstMeasurements.MAX_WAIT_NANOS);
         heartbeats.forEach((cluster, beat) -> {
             if (ready.contains(cluster)) {
                 give(new Input.ReportRead(cluster, beat));

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The round trips between clusters, and from clusters to the addresses that applications name, as operators declare them
- * and agents measure them. A declared one wins. What one
- * cluster says holds for both directions; where both say something, the worse counts.
+ * and agents measure them. A declared one wins. What one cluster says holds for both directions; where both say
+ * something, the worse counts.
  */
 final class Distances {
     /** Age at which a measurement is forgotten, in milliseconds. */

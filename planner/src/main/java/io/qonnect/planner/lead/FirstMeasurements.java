@@ -11,8 +11,8 @@ import java.util.OptionalLong;
  * whichever cluster answers first, and then move.
  */
 public final class FirstMeasurements {
-    /** The longest wait, in nanoseconds. A try takes up to 2 s, and an older agent never answers. */
-    public static final long PATIENCE = Duration.ofSeconds(5).toNanos();
+    /** A try to connect takes up to 2 s, and an older agent never answers. */
+    public static final long MAX_WAIT_NANOS = Duration.ofSeconds(5).toNanos();
 
     private FirstMeasurements() {}
 
@@ -20,7 +20,7 @@ public final class FirstMeasurements {
     static OptionalLong awaitedUntil(AppState state, ClusterStore clusters) {
         ApplicationSpec spec = state.wish == null ? null : state.wish.spec();
         ScoreSheet sheet = state.sheet;
-        long until = state.wishReadAt + PATIENCE;
+        long until = state.wishReadAt + MAX_WAIT_NANOS;
         if (spec == null
                 || sheet == null
                 || clusters.nanos() >= until

@@ -12,9 +12,8 @@ public interface ClusterAvailability {
     Closed closed(String cluster);
 
     /** Returns what the cluster lacks to run a component, such as a kind or an operator; null = nothing that is known. */
-    default @Nullable Closed lack(String cluster, ComponentSpec component) {
-        return null;
-    }
+    @Nullable
+    Closed lack(String cluster, ComponentSpec component);
 
     /** Returns the capacity of the cluster for a component. */
     FreeCapacity free(String cluster, String component);

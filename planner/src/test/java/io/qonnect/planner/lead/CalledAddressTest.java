@@ -64,7 +64,7 @@ class CalledAddressTest {
         publish(LIMIT, 0);
         measure("c", 3.0);
 
-        lead.pass(Duration.ofNanos(FirstMeasurements.PATIENCE));
+        lead.pass(Duration.ofNanos(FirstMeasurements.MAX_WAIT_NANOS));
 
         assertThat(lead.states()).containsExactly("filter@c:Preparing");
     }

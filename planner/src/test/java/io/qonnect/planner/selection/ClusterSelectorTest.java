@@ -28,6 +28,11 @@ class ClusterSelectorTest {
         }
 
         @Override
+        public @Nullable Closed lack(String cluster, ComponentSpec component) {
+            return null;
+        }
+
+        @Override
         public FreeCapacity free(String cluster, String component) {
             return cluster.equals("grows")
                     ? new FreeCapacity(Resources.ZERO, Resources.ZERO, 0, new Growth(8_000, 8, 8_000, 8))

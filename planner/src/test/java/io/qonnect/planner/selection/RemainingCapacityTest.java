@@ -31,6 +31,11 @@ class RemainingCapacityTest {
         }
 
         @Override
+        public @Nullable Closed lack(String cluster, ComponentSpec component) {
+            return null;
+        }
+
+        @Override
         public FreeCapacity free(String cluster, String component) {
             return ledger.freeFor(cluster, ComponentKey.parse("shop/shop/" + component));
         }

@@ -240,7 +240,7 @@ public final class ApplicationReader {
                 .map(reader::read)
                 .toList();
         checkUnique(drafts);
-        return IntegrationServices.add(drafts);
+        return ImpliedServices.add(drafts);
     }
 
     private List<ComponentSpec> components(

@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Adds the Service of each integration that serves HTTP to its component, so that it is linked like any other. */
-final class IntegrationServices {
-    private IntegrationServices() {}
+final class ImpliedServices {
+    private ImpliedServices() {}
 
     /** A name that the application gives to a Service of its own is left alone. */
     static List<UnresolvedComponent> add(List<UnresolvedComponent> components) {
