@@ -60,6 +60,23 @@ class LeaseIT {
         assertThat(second.epochs().get(0)).isGreaterThan(first.epochs().get(0));
     }
 
+    /** A watch is set up in the background, so the key can be deleted after the read and before the watch begins. */
+    @Test
+    void passesToNextThatHasJustReadTheKey() {
+        Duration ttl = Duration.ofMinutes(10);
+        LeaseRecorder leader = contenders.start("lead-0", ttl, etcd.endpoint());
+        await().until(leader::leads);
+        for (int i = 1; i <= 20; i++) {
+            LeaseRecorder next = contenders.start("lead-" + i, ttl, etcd.endpoint());
+            next.lease().contended().join();
+
+            leader.lease().close();
+
+            await().pollDelay(Duration.ZERO).until(next::leads);
+            leader = next;
+        }
+    }
+
     @Test
     void listsStandbyUntilItLeads() {
         EtcdGateway gateway = new EtcdGateway(etcd.endpoint());

@@ -5,12 +5,14 @@ import io.etcd.jetcd.Client;
 import io.etcd.jetcd.ClientBuilder;
 import io.etcd.jetcd.KeyValue;
 import io.etcd.jetcd.Txn;
+import io.etcd.jetcd.kv.GetResponse;
 import io.etcd.jetcd.kv.TxnResponse;
 import io.etcd.jetcd.op.Cmp;
 import io.etcd.jetcd.op.CmpTarget;
 import io.etcd.jetcd.op.Op;
 import io.etcd.jetcd.options.GetOption;
 import io.etcd.jetcd.options.PutOption;
+import io.etcd.jetcd.options.WatchOption;
 import io.etcd.jetcd.watch.WatchEvent;
 import io.qonnect.kb.access.etcd.EtcdAccess;
 import io.vertx.core.Vertx;
@@ -84,9 +86,20 @@ final class EtcdCalls implements AutoCloseable {
     }
 
     Optional<KeyValue> get(ByteSequence key) throws EtcdUnavailable {
-        List<KeyValue> found = await("get", client().getKVClient().get(key)).getKvs();
-        return found.isEmpty() ? Optional.empty() : Optional.of(found.get(0));
+        return read(key).value();
     }
+
+    Read read(ByteSequence key) throws EtcdUnavailable {
+        GetResponse answer = await("get", client().getKVClient().get(key));
+        return new Read(answer.getKvs().stream().findFirst(), answer.getHeader().getRevision());
+    }
+
+    /**
+     * The result of reading a key.
+     *
+     * @param revision revision of the whole store at the time of the read
+     */
+    record Read(Optional<KeyValue> value, long revision) {}
 
     /** Writes a key bound to a lease. */
     void put(ByteSequence key, String value, long lease) throws EtcdUnavailable {
@@ -133,11 +146,15 @@ final class EtcdCalls implements AutoCloseable {
     /**
      * Watches a key, and calls back when the key is deleted or the watch ends. Callbacks run on an event loop and must
      * not block.
+     *
+     * @param after the revision at which the caller read the key. The watch is set up in the background, and would miss
+     *     a deletion in the meantime if it began at the present revision
      */
-    void watchGone(ByteSequence key, Runnable gone, Runnable ended) throws EtcdUnavailable {
+    void watchGone(ByteSequence key, long after, Runnable gone, Runnable ended) throws EtcdUnavailable {
         client().getWatchClient()
                 .watch(
                         key,
+                        WatchOption.builder().withRevision(after + 1).build(),
                         response -> {
                             if (response.getEvents().stream()
                                     .anyMatch(e -> e.getEventType() == WatchEvent.EventType.DELETE)) {

@@ -210,16 +210,16 @@ public final class EtcdLease implements AutoCloseable {
     }
 
     private void contend() throws EtcdUnavailable {
-        Optional<KeyValue> leader = calls.get(keys.leader());
-        if (leader.isEmpty()) {
+        EtcdCalls.Read leader = calls.read(keys.leader());
+        if (leader.value().isEmpty()) {
             campaign();
         }
         if (held == null) {
-            watch();
+            watch(leader.revision());
         }
         lastWarning = "";
         contended.complete(true);
-        if (leader.isPresent()) {
+        if (leader.value().isPresent()) {
             standby.keep();
         }
     }
@@ -275,9 +275,9 @@ public final class EtcdLease implements AutoCloseable {
         return base.map(EtcdCalls::number).orElse(0L) + createRevision;
     }
 
-    private void watch() throws EtcdUnavailable {
+    private void watch(long after) throws EtcdUnavailable {
         if (watched != calls.connection()) {
-            calls.watchGone(keys.leader(), () -> wake(false), () -> wake(true));
+            calls.watchGone(keys.leader(), after, () -> wake(false), () -> wake(true));
             watched = calls.connection();
         }
     }
