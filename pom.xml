@@ -19,6 +19,7 @@
     <module>signals</module>
     <module>client</module>
     <module>cli</module>
+    <module>gateway</module>
     <module>testbed</module>
     <module>routes/kamelets</module>
     <module>integration-tests</module>
@@ -66,6 +67,7 @@
       <dependency><groupId>io.qonnect</groupId><artifactId>testbed</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.qonnect</groupId><artifactId>client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.qonnect</groupId><artifactId>cli</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.qonnect</groupId><artifactId>gateway</artifactId><version>${project.version}</version></dependency>
 
       <!-- direct dependencies -->
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.version}</version></dependency>
@@ -78,8 +80,15 @@
       <!-- exactly 0.8.7: earlier ones retry transactions whose outcome is unknown -->
       <dependency><groupId>io.etcd</groupId><artifactId>jetcd-core</artifactId><version>0.8.7</version></dependency>
       <!-- jetcd asks for 5.0.7, which grpc 1.82 does not run with -->
-      <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId><version>5.1.2</version></dependency>
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId><version>5.1.6</version></dependency>
       <dependency><groupId>io.vertx</groupId><artifactId>vertx-grpc</artifactId><version>5.1.2</version></dependency>
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-web</artifactId><version>5.1.6</version></dependency>
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-auth-oauth2</artifactId><version>5.1.6</version></dependency>
+      <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>3.2.4</version></dependency>
+      <dependency><groupId>com.bucket4j</groupId><artifactId>bucket4j_jdk17-core</artifactId><version>8.21.0</version></dependency>
+      <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId><version>10.27.2</version></dependency>
+      <dependency><groupId>org.mvnpm</groupId><artifactId>htm</artifactId><version>3.1.1</version></dependency>
+      <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><version>1.6.30</version></dependency>
       <dependency><groupId>io.kubernetes</groupId><artifactId>client-java</artifactId><version>27.0.0</version></dependency>
       <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>2.0.8</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>4.7.7</version></dependency>

@@ -1,0 +1,12 @@
+package io.qonnect.gateway.access;
+
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The sender of a request.
+ *
+ * @param name recorded as the author of the user's changes
+ * @param expires when the user's credential ends, and with it the user's event streams; null = not known
+ */
+public record User(String name, Rights rights, @Nullable Instant expires) {}
