@@ -1,0 +1,87 @@
+package io.qonnect.gateway.vertx.login;
+
+import io.vertx.core.http.Cookie;
+import io.vertx.core.http.CookieSameSite;
+import io.vertx.core.net.HostAndPort;
+import io.vertx.ext.web.RoutingContext;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A value that a browser keeps for the gateway, and that its scripts cannot read. Browsers drop a cookie of more than
+ * 4,096 bytes, so a long value takes several.
+ */
+final class BrowserCookie {
+    private static final int PART_LENGTH = 3800;
+    private static final int PARTS = 3;
+    static final int LONGEST_VALUE = PART_LENGTH * PARTS;
+
+    private final String name;
+    private final boolean https;
+    private final @Nullable Duration lifetime;
+
+    /**
+     * @param https whether browsers reach the gateway by HTTPS
+     * @param lifetime null = until the browser is closed
+     */
+    BrowserCookie(String name, boolean https, @Nullable Duration lifetime) {
+        this.name = name;
+        this.https = https;
+        this.lifetime = lifetime;
+    }
+
+    static BrowserCookie session(boolean https) {
+        return new BrowserCookie("qonnect", https, null);
+    }
+
+    Optional<String> read(RoutingContext request) {
+        StringBuilder value = new StringBuilder();
+        for (int part = 0; part < PARTS; part++) {
+            Cookie cookie = request.request().getCookie(name(request, part));
+            if (cookie != null) {
+                value.append(cookie.getValue());
+            }
+        }
+        return Optional.of(value.toString()).filter(text -> !text.isEmpty());
+    }
+
+    /** Replaces the value. The reply's headers must not have been sent. */
+    void write(RoutingContext request, String value) {
+        if (value.length() > LONGEST_VALUE) {
+            throw new IllegalArgumentException(
+                    "A cookie of " + value.length() + " characters is more than browsers keep");
+        }
+        for (int part = 0; part < PARTS; part++) {
+            int from = Math.min(value.length(), part * PART_LENGTH);
+            String text = value.substring(from, Math.min(value.length(), from + PART_LENGTH));
+            if (text.isEmpty() && request.request().getCookie(name(request, part)) == null) {
+                continue;
+            }
+            // Lax, not Strict: the browser must send the cookie when the provider sends the user back.
+            Cookie cookie = Cookie.cookie(name(request, part), text)
+                    .setPath("/")
+                    .setHttpOnly(true)
+                    .setSecure(https)
+                    .setSameSite(CookieSameSite.LAX);
+            if (text.isEmpty()) {
+                cookie.setMaxAge(0);
+            } else if (lifetime != null) {
+                cookie.setMaxAge(lifetime.toSeconds());
+            }
+            request.response().addCookie(cookie);
+        }
+    }
+
+    void remove(RoutingContext request) {
+        write(request, "");
+    }
+
+    /** Browsers send a cookie to every port of a host, so the port tells the gateways of one machine apart. */
+    private String name(RoutingContext request, int part) {
+        HostAndPort host = request.request().authority();
+        String port = host == null || host.port() < 0 ? "" : "-" + host.port();
+        // With the prefix, a browser lets no other subdomain and no page without TLS set the cookie.
+        return (https ? "__Host-" + name : name + port) + (part == 0 ? "" : "." + part);
+    }
+}

@@ -1,0 +1,83 @@
+package io.qonnect.gateway.vertx.login;
+
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import io.vertx.ext.web.handler.BodyHandler;
+import io.vertx.ext.web.handler.HttpException;
+import java.util.function.Function;
+
+/** The routes and checks that all logins have for browsers. */
+final class BrowserRoutes {
+    /** A page of another origin cannot send this header, because the gateway answers no CORS preflight. */
+    static final String REQUEST_HEADER = "X-Qonnect-Request";
+
+    private static final int LONGEST_BODY = 16 * 1024;
+
+    private BrowserRoutes() {}
+
+    /** Adds the guard against requests that another site makes with the user's cookie, and the logout. */
+    static void mount(Router router, BrowserCookie cookie) {
+        router.route().handler(request -> {
+            HttpMethod method = request.request().method();
+            boolean reads = method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
+            boolean logsIn = request.normalizedPath().startsWith("/auth/");
+            if (logsIn) {
+                request.response().putHeader("Cache-Control", "no-store");
+            }
+            if (reads
+                    || request.request().headers().contains(REQUEST_HEADER)
+                    || (!logsIn && cookie.read(request).isEmpty())) {
+                request.next();
+            } else {
+                request.fail(new HttpException(
+                        403, "The request may come from another site. Send the header " + REQUEST_HEADER + ": 1."));
+            }
+        });
+        router.post("/auth/logout").handler(request -> {
+            cookie.remove(request);
+            request.response().setStatusCode(204).end();
+        });
+    }
+
+    /** Adds the route at which a browser trades a token for a cookie. */
+    static void mountToken(Router router, BrowserCookie cookie, Function<String, Future<Boolean>> isValid) {
+        router.post("/auth/token")
+                .handler(BodyHandler.create(false).setBodyLimit(LONGEST_BODY))
+                .handler(request -> {
+                    String token = token(request);
+                    boolean fits = BearerToken.isWellFormed(token) && token.length() <= BrowserCookie.LONGEST_VALUE;
+                    (fits ? isValid.apply(token) : Future.succeededFuture(false))
+                            .onFailure(request::fail)
+                            .onSuccess(valid -> {
+                                if (valid) {
+                                    cookie.write(request, token);
+                                    request.response().setStatusCode(204).end();
+                                } else {
+                                    request.fail(new HttpException(401, "The token is wrong or has expired."));
+                                }
+                            });
+                });
+    }
+
+    private static String token(RoutingContext request) {
+        String expected = "The body must be JSON like {\"token\": \"...\"}.";
+        Buffer body = request.body().buffer();
+        try {
+            if (body != null
+                    && Json.decodeValue(body) instanceof JsonObject json
+                    && json.getValue("token") instanceof String token) {
+                return token.strip();
+            }
+        } catch (DecodeException malformed) {
+            // without the cause, whose message quotes the body
+            throw new HttpException(400, expected);
+        }
+        throw new HttpException(400, expected);
+    }
+}
