@@ -13,6 +13,7 @@ import io.qonnect.client.view.View;
 import io.qonnect.kb.access.kafka.KafkaAccess;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.record.Author;
 import io.qonnect.kb.record.ProductVersion;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.telemetry.Traces;
@@ -172,7 +173,19 @@ public final class Connection {
 
     Sender sender() {
         Traces.start(System.getenv(), "cli", ProductVersion.CURRENT).ifPresent(console()::say);
-        return new Sender(kafka());
+        return new Sender(kafka(), "cli", author());
+    }
+
+    /** Returns the author of changes: {@code $QONNECT_AUTHOR}, else the login name; null = neither is known. */
+    static @Nullable String author() {
+        String stated = Author.of(System.getenv("QONNECT_AUTHOR"));
+        String login = System.getProperty("user.name");
+        // Java calls a user "?" who has no entry in /etc/passwd, as is common in containers
+        return stated != null || "?".equals(login) ? stated : Author.of(login);
+    }
+
+    Spinner spinner() {
+        return console().spinner("reading from Kafka");
     }
 
     /** Returns a follower that reads these topics into the view. */
@@ -217,7 +230,7 @@ public final class Connection {
 
     /** Reads to the end of the topics and shows a spinner meanwhile. */
     void toEnd(Follower follower) {
-        Spinner spinner = console().spinner("reading from Kafka");
+        Spinner spinner = spinner();
         try {
             follower.toEnd();
         } finally {

@@ -3,6 +3,7 @@ package io.qonnect.cli.command;
 import io.qonnect.cli.ExitCode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.doctor.DriverAdvice;
+import io.qonnect.client.kafka.RegistrationWriter;
 import io.qonnect.client.kafka.Sender;
 import io.qonnect.client.kafka.TopicMaker;
 import io.qonnect.client.publish.ClusterChange;
@@ -135,7 +136,7 @@ final class JoinCommand extends BaseCommand {
                     + "\"; it must be a DNS label: 1 to 63 of a-z, 0-9 and '-', not starting or ending with '-'.");
         }
         ClusterRegistration registration = registration();
-        byte[] bytes = Registrations.bytes(registration);
+        byte[] bytes = RegistrationWriter.bytes(registration);
         ClusterRegistration present =
                 connection.view(Connection.Part.Clusters).clusters().get(name);
         if (present != null && !present.equals(registration)) {
@@ -147,7 +148,7 @@ final class JoinCommand extends BaseCommand {
             throw RequestFailed.notAccepted(problems);
         }
         try (Sender sender = connection.sender()) {
-            RecordMetadata at = sender.send(Topics.CLUSTERS, SetClusterCommand.TYPE, name, bytes);
+            RecordMetadata at = sender.send(Topics.CLUSTERS, Sender.CLUSTER, name, bytes);
             console()
                     .data(name + " joined: topics "
                             + Topics.ofCluster(name).stream()

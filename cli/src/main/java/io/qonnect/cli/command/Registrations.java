@@ -1,20 +1,12 @@
 package io.qonnect.cli.command;
 
-import io.qonnect.client.RequestFailed;
-import io.qonnect.client.kafka.Follower;
+import io.qonnect.cli.Spinner;
+import io.qonnect.client.kafka.RegistrationWriter;
 import io.qonnect.client.kafka.Sender;
-import io.qonnect.client.view.TopicRecord;
-import io.qonnect.client.view.View;
 import io.qonnect.kb.cluster.ClusterRegistration;
-import io.qonnect.kb.cluster.reading.ClusterReader;
-import io.qonnect.kb.reader.ReadResult;
-import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.producer.RecordMetadata;
-import org.jspecify.annotations.Nullable;
 
 /** Reads and writes cluster registrations. */
 final class Registrations {
@@ -24,93 +16,22 @@ final class Registrations {
         this.connection = connection;
     }
 
-    /** Returns the registration of a cluster from a view that has read the clusters. */
-    static ClusterRegistration of(View view, String name) {
-        ClusterRegistration registration = view.clusters().get(name);
-        if (registration == null) {
-            throw RequestFailed.notAccepted("There is no cluster \"" + name + "\". Those registered: "
-                    + String.join(", ", view.clusters().keySet()) + ".");
-        }
-        return registration;
-    }
-
-    /** Serialises a registration; fails with every problem that its readers would find. */
-    static byte[] bytes(ClusterRegistration registration) {
-        byte[] bytes = Json.bytes(registration);
-        ReadResult<ClusterRegistration> read = ClusterReader.read(registration.name(), bytes);
-        if (!read.isOk()) {
-            throw RequestFailed.refused(read.sentences());
-        }
-        return bytes;
-    }
-
     /** Changes a registration and returns the position of the new record. */
     RecordMetadata change(String name, UnaryOperator<ClusterRegistration> change) {
-        List<TopicRecord> read = new ArrayList<>();
-        try (Follower follower = new Follower(connection.kafka(), Topics.CLUSTERS::equals, read::add)) {
-            return change(name, change, new RegistrationLog() {
-                @Override
-                public List<TopicRecord> newRecords() {
-                    read.clear();
-                    connection.toEnd(follower);
-                    return List.copyOf(read);
-                }
-
-                @Override
-                public RecordMetadata append(byte @Nullable [] value) {
-                    return send(name, value);
-                }
-            });
-        }
-    }
-
-    /**
-     * Reads, changes and writes a registration. A record replaces the whole registration, so a concurrent change by
-     * another user that was written after the read would be lost. Such a change is detected after the write; the own
-     * change is then applied on top of it and written again.
-     */
-    static RecordMetadata change(String name, UnaryOperator<ClusterRegistration> change, RegistrationLog log) {
-        View view = new View();
-        log.newRecords().forEach(view::accept);
-        RecordMetadata at = log.append(bytes(change.apply(of(view, name))));
-        List<TopicRecord> later = new ArrayList<>();
-        while (true) {
-            later.addAll(readNewer(name, log));
-            long own = at.offset();
-            List<TopicRecord> between = later.stream()
-                    .filter(e -> e.offset() < own && name.equals(e.key()))
-                    .toList();
-            if (between.isEmpty()) {
-                return at;
+        try (Sender sender = connection.sender()) {
+            Spinner spinner = connection.spinner();
+            try {
+                return RegistrationWriter.change(connection.kafka(), sender, name, change, Connection.author());
+            } finally {
+                spinner.close();
             }
-            later.removeIf(e -> e.offset() <= own);
-            between.forEach(view::accept);
-            if (!view.clusters().containsKey(name)) {
-                log.append(null);
-                throw RequestFailed.notAccepted(name + " was removed meanwhile, and stays so; nothing was changed.");
-            }
-            at = log.append(bytes(change.apply(of(view, name))));
-        }
-    }
-
-    private static List<TopicRecord> readNewer(String name, RegistrationLog log) {
-        try {
-            return log.newRecords();
-        } catch (RequestFailed silent) {
-            throw RequestFailed.unknown(
-                    "The registration of " + name + " was written, but then Kafka did not answer. It may have"
-                            + " overwritten a change that somebody else made at the same time. Check the cluster.");
         }
     }
 
     /** Removes a registration. */
     RecordMetadata remove(String name) {
-        return send(name, null);
-    }
-
-    private RecordMetadata send(String name, byte @Nullable [] value) {
         try (Sender sender = connection.sender()) {
-            return sender.send(Topics.CLUSTERS, SetClusterCommand.TYPE, name, value);
+            return sender.send(Topics.CLUSTERS, Sender.CLUSTER, name, null);
         }
     }
 

@@ -2,6 +2,7 @@ package io.qonnect.cli.command;
 
 import io.qonnect.cli.ExitCode;
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.kafka.RegistrationWriter;
 import io.qonnect.client.view.ClusterCopies;
 import io.qonnect.client.view.Progress;
 import io.qonnect.client.view.View;
@@ -69,7 +70,7 @@ final class RemoveCommand extends BaseCommand {
 
     private ClusterCopies copies() {
         View view = connection.view(Connection.Part.Clusters, Connection.Part.Decisions, Connection.Part.Profiles);
-        Registrations.of(view, name);
+        RegistrationWriter.of(view, name);
         return ClusterCopies.of(view, name);
     }
 

@@ -89,7 +89,7 @@ final class RestoreCommand extends BaseCommand {
             }
             plan.published()
                     .forEach((key, document) ->
-                            sender.send(Topics.SPECS, SpecPublisher.TYPE, key.toString(), Json.bytes(document)));
+                            sender.send(Topics.SPECS, Sender.SPEC, key.toString(), Json.bytes(document)));
         }
         console().data(plan.published().size() + " of " + Texts.count(plan.size(), "application") + " published.");
         plan.reasons().forEach(console()::say);
@@ -109,8 +109,7 @@ final class RestoreCommand extends BaseCommand {
         List<ClusterRegistration> clusters = backup.clusters().stream()
                 .filter(cluster -> !known.clusters().containsKey(cluster.name()))
                 .toList();
-        clusters.forEach(
-                cluster -> sender.send(Topics.CLUSTERS, SetClusterCommand.TYPE, cluster.name(), Json.bytes(cluster)));
+        clusters.forEach(cluster -> sender.send(Topics.CLUSTERS, Sender.CLUSTER, cluster.name(), Json.bytes(cluster)));
         console().data(clusters.size() + " of " + Texts.count(backup.clusters().size(), "cluster") + " registered.");
     }
 

@@ -27,7 +27,6 @@ import picocli.CommandLine.Parameters;
         },
         footer = {"", "Examples:", "  qonnect resume", "  qonnect resume bookinfo"})
 final class ResumeCommand extends BaseCommand {
-    private static final String TYPE = "io.qonnect.order.v1";
 
     @Parameters(
             index = "0",
@@ -74,7 +73,7 @@ final class ResumeCommand extends BaseCommand {
 
     private RecordMetadata send(String key, Order order) {
         try (Sender sender = connection.sender()) {
-            return sender.send(Topics.ORDERS, TYPE, key, Json.bytes(order));
+            return sender.send(Topics.ORDERS, Sender.ORDER, key, Json.bytes(order));
         }
     }
 }

@@ -34,7 +34,6 @@ import picocli.CommandLine.Parameters;
             "  qonnect set cluster gke-1 max-cpu=64 max-memory=256Gi"
         })
 final class SetClusterCommand extends BaseCommand {
-    static final String TYPE = "io.qonnect.cluster.v1";
 
     @Parameters(index = "0", paramLabel = "NAME", converter = ClusterName.class, description = "The cluster.")
     String name = "";

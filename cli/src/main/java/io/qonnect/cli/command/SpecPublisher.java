@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends specs and deletes to the inbox topic and optionally waits for their effect. */
 final class SpecPublisher {
-    static final String TYPE = "io.qonnect.spec.v1";
 
     private final Connection connection;
     private final Console console;
@@ -134,7 +133,7 @@ final class SpecPublisher {
 
     private RecordMetadata send(AppKey key, byte @Nullable [] bytes) {
         try (Sender sender = connection.sender()) {
-            return sender.send(Topics.SPECS, TYPE, key.toString(), bytes);
+            return sender.send(Topics.SPECS, Sender.SPEC, key.toString(), bytes);
         }
     }
 }

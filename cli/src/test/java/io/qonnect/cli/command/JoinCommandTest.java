@@ -3,6 +3,7 @@ package io.qonnect.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.qonnect.client.kafka.RegistrationWriter;
 import io.qonnect.kb.cluster.NodeLimits;
 import io.qonnect.kb.topic.TopicSpec;
 import io.qonnect.kb.topic.Topics;
@@ -28,7 +29,7 @@ class JoinCommandTest {
 
         JoinCommand wrong = new JoinCommand();
         new CommandLine(wrong).parseArgs("gke", "--tier", "cloud", "--max-cpu", "-1", "--max-memory", "lots");
-        assertThatThrownBy(() -> Registrations.bytes(wrong.registration()))
+        assertThatThrownBy(() -> RegistrationWriter.bytes(wrong.registration()))
                 .hasMessageContaining("elastic.maxCpu is \"-1\", negative; it must be a Kubernetes quantity")
                 .hasMessageContaining("elastic.maxMemory is \"lots\"; it must be a Kubernetes quantity");
     }

@@ -3,6 +3,7 @@ package io.qonnect.client.kafka;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommands;
 import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.RecordHeaders;
 import io.qonnect.kb.topic.kafka.ProducerOrder;
 import io.qonnect.telemetry.Traces;
@@ -27,12 +28,35 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends records and waits until the broker has confirmed them. */
 public final class Sender implements AutoCloseable {
+    /** The CloudEvents type of a record of {@code specs}. */
+    public static final String SPEC = "io.qonnect.spec.v1";
+
+    /** The CloudEvents type of a record of {@code clusters}. */
+    public static final String CLUSTER = "io.qonnect.cluster.v1";
+
+    /** The CloudEvents type of a record of {@code orders}. */
+    public static final String ORDER = "io.qonnect.order.v1";
+
     private static final int MAX_REQUEST_BYTES = 4 * 1024 * 1024;
 
     private final KafkaProducer<String, byte[]> producer;
     private final String bootstrap;
 
+    private final String source;
+    private final ChangeHeaders usual;
+
+    /** Creates a sender of the command line that names no author. */
     public Sender(KafkaAccess kafka) {
+        this(kafka, "cli", null);
+    }
+
+    /**
+     * @param source the process that sends, for the CloudEvents source
+     * @param author the author of records that are sent without {@link ChangeHeaders}; null = none
+     */
+    public Sender(KafkaAccess kafka, String source, @Nullable String author) {
+        this.source = source;
+        this.usual = ChangeHeaders.by(author);
         this.bootstrap = kafka.bootstrapServers();
         Map<String, Object> config = new HashMap<>();
         config.put(ProducerConfig.ACKS_CONFIG, "all");
@@ -58,11 +82,20 @@ public final class Sender implements AutoCloseable {
      * @return position of the record
      */
     public RecordMetadata send(String topic, String type, String key, byte @Nullable [] value) {
+        return send(topic, type, key, value, usual);
+    }
+
+    /**
+     * Sends one record with its author and its condition. Kafka confirms the record whether or not the condition is met:
+     * Intake refuses it afterwards, with a dead letter for its offset.
+     */
+    public RecordMetadata send(String topic, String type, String key, byte @Nullable [] value, ChangeHeaders change) {
         ProducerRecord<String, byte[]> record = new ProducerRecord<>(topic, key, value);
         String trace = Traces.span("publish", null, Instant.now(), Map.of("topic", topic, "key", key));
         RecordHeaders.addTo(
                 record.headers(),
-                RecordHeaders.of(type, "cli", UUID.randomUUID().toString(), Instant.now(), trace));
+                RecordHeaders.of(type, source, UUID.randomUUID().toString(), Instant.now(), trace));
+        RecordHeaders.addTo(record.headers(), change.byName());
         record.headers().add("ce_subject", key.getBytes(StandardCharsets.UTF_8));
         try {
             return producer.send(record).get();

@@ -2,6 +2,7 @@ package io.qonnect.kb.application;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.kb.name.AppKey;
+import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param deleted true = the user deleted the application. The record is kept for ever, not replaced by a tombstone
  * @param spec null exactly when deleted
  * @param orphan whether the deletion leaves the objects running
+ * @param author who published it, as the record in {@code specs} says; null = not said
+ * @param at when Kafka appended that record; null = not known
  */
 public record Wish(
         AppKey application,
@@ -22,7 +25,21 @@ public record Wish(
         String hash,
         boolean deleted,
         @Nullable ApplicationSpec spec,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean orphan) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean orphan,
+        @Nullable String author,
+        @Nullable Instant at) {
+
+    /** Creates a wish without author and time. */
+    public Wish(
+            AppKey application,
+            long generation,
+            String hash,
+            boolean deleted,
+            @Nullable ApplicationSpec spec,
+            boolean orphan) {
+        this(application, generation, hash, deleted, spec, orphan, null, null);
+    }
+
     /** Creates a wish, or a deletion that removes the objects. */
     public Wish(AppKey application, long generation, String hash, boolean deleted, @Nullable ApplicationSpec spec) {
         this(application, generation, hash, deleted, spec, false);
@@ -32,6 +49,11 @@ public record Wish(
         if (deleted == (spec != null)) {
             throw new IllegalArgumentException("a wish has a spec exactly when it is not deleted");
         }
+    }
+
+    /** Returns a copy with an author and a time, which are no part of the hash. */
+    public Wish published(@Nullable String by, @Nullable Instant time) {
+        return new Wish(application, generation, hash, deleted, spec, orphan, by, time);
     }
 
     public Optional<ApplicationSpec> wanted() {

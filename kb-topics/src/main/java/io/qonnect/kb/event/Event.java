@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param component name of the component; null when it is about none
  * @param cluster name of the cluster; null when it is about none
  * @param message one sentence with names and values
+ * @param author who made the change that the event is about; null = it is about none, or the change named nobody
  */
 public record Event(
         Instant at,
@@ -24,7 +25,21 @@ public record Event(
         @Nullable String application,
         @Nullable String component,
         @Nullable String cluster,
-        String message) {
+        String message,
+        @Nullable String author) {
+
+    /** Creates an event without an author. */
+    public Event(
+            Instant at,
+            Severity severity,
+            String reason,
+            String source,
+            @Nullable String application,
+            @Nullable String component,
+            @Nullable String cluster,
+            String message) {
+        this(at, severity, reason, source, application, component, cluster, message, null);
+    }
     /** Whether somebody may have to act. */
     public enum Severity {
         Normal,

@@ -105,4 +105,21 @@ public final class RecordHeaders {
         HexFormat hex = HexFormat.of();
         return "00-" + hex.formatHex(bytes, 0, 16) + "-" + hex.formatHex(bytes, 16, 24) + "-00 " + UNRECORDED;
     }
+
+    /** Returns the author and the condition of an untrusted record. */
+    public static ChangeHeaders change(Headers headers) {
+        String expected = beginning(headers.lastHeader(ChangeHeaders.EXPECTED_GENERATION));
+        return new ChangeHeaders(
+                beginning(headers.lastHeader(ChangeHeaders.AUTHOR)),
+                expected == null ? null : new ExpectedGeneration(expected));
+    }
+
+    /** Returns enough of a header to see that it is too long for an author, whose characters have up to four bytes. */
+    private static @Nullable String beginning(@Nullable Header header) {
+        if (header == null) {
+            return null;
+        }
+        byte[] value = header.value() == null ? new byte[0] : header.value();
+        return new String(value, 0, Math.min(value.length, 4 * (Author.LONGEST + 1)), StandardCharsets.UTF_8);
+    }
 }

@@ -35,6 +35,9 @@ public final class Topics {
 
     public static final String HISTORY = "qonnect.history.v1";
 
+    /** The last accepted wishes of each application; see {@link VersionSlots}. */
+    public static final String VERSIONS = "qonnect.versions.v1";
+
     /** Consumer group of Assess, and the prefix of its own topics. */
     public static final String ASSESS_GROUP = "qonnect-assess";
 

@@ -1,4 +1,4 @@
-package io.qonnect.cli.command;
+package io.qonnect.client.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -21,14 +21,14 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-class RegistrationsTest {
+class RegistrationWriterTest {
     private static final ClusterRegistration OLD =
             ClusterRegistration.open("edge-cost", Tier.edge, null, "10.0.0.7", Map.of(), Map.of());
 
     @Test
     void refusesInvalidRegistrations() {
         ClusterRegistration bad = ClusterChange.apply(OLD, Map.of("gateway", "http://10.0.0.7:80"));
-        assertThatThrownBy(() -> Registrations.bytes(bad))
+        assertThatThrownBy(() -> RegistrationWriter.bytes(bad))
                 .isInstanceOf(RequestFailed.class)
                 .hasMessageContaining(
                         "gatewayAddress is \"http://10.0.0.7:80\"; it must be a host name or an IP address")
@@ -75,7 +75,7 @@ class RegistrationsTest {
     private final SharedLog log = new SharedLog();
 
     private RecordMetadata declareRegion() {
-        return Registrations.change(OLD.name(), old -> ClusterChange.apply(old, Map.of("region", "north")), log);
+        return RegistrationWriter.change(OLD.name(), old -> ClusterChange.apply(old, Map.of("region", "north")), log);
     }
 
     @Test
@@ -85,7 +85,7 @@ class RegistrationsTest {
         log.others.add(() -> log.write(OLD.asCordoned()));
 
         assertThat(declareRegion().offset()).isEqualTo(5);
-        ClusterRegistration now = Registrations.of(log.view(), OLD.name());
+        ClusterRegistration now = RegistrationWriter.of(log.view(), OLD.name());
         assertThat(now).isEqualTo(ClusterChange.apply(OLD.asCordoned(), Map.of("region", "north")));
     }
 
@@ -96,7 +96,7 @@ class RegistrationsTest {
         log.afterwards = () -> log.write(OLD.asDraining());
 
         assertThat(declareRegion().offset()).isEqualTo(1);
-        assertThat(Registrations.of(log.view(), OLD.name())).isEqualTo(OLD.asDraining());
+        assertThat(RegistrationWriter.of(log.view(), OLD.name())).isEqualTo(OLD.asDraining());
     }
 
     @Test
@@ -112,6 +112,6 @@ class RegistrationsTest {
     void repairsInvalidRegistration() {
         ClusterRegistration bad = ClusterChange.apply(OLD, Map.of("gateway", "10.0.0.7:80"));
         ClusterRegistration mended = ClusterChange.apply(bad, Map.of("gateway", "10.0.0.7"));
-        assertThat(Registrations.bytes(mended)).isEqualTo(Json.bytes(OLD));
+        assertThat(RegistrationWriter.bytes(mended)).isEqualTo(Json.bytes(OLD));
     }
 }

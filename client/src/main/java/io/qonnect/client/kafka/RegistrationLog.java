@@ -1,4 +1,4 @@
-package io.qonnect.cli.command;
+package io.qonnect.client.kafka;
 
 import io.qonnect.client.view.TopicRecord;
 import java.util.List;

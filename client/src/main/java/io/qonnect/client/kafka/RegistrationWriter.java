@@ -1,0 +1,111 @@
+package io.qonnect.client.kafka;
+
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.view.View;
+import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.reading.ClusterReader;
+import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.record.ChangeHeaders;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.topic.Topics;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.jspecify.annotations.Nullable;
+
+/** Changes the registrations of clusters without losing what others change at the same time. */
+public final class RegistrationWriter {
+    private RegistrationWriter() {}
+
+    /** Returns the registration of a cluster from a view that has read the clusters. */
+    public static ClusterRegistration of(View view, String name) {
+        ClusterRegistration registration = view.clusters().get(name);
+        if (registration == null) {
+            throw RequestFailed.notAccepted("There is no cluster \"" + name + "\". Those registered: "
+                    + String.join(", ", view.clusters().keySet()) + ".");
+        }
+        return registration;
+    }
+
+    /** Serialises a registration; fails with every problem that its readers would find. */
+    public static byte[] bytes(ClusterRegistration registration) {
+        byte[] bytes = Json.bytes(registration);
+        ReadResult<ClusterRegistration> read = ClusterReader.read(registration.name(), bytes);
+        if (!read.isOk()) {
+            throw RequestFailed.refused(read.sentences());
+        }
+        return bytes;
+    }
+
+    /**
+     * Changes a registration and returns the position of the new record.
+     *
+     * @param author who makes the change; null = not said
+     * @throws RequestFailed when there is no such cluster, the result is invalid, or Kafka does not answer
+     */
+    public static RecordMetadata change(
+            KafkaAccess kafka,
+            Sender sender,
+            String name,
+            UnaryOperator<ClusterRegistration> change,
+            @Nullable String author) {
+        List<TopicRecord> read = new ArrayList<>();
+        try (Follower follower = new Follower(kafka, Topics.CLUSTERS::equals, read::add)) {
+            return change(name, change, new RegistrationLog() {
+                @Override
+                public List<TopicRecord> newRecords() {
+                    read.clear();
+                    follower.toEnd();
+                    return List.copyOf(read);
+                }
+
+                @Override
+                public RecordMetadata append(byte @Nullable [] value) {
+                    return sender.send(Topics.CLUSTERS, Sender.CLUSTER, name, value, ChangeHeaders.by(author));
+                }
+            });
+        }
+    }
+
+    /**
+     * Reads, changes and writes a registration. A record replaces the whole registration, so a concurrent change by
+     * another user that was written after the read would be lost. Such a change is detected after the write; the own
+     * change is then applied on top of it and written again.
+     */
+    static RecordMetadata change(String name, UnaryOperator<ClusterRegistration> change, RegistrationLog log) {
+        View view = new View();
+        log.newRecords().forEach(view::accept);
+        RecordMetadata at = log.append(bytes(change.apply(of(view, name))));
+        List<TopicRecord> later = new ArrayList<>();
+        while (true) {
+            later.addAll(readNewer(name, log));
+            long own = at.offset();
+            List<TopicRecord> between = later.stream()
+                    .filter(e -> e.offset() < own && name.equals(e.key()))
+                    .toList();
+            if (between.isEmpty()) {
+                return at;
+            }
+            later.removeIf(e -> e.offset() <= own);
+            between.forEach(view::accept);
+            if (!view.clusters().containsKey(name)) {
+                log.append(null);
+                throw RequestFailed.notAccepted(name + " was removed meanwhile, and stays so; nothing was changed.");
+            }
+            at = log.append(bytes(change.apply(of(view, name))));
+        }
+    }
+
+    private static List<TopicRecord> readNewer(String name, RegistrationLog log) {
+        try {
+            return log.newRecords();
+        } catch (RequestFailed silent) {
+            throw RequestFailed.unknown(
+                    "The registration of " + name + " was written, but then Kafka did not answer. It may have"
+                            + " overwritten a change that somebody else made at the same time. Check the cluster.");
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package io.qonnect.client.versions;
+
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.text.Texts;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.name.AppKey;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The kept versions of one application. A version that is not among them fails with a sentence for the user. */
+public final class KeptVersions {
+    private final VersionFold fold;
+    private final AppKey application;
+    private final List<Version> all;
+
+    private KeptVersions(VersionFold fold, AppKey application) {
+        this.fold = fold;
+        this.application = application;
+        this.all = fold.of(application);
+    }
+
+    /** Returns the versions of an application, and fails for one that was never accepted. */
+    public static KeptVersions of(VersionFold fold, AppKey application) {
+        KeptVersions versions = new KeptVersions(fold, application);
+        if (versions.all.isEmpty()) {
+            throw RequestFailed.notAccepted("There is no application \"" + Texts.app(application) + "\".");
+        }
+        return versions;
+    }
+
+    /** Returns all versions, newest first. */
+    public List<Version> all() {
+        return all;
+    }
+
+    public Version inForce() {
+        return all.get(0);
+    }
+
+    /** Returns the newest version before the one in force that is no deletion. */
+    public Version previous() {
+        return all.stream()
+                .skip(1)
+                .filter(version -> !version.deleted())
+                .findFirst()
+                .orElseThrow(() -> RequestFailed.notAccepted("No version of " + Texts.app(application)
+                        + " before generation " + inForce().generation() + " is kept."));
+    }
+
+    public Version at(long generation) {
+        return all.stream()
+                .filter(version -> version.generation() == generation)
+                .findFirst()
+                .orElseThrow(() ->
+                        RequestFailed.notAccepted("Generation " + generation + " of " + Texts.app(application)
+                                + " is not kept. Those kept: "
+                                + all.stream()
+                                        .map(version -> Long.toString(version.generation()))
+                                        .collect(Collectors.joining(", "))
+                                + "."));
+    }
+
+    /** Returns the content of a version; empty for a deletion. */
+    public Optional<ApplicationSpec> spec(Version version) {
+        return fold.spec(application, version.generation());
+    }
+
+    public SpecDiff.Side side(Version version) {
+        return SpecDiff.Side.of(version.generation(), spec(version).orElse(null));
+    }
+}

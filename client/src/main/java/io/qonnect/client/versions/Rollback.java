@@ -1,0 +1,50 @@
+package io.qonnect.client.versions;
+
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.publish.WishToApplication;
+import io.qonnect.client.text.Texts;
+import io.qonnect.kb.application.Application;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.reading.ApplicationReader;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.record.ExpectedGeneration;
+import io.qonnect.kb.record.Json;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The way back to an earlier version: its content is published again, and becomes a new generation.
+ *
+ * @param from the version in force, which the record is to expect
+ * @param to the version whose content is published
+ * @param application that content, as Intake will read it
+ * @param bytes the value for {@code specs}; it has the values of Secrets
+ */
+@SuppressWarnings("ArrayRecordComponent") // bytes for Kafka; never compared
+public record Rollback(Version from, Version to, Application application, byte[] bytes) {
+
+    /**
+     * Plans a rollback.
+     *
+     * @param generation null = the newest version before the one in force that is no deletion
+     * @throws RequestFailed NotAccepted when there is no such version, Refused when it is no longer valid
+     */
+    public static Rollback of(VersionFold fold, AppKey key, @Nullable Long generation) {
+        KeptVersions versions = KeptVersions.of(fold, key);
+        Version to = generation == null ? versions.previous() : versions.at(generation);
+        ApplicationSpec spec = versions.spec(to)
+                .orElseThrow(() -> RequestFailed.notAccepted("Generation " + to.generation() + " is the deletion of "
+                        + Texts.app(key) + ". Choose another one, or delete the application."));
+        byte[] bytes = Json.bytes(WishToApplication.document(key, spec));
+        ReadResult<Application> read = ApplicationReader.read(bytes);
+        if (!read.isOk()) {
+            throw RequestFailed.refused(read.sentences());
+        }
+        return new Rollback(versions.inForce(), to, read.orElseThrow(), bytes);
+    }
+
+    /** Returns the condition that keeps the rollback from replacing a version that its author has not seen. */
+    public ExpectedGeneration expected() {
+        return ExpectedGeneration.of(from.generation());
+    }
+}

@@ -1,0 +1,23 @@
+package io.qonnect.client.versions;
+
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.record.Author;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An accepted wish of an application, without its content.
+ *
+ * @param generation its offset in {@code specs}
+ * @param at when it was published; null = not known
+ * @param author who published it; null = not said
+ * @param deleted whether it is a deletion
+ * @param hash equal for versions of equal content
+ */
+public record Version(
+        long generation, @Nullable Instant at, @Nullable String author, boolean deleted, String hash) {
+
+    static Version of(Wish wish) {
+        return new Version(wish.generation(), wish.at(), Author.of(wish.author()), wish.deleted(), wish.hash());
+    }
+}

@@ -1,0 +1,105 @@
+package io.qonnect.client.versions;
+
+import io.qonnect.client.view.TopicRecord;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.topic.Topics;
+import io.qonnect.kb.topic.VersionSlots;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The last wishes of each application, from the records of {@code versions} and {@code applications}. The wish in force
+ * comes from the latter, so that it is known also where Streams is older or may not write the former. Not thread safe.
+ */
+public final class VersionFold {
+    private final Predicate<String> wanted;
+
+    /** By the text of the application, then by the record's key. */
+    private final Map<String, Map<String, PackedWish>> wishes = new HashMap<>();
+
+    /** Creates a fold of all applications. */
+    public VersionFold() {
+        this.wanted = application -> true;
+    }
+
+    /** Creates a fold of one application, which does not parse the records of others. */
+    public VersionFold(AppKey only) {
+        this.wanted = only.toString()::equals;
+    }
+
+    public static boolean reads(String topic) {
+        return topic.equals(Topics.VERSIONS) || topic.equals(Topics.APPLICATIONS);
+    }
+
+    /** Adds a record. Those of other topics, and those that cannot be parsed, are skipped. */
+    public void accept(TopicRecord entry) {
+        String key = entry.key();
+        if (key == null || !reads(entry.topic())) {
+            return;
+        }
+        boolean inForce = entry.topic().equals(Topics.APPLICATIONS);
+        String application = inForce ? key : VersionSlots.applicationOf(key);
+        if (!wanted.test(application)) {
+            return;
+        }
+        byte[] value = entry.value();
+        if (value == null) {
+            wishes.getOrDefault(application, new HashMap<>()).remove(key);
+            return;
+        }
+        Json.tryRead(value, Wish.class)
+                .filter(wish -> wish.application().toString().equals(application))
+                .ifPresent(wish -> take(key, wish, value, inForce));
+    }
+
+    private void take(String key, Wish wish, byte[] value, boolean inForce) {
+        Map<String, PackedWish> known =
+                wishes.computeIfAbsent(wish.application().toString(), text -> new HashMap<>());
+        PackedWish before = known.get(key);
+        if (inForce && before != null && before.version().generation() > wish.generation()) {
+            return;
+        }
+        Version version = Version.of(wish);
+        known.put(
+                key,
+                known.values().stream()
+                        .filter(other -> other.version().equals(version))
+                        .findAny()
+                        .orElseGet(() -> new PackedWish(version, value)));
+    }
+
+    /** Returns the versions of an application, newest first; empty for an unknown one. */
+    public List<Version> of(AppKey application) {
+        return kept(application).map(PackedWish::version).toList();
+    }
+
+    /** Returns the content of a version; empty = it is not kept, or it is a deletion. */
+    public Optional<ApplicationSpec> spec(AppKey application, long generation) {
+        return kept(application)
+                .filter(wish -> wish.version().generation() == generation)
+                .findFirst()
+                .flatMap(wish -> wish.unpack().wanted());
+    }
+
+    private Stream<PackedWish> kept(AppKey application) {
+        NavigableMap<Long, PackedWish> byGeneration = new TreeMap<>(Comparator.reverseOrder());
+        // an older Streams writes a wish again without its author and time
+        wishes.getOrDefault(application.toString(), Map.of())
+                .values()
+                .forEach(wish -> byGeneration.merge(
+                        wish.version().generation(),
+                        wish,
+                        (one, other) -> one.version().at() == null ? other : one));
+        return byGeneration.values().stream().limit(VersionSlots.COUNT);
+    }
+}

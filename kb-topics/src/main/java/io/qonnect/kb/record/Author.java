@@ -1,0 +1,35 @@
+package io.qonnect.kb.record;
+
+import io.qonnect.kb.reader.SafeText;
+import org.jspecify.annotations.Nullable;
+
+/** The name of whoever made a change. The writer of a record states it; nothing here checks that it is true. */
+public final class Author {
+    /** Upper limit for an author, in characters. */
+    public static final int LONGEST = 128;
+
+    private static final String CUT = "...";
+
+    private Author() {}
+
+    /**
+     * Returns untrusted text as an author: one line of printable characters, cut to {@link #LONGEST}. An author is
+     * returned unchanged.
+     *
+     * @return null = the text is null or blank
+     */
+    public static @Nullable String of(@Nullable String text) {
+        if (text == null || text.isBlank()) {
+            return null;
+        }
+        String printable = SafeText.plain(text.strip(), LONGEST);
+        return printable.codePointCount(0, printable.length()) <= LONGEST
+                ? printable
+                : printable.substring(0, printable.offsetByCodePoints(0, LONGEST - CUT.length())) + CUT;
+    }
+
+    /** Returns the words that name an author in a sentence, with a space before them; empty without an author. */
+    public static String by(@Nullable String author) {
+        return author == null ? "" : " by " + author;
+    }
+}

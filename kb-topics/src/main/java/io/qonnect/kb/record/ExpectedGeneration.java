@@ -1,0 +1,40 @@
+package io.qonnect.kb.record;
+
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The generation of an application that a record of {@code specs} is meant to replace, like HTTP's {@code If-Match}.
+ *
+ * @param text a generation, {@code none} or {@code any}; other text comes from a wrong header and is never met
+ */
+public record ExpectedGeneration(String text) {
+    /** The code with which Intake refuses a record whose expectation is not met. */
+    public static final String CONFLICT = "GENERATION_CONFLICT";
+
+    /** The application must not exist: it was never published, or it is deleted. */
+    public static final ExpectedGeneration NONE = new ExpectedGeneration("none");
+
+    /** The application must exist. */
+    public static final ExpectedGeneration ANY = new ExpectedGeneration("any");
+
+    private static final Pattern VALID = Pattern.compile("none|any|0|[1-9][0-9]{0,18}");
+
+    public static ExpectedGeneration of(long generation) {
+        return new ExpectedGeneration(Long.toString(generation));
+    }
+
+    public boolean isValid() {
+        return VALID.matcher(text).matches();
+    }
+
+    /**
+     * Returns whether an application is as expected.
+     *
+     * @param generation that of its accepted wish, which may be a deletion; null = it has none
+     * @param exists whether it has a wish that is no deletion
+     */
+    public boolean isMetBy(@Nullable Long generation, boolean exists) {
+        return equals(exists ? ANY : NONE) || (generation != null && equals(of(generation)));
+    }
+}

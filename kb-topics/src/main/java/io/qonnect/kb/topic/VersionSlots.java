@@ -1,0 +1,27 @@
+package io.qonnect.kb.topic;
+
+import io.qonnect.kb.name.AppKey;
+import java.time.Duration;
+
+/**
+ * The keys of {@code versions}: {@code <namespace>/<name>/<slot>}. An application has a fixed number of slots, and a new
+ * wish takes that of the oldest one. Compaction therefore bounds the topic even when a record is lost.
+ */
+public final class VersionSlots {
+    /** How many wishes of an application are kept, the one in force included. */
+    public static final int COUNT = 10;
+
+    /** How long the wishes of a deleted application are kept. */
+    public static final Duration KEPT_AFTER_DELETION = Duration.ofDays(14);
+
+    private VersionSlots() {}
+
+    public static String key(AppKey application, int slot) {
+        return application + "/" + slot;
+    }
+
+    /** Returns the text of the application in a key. */
+    public static String applicationOf(String key) {
+        return key.substring(0, Math.max(0, key.lastIndexOf('/')));
+    }
+}
