@@ -1,0 +1,116 @@
+package io.qonnect.gateway.console;
+
+import io.qonnect.kb.record.Sha256;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The console as it is served: its page, and the files that the page leads to. This class does the little that a
+ * bundler would. It puts the files under a hash of their content, so that browsers may keep them, and lets the page
+ * name all modules, so that browsers fetch them at once and not import by import.
+ */
+public final class ConsoleBundle {
+    public static final String ASSETS = "/assets/";
+
+    private static final String PAGE = "index.html";
+    private static final Pattern REFERENCE = Pattern.compile("(?:from '|href=\"|src=\")(\\.\\.?/[\\w./-]+)['\"]");
+
+    private final Map<String, Asset> assets = new HashMap<>();
+    private final String version;
+    private final String importMap;
+    private final Asset page;
+
+    private ConsoleBundle(Map<String, String> own) {
+        Map<String, String> texts = new LinkedHashMap<>(own);
+        Library.ALL.forEach(library -> texts.put(library.file(), library.text()));
+        version = sha256(texts.toString()).substring(0, 16);
+        texts.remove(PAGE);
+        texts.forEach((name, text) -> assets.put(name, new Asset(name, text)));
+        importMap = Library.ALL.stream()
+                .map(library -> "\"" + library.name() + "\":\"" + prefix() + library.file() + "\"")
+                .collect(Collectors.joining(",", "{\"imports\":{", "}}"));
+        String preloads = Stream.concat(
+                        Library.ALL.stream().filter(Library::preloaded).map(Library::file),
+                        own.keySet().stream().filter(name -> name.endsWith(".js")))
+                .map(name -> "\n<link rel=\"modulepreload\" href=\"./" + name + "\">")
+                .collect(Collectors.joining());
+        page = new Asset(
+                PAGE,
+                resource("console/" + PAGE)
+                        .replace("<!-- modules -->", "<script type=\"importmap\">" + importMap + "</script>" + preloads)
+                        .replace("=\"./", "=\"" + prefix()));
+    }
+
+    /** Reads the console from the class path; fails if a file refers to one that is missing. */
+    public static ConsoleBundle read() {
+        Map<String, String> texts = new LinkedHashMap<>();
+        follow(PAGE, texts);
+        return new ConsoleBundle(texts);
+    }
+
+    private static void follow(String name, Map<String, String> texts) {
+        if (texts.containsKey(name)) {
+            return;
+        }
+        String text = resource("console/" + name);
+        texts.put(name, text);
+        for (Matcher reference = REFERENCE.matcher(text); reference.find(); ) {
+            follow(URI.create(name).resolve(reference.group(1)).getPath(), texts);
+        }
+    }
+
+    public Asset page() {
+        return page;
+    }
+
+    /** Returns the file at {@code /assets/VERSION/NAME}, whichever version the path names. */
+    public Optional<Asset> asset(String path) {
+        return Optional.ofNullable(assets.get(path.substring(path.indexOf('/', ASSETS.length()) + 1)));
+    }
+
+    /** A hash of all files. */
+    public String version() {
+        return version;
+    }
+
+    /** The start of the paths of this version's files. */
+    public String prefix() {
+        return ASSETS + version + "/";
+    }
+
+    /** The page may load only from its own origin, run no inline script but its import map, and parse no text as markup. */
+    public String contentPolicy() {
+        return "default-src 'none'; script-src 'self' 'sha256-"
+                + Base64.getEncoder().encodeToString(HexFormat.of().parseHex(sha256(importMap)))
+                + "'; style-src 'self'; img-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none';"
+                + " frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types 'none'";
+    }
+
+    static String resource(String name) {
+        try (InputStream in = ConsoleBundle.class.getResourceAsStream("/" + name)) {
+            if (in == null) {
+                throw new IllegalStateException("The console needs " + name + ", which is not on the class path.");
+            }
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    private static String sha256(String text) {
+        return Sha256.hex(text.getBytes(StandardCharsets.UTF_8));
+    }
+}

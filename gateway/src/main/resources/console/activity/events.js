@@ -1,0 +1,36 @@
+import { useParameter } from '../lib/address.js';
+import { words } from '../lib/format.js';
+import { html } from '../lib/html.js';
+import { Empty, PageHead } from '../parts/layout.js';
+import { ApplicationLink, ClusterLink, Time } from '../parts/links.js';
+import { Status } from '../parts/status.js';
+import { ChoiceFilter, PagedTable, PeriodFilter, usePeriod } from '../parts/table.js';
+
+/** @type {import('../parts/table.js').Columns<FederationEvent>} */
+const COLUMNS = [
+  ['Time', ({ at }) => html`<span class="muted"><${Time} at=${at} /></span>`, 'short'],
+  [
+    'About',
+    ({ application, cluster }) =>
+      application ? html`<${ApplicationLink} application=${application} />` : html`<${ClusterLink} name=${cluster} />`,
+    'short',
+  ],
+  [
+    'Event',
+    ({ severity, reason }) =>
+      severity === 'Warning' ? html`<${Status} state=${reason} tone="warning" plain />` : words(reason),
+    'short wide',
+  ],
+  ['Message', ({ message }) => message, 'prose'],
+];
+
+/** @param {{query: Record<string, string>, size?: number}} props */
+export const EventTable = ({ query, size }) =>
+  html`<${PagedTable} path="/events" query=${query} size=${size} columns=${COLUMNS} empty=${html`<${Empty} icon="events" title="No events" />`} />`;
+
+export const EventsPage = () => html`
+  <${PageHead} title="Events" />
+  <div class="card">
+    <div class="row filters"><${PeriodFilter} /><${ChoiceFilter} name="severity" all="All severities" options=${['Warning', 'Normal']} /></div>
+    <${EventTable} query=${{ since: usePeriod(), severity: useParameter('severity') }} />
+  </div>`;

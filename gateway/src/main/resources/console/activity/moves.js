@@ -1,0 +1,22 @@
+import { span } from '../lib/format.js';
+import { html } from '../lib/html.js';
+import { Empty, PageHead } from '../parts/layout.js';
+import { ComponentLink, NONE, Route, Time } from '../parts/links.js';
+import { PagedTable, PeriodFilter, usePeriod } from '../parts/table.js';
+
+/** @type {import('../parts/table.js').Columns<Move>} */
+const COLUMNS = [
+  ['Time', ({ at }) => html`<span class="muted"><${Time} at=${at} /></span>`, 'short'],
+  ['Component', (move) => html`<${ComponentLink} ...${move} />`, 'short'],
+  ['Move', (move) => html`<${Route} ...${move} />`, 'wide'],
+  ['Why', ({ why }) => html`<span class="muted">${why}</span>`, 'prose'],
+  ['Took', ({ at, arrived }) => (arrived ? span((Date.parse(arrived) - Date.parse(at)) / 1000) : NONE), 'number'],
+];
+
+export const MovesPage = () => html`
+  <${PageHead} title="Moves" />
+  <div class="card">
+    <div class="row filters"><${PeriodFilter} /></div>
+    <${PagedTable} path="/moves" query=${{ since: usePeriod() }} columns=${COLUMNS}
+      empty=${html`<${Empty} icon="moves" title="Nothing moved in this time">Components move when their cluster is lost or another one is clearly better.<//>`} />
+  </div>`;

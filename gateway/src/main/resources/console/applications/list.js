@@ -1,0 +1,57 @@
+import { PublishButton } from '../changes/publish.js';
+import { weightsText } from '../changes/weights.js';
+import { useParameter } from '../lib/address.js';
+import { html } from '../lib/html.js';
+import { Empty, PageHead } from '../parts/layout.js';
+import { Age, ApplicationLink, NONE } from '../parts/links.js';
+import { Status } from '../parts/status.js';
+import { ChoiceFilter, PagedTable, TextFilter } from '../parts/table.js';
+
+const STATES = [
+  'Serving',
+  'Accepted',
+  'Placing',
+  'Moving',
+  'Stalled',
+  'FailingOver',
+  'Pending',
+  'NotAvailable',
+  'Disconnected',
+  'Retiring',
+  'Deleting',
+];
+const NAMED_CLUSTERS = 3;
+
+/** @param {AppStatus} status */
+function clustersOf(status) {
+  const names = [...new Set(Object.values(status.clusters))];
+  if (!names.length) return NONE;
+  return html`
+    <span class="chips">
+      ${names.slice(0, NAMED_CLUSTERS).map((name) => html`<span class="chip">${name}</span>`)}
+      ${names.length > NAMED_CLUSTERS && html`<span class="chip">+${names.length - NAMED_CLUSTERS}</span>`}
+    </span>`;
+}
+
+/** @type {import('../parts/table.js').Columns<AppStatus>} */
+const COLUMNS = [
+  ['Application', ({ application }) => html`<${ApplicationLink} application=${application} />`],
+  ['State', ({ state }) => html`<${Status} state=${state} />`],
+  ['Serving', ({ serving, components }) => `${serving} of ${components}`],
+  ['Optimises', ({ weights }) => weightsText(weights)],
+  ['Clusters', clustersOf, 'wide'],
+  ['Last decision', ({ decidedAt }) => html`<span class="muted"><${Age} at=${decidedAt} /></span>`],
+];
+
+export function ApplicationList() {
+  const query = { q: useParameter('q'), state: useParameter('state'), namespace: useParameter('namespace') };
+  const empty = Object.values(query).some(Boolean)
+    ? html`<${Empty} title="No application matches"><a href="/applications">Clear the filters</a><//>`
+    : html`<${Empty} icon="application" title="No applications yet">Publish one here, or with <code>qonnect publish</code>.<//>`;
+  return html`
+    <${PageHead} title="Applications"><${PublishButton} primary /><//>
+    <div class="card">
+      <div class="row filters"><${TextFilter} label="Filter by name" /><${ChoiceFilter} name="state" all="All states" options=${STATES} /></div>
+      <${PagedTable} path="/applications" query=${query} columns=${COLUMNS} empty=${empty} />
+    </div>`;
+}

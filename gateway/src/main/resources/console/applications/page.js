@@ -1,0 +1,55 @@
+import { EventTable } from '../activity/events.js';
+import { DeleteButton, WeightsButton } from '../changes/application.js';
+import { weightsText } from '../changes/weights.js';
+import { applicationPath } from '../lib/address.js';
+import { html } from '../lib/html.js';
+import { ofApplication, useResource } from '../lib/resource.js';
+import { Sentence } from '../parts/code.js';
+import { Facts, Loaded, Notice, PageHead, Tabs } from '../parts/layout.js';
+import { Age, NONE } from '../parts/links.js';
+import { Status } from '../parts/status.js';
+import { Placement } from './placement.js';
+import { Versions } from './versions.js';
+import { Why } from './why.js';
+
+const TABS = { '': 'Placement', why: 'Why there', versions: 'Versions', events: 'Events' };
+
+/** @param {{application: string, tab?: string, component?: string}} props */
+export function ApplicationPage({ application, tab = '', component }) {
+  const resource = useResource(
+    `/applications/${application}`,
+    (change) => ofApplication(application)(change) || !!change.clusters?.length,
+  );
+  /** @type {AppStatus | undefined} */
+  const status = resource.data?.status;
+  const tabs = Object.entries(TABS).map(([path, name]) => ({
+    name,
+    href: applicationPath(application) + (path && `/${path}`),
+    current: path === tab,
+  }));
+  return html`
+    <${PageHead} title=${application.split('/')[1]} parent=${['Applications', '/applications']} badge=${status && html`<${Status} state=${status.state} />`}>
+      ${status && !status.state.startsWith('Delet') && html`<${DeleteButton} application=${application} /><${WeightsButton} status=${status} />`}
+    <//>
+    <${Loaded} resource=${resource}>
+      ${(/** @type {AppDetail} */ detail) => html`
+        <${Summary} detail=${detail} />
+        <${Tabs} label="Views of the application" items=${tabs} />
+        ${tab === '' && html`<${Placement} detail=${detail} />`}
+        ${tab === 'why' && html`<${Why} detail=${detail} component=${component} />`}
+        ${tab === 'versions' && html`<${Versions} status=${detail.status} />`}
+        ${tab === 'events' && html`<div class="card"><${EventTable} query=${{ application }} /></div>`}`}
+    <//>`;
+}
+
+/** @param {{detail: AppDetail}} props */
+const Summary = ({ detail: { status, author, publishedAt } }) => html`
+  <${Facts} items=${[
+    ['Namespace', status.application.split('/')[0]],
+    ['Serving', `${status.serving} of ${status.components}`],
+    ['Optimises', weightsText(status.weights)],
+    ['Method', status.algorithm ?? NONE],
+    ['Version', status.generation],
+    ['Published', html`<${Age} at=${publishedAt} />${author && ` by ${author}`}`],
+  ]} />
+  ${!!status.troubles?.length && html`<${Notice} tone="warning">${status.troubles.map((text) => html`<p><${Sentence} text=${text} /></p>`)}<//>`}`;

@@ -1,0 +1,55 @@
+// Where the components of an application run, where they ran, and how they reach each other.
+import { whyPath, withQuery } from '../lib/address.js';
+import { words } from '../lib/format.js';
+import { html } from '../lib/html.js';
+import { Card } from '../parts/layout.js';
+import { ClusterLink, NONE, Route } from '../parts/links.js';
+import { Status } from '../parts/status.js';
+import { Table } from '../parts/table.js';
+import { Timeline } from './timeline.js';
+
+/** @param {ComponentStatus} status */
+const copiesOf = ({ copies, pending }) => html`
+  ${copies.map(
+    ({ cluster, state, ready, idle, message }) => html`
+      <p>
+        <${ClusterLink} name=${cluster} />
+        <span class="muted">${copies.length > 1 && ` · ${words(state)}`}${idle ? ' · idle' : ready !== '-' && ` · ${ready} pods`}</span>
+      </p>
+      ${message && html`<p class="muted small prose">${message}</p>`}`,
+  )}
+  ${pending && html`<p class="muted small">${pending}</p>`}`;
+
+/** @type {import('../parts/table.js').Columns<ComponentStatus>} */
+const COMPONENTS = [
+  ['Component', ({ component }) => html`<strong>${component}</strong>`],
+  ['State', ({ state }) => html`<${Status} state=${state} />`],
+  ['Runs on', copiesOf],
+  [
+    'Reason',
+    ({ application, component }) =>
+      html`<a href=${whyPath(application, component)} aria-label="Why there: ${component}">Why there?</a>`,
+    'short',
+  ],
+];
+
+/** @type {import('../parts/table.js').Columns<Call>} */
+const CALLS = [
+  ['Call', ({ from, to }) => html`<${Route} from=${from} to=${to} />`, 'wide'],
+  ['State', ({ state }) => html`<${Status} state=${state} />`],
+  [
+    'Clusters',
+    ({ fromCluster, toCluster }) =>
+      fromCluster === toCluster ? fromCluster : html`<${Route} from=${fromCluster} to=${toCluster} />`,
+    'wide',
+  ],
+  ['Way', ({ detail }) => (detail ? html`<span class="muted">${detail}</span>` : NONE), 'wide'],
+];
+
+/** @param {{detail: AppDetail}} props */
+export const Placement = ({ detail: { status, components, calls, timeline } }) => html`
+  <${Timeline} lanes=${timeline} />
+  <${Card} title="Components" aside=${html`<a href=${withQuery('/', { application: status.application })}>Show on the map</a>`}>
+    <${Table} columns=${COMPONENTS} rows=${components} />
+  <//>
+  ${calls.length > 0 && html`<${Card} title="Calls"><${Table} columns=${CALLS} rows=${calls} /><//>`}`;

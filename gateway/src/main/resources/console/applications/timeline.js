@@ -1,0 +1,97 @@
+import { setParameters, useParameter } from '../lib/address.js';
+import { moment, span } from '../lib/format.js';
+import { html } from '../lib/html.js';
+import { useNow } from '../lib/resource.js';
+import { Sentence } from '../parts/code.js';
+import { Card, Empty } from '../parts/layout.js';
+import { ClusterLink } from '../parts/links.js';
+
+const STAYS_PER_LANE = 8;
+const COLOURS = 6;
+/** The least distance between two labels of the axis, in percent. */
+const LABEL_ROOM = 13;
+
+/**
+ * Maps times to percent. A gap between two events takes room by the logarithm of its length, so that a move of
+ * seconds is seen beside a night without one.
+ * @param {number[]} times
+ */
+function foldedScale(times) {
+  const sorted = [...new Set(times)].sort((a, b) => a - b);
+  let sum = 0;
+  const sums = sorted.map((time, index) => {
+    sum += index ? Math.log1p((time - sorted[index - 1]) / 2000) : 0;
+    return sum;
+  });
+  return new Map(sorted.map((time, index) => [time, (100 * sums[index]) / (sum || 1)]));
+}
+
+/** @param {Map<number, number>} scale */
+function labelsOf(scale) {
+  let last = -LABEL_ROOM;
+  return [...scale].filter(([, left]) => {
+    if (left - last < LABEL_ROOM || left > 100 - LABEL_ROOM) return false;
+    last = left;
+    return true;
+  });
+}
+
+/**
+ * One lane for each component, with a bar for each stay in a cluster. Bars overlap while both copies exist.
+ * @param {{lanes: Lane[]}} props
+ */
+export function Timeline({ lanes }) {
+  const clock = useNow(2000);
+  const chosen = useParameter('stay');
+  const stays = lanes.flatMap(({ component, stays: all }) =>
+    all
+      .map((stay, index) => ({ ...stay, component, row: index % 2, id: `${component}@${stay.from ?? ''}` }))
+      .slice(-STAYS_PER_LANE),
+  );
+  if (!stays.length)
+    return html`<${Card} title="Timeline"><${Empty} icon="moves" title="Nothing has been placed yet" /><//>`;
+  const times = stays.flatMap(({ from, until }) => [from, until].flatMap((time) => (time ? Date.parse(time) : [])));
+  const now = Math.max(clock, Math.max(...times) + 2000);
+  // A stay without a start is older than the records, and begins at the left edge.
+  const edge = stays.some(({ from }) => !from) ? [Math.min(now, ...times) - 60_000] : [];
+  const scale = foldedScale([...edge, ...times, now]);
+  const clusters = [...new Set(stays.map(({ cluster }) => cluster))];
+  const selected = stays.find(({ id }) => id === chosen);
+  /** @param {(typeof stays)[number]} stay */
+  const bar = ({ id, component, cluster, from, until, row }) => {
+    const left = from ? (scale.get(Date.parse(from)) ?? 0) : 0;
+    const right = scale.get(until ? Date.parse(until) : now) ?? 100;
+    return html`
+      <button type="button" key=${id} class="stay series-${clusters.indexOf(cluster) % COLOURS} row-${row} ${until ? '' : 'present'}"
+        style=${{ left: `${left}%`, width: `${right - left}%` }} aria-pressed=${id === chosen} title=${cluster}
+        aria-label="${component} on ${cluster} ${from ? `from ${moment(from)}` : 'at first'}" onClick=${() => setParameters({ stay: id === chosen ? null : id })}>
+        <span>${cluster}</span>
+      </button>`;
+  };
+  const labels = labelsOf(scale).filter(([time]) => !edge.includes(time));
+  return html`
+    <${Card} title="Timeline" note="Quiet times are shortened. Select a bar for the reason of that decision.">
+      <div class="timeline">
+        ${lanes.map(
+          ({ component }) => html`
+            <strong>${component}</strong>
+            <div class="lane">
+              ${labels.map(([, left]) => html`<i style=${{ left: `${left}%` }} />`)}
+              ${stays.filter((stay) => stay.component === component).map(bar)}
+            </div>`,
+        )}
+        <div class="axis">${labels.map(([time, left]) => html`<span style=${{ left: `${left}%` }}>${moment(time)}</span>`)}<span>now</span></div>
+      </div>
+      ${selected && html`<${Reason} stay=${selected} now=${now} />`}
+    <//>`;
+}
+
+/** @param {{stay: Stay & {component: string}, now: number}} props */
+const Reason = ({ stay: { component, cluster, from, until, why }, now }) => html`
+  <footer role="status">
+    <p>
+      <strong>${component} on <${ClusterLink} name=${cluster} /></strong>
+      ${from && html`<span class="muted"> from ${moment(from)}, for ${span(((until ? Date.parse(until) : now) - Date.parse(from)) / 1000)}</span>`}
+    </p>
+    <p><${Sentence} text=${why || 'The reason is no longer known.'} /></p>
+  </footer>`;

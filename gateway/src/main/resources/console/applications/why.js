@@ -1,0 +1,111 @@
+// Why a component runs where it does, and why not elsewhere.
+import { setParameters, useParameter, whyPath } from '../lib/address.js';
+import { capital, percent } from '../lib/format.js';
+import { html } from '../lib/html.js';
+import { ofApplication, useResource } from '../lib/resource.js';
+import { Sentence } from '../parts/code.js';
+import { Card, Empty, Loaded, Notice, Tabs } from '../parts/layout.js';
+import { ClusterLink } from '../parts/links.js';
+import { Table } from '../parts/table.js';
+
+const SHOWN = 8;
+
+/** @param {{detail: AppDetail, component?: string}} props */
+export function Why({ detail: { status, components }, component = components[0]?.component }) {
+  if (!component)
+    return html`<div class="card"><${Empty} icon="component" title="The application has no components" /></div>`;
+  const items = components.map(({ component: name }) => ({
+    name,
+    href: whyPath(status.application, name),
+    current: name === component,
+  }));
+  return html`
+    <${Tabs} label="Components" kind="segments" items=${items} />
+    <${Reasons} key=${component} application=${status.application} component=${component} />`;
+}
+
+/** @param {{application: string, component: string}} props */
+function Reasons({ application, component }) {
+  /** @type {Explanation | undefined} */
+  const explanation = useResource(`/applications/${application}/explanation`, ofApplication(application)).data;
+  const [first, ...further] = explanation?.components.find((one) => one.component === component)?.why ?? [];
+  return html`
+    <${Loaded} resource=${useResource(`/applications/${application}/components/${component}/ranking`)}>
+      ${(/** @type {Ranking} */ ranking) => html`
+        <section class="card verdict stack tight">
+          <h2>${ranking.cluster ? html`${component} runs on <${ClusterLink} name=${ranking.cluster} />` : `${component} has no cluster`}</h2>
+          ${first && html`<p class="lead"><${Sentence} text=${first} /></p>`}
+          ${further.map((text) => html`<p class="muted"><${Sentence} text=${text} /></p>`)}
+          <${WhyNot} ranking=${ranking} />
+        </section>
+        <${Scores} ranking=${ranking} />
+        <${Rejections} rejected=${ranking.rejected} />`}
+    <//>`;
+}
+
+/** @param {{ranking: Ranking}} props */
+function WhyNot({ ranking }) {
+  const asked = useParameter('not');
+  const others = [...ranking.candidates, ...ranking.rejected].filter(({ cluster }) => cluster !== ranking.cluster);
+  const answer = others.find(({ cluster }) => cluster === asked);
+  if (!others.length) return null;
+  return html`
+    <label class="row why-not"><strong>Why not</strong>
+      <select value=${answer ? asked : ''} onChange=${(/** @type {InputOf} */ event) => setParameters({ not: event.currentTarget.value || null })}>
+        <option value="">another cluster?</option>
+        ${others
+          .map(({ cluster }) => cluster)
+          .sort()
+          .map((cluster) => html`<option value=${cluster}>${cluster}</option>`)}
+      </select>
+    </label>
+    <div role="status">${answer && html`<${Notice}><${Sentence} text=${answer.why} /><//>`}</div>`;
+}
+
+/** @param {{ranking: Ranking}} props */
+function Scores({ ranking: { cluster, candidates, algorithm, gainNeeded } }) {
+  const asked = useParameter('not');
+  if (!candidates.length) return null;
+  const shown = candidates.filter((one, index) => index < SHOWN || one.cluster === cluster || one.cluster === asked);
+  const best = Math.max(...candidates.map(({ total }) => total)) || 1;
+  const weighted = (/** @type {Candidate} */ { terms }) => terms.filter(({ weight }) => weight > 0);
+  const legend = weighted(candidates[0]).map(
+    ({ objective, weight }, index) =>
+      html`<span class="swatch series-${index % 6}">${objective} ${percent(weight)}</span>`,
+  );
+  const note = `Scored now by ${algorithm}; longer is better. A move needs a gain of ${percent(gainNeeded)}.`;
+  return html`
+    <${Card} title="Clusters that fit" note=${note} aside=${html`<div class="row small">${legend}</div>`}>
+      <ol class="list">
+        ${shown.map(
+          (one) => html`
+            <li class="score">
+              <div class="row"><strong><${ClusterLink} name=${one.cluster} /></strong>${one.cluster === cluster && html`<span class="status pill busy here">runs here</span>`}</div>
+              <div class="bar" aria-hidden="true">
+                ${weighted(one).map(({ points }, index) => html`<span class="series-${index % 6}" style=${{ width: `${(100 * points) / best}%` }} />`)}
+              </div>
+              <strong>${one.total.toFixed(2)}</strong>
+              <p class="muted small">${weighted(one)
+                .map(({ objective, value, points }) => `${objective} ${value} (${points.toFixed(2)})`)
+                .join(' · ')}</p>
+            </li>`,
+        )}
+      </ol>
+      ${shown.length < candidates.length && html`<footer class="muted">${candidates.length - shown.length} more fit. “Why not” shows any of them.</footer>`}
+    <//>`;
+}
+
+/** @type {import('../parts/table.js').Columns<Ranking['rejected'][number]>} */
+const REJECTIONS = [
+  ['Cluster', ({ cluster }) => html`<${ClusterLink} name=${cluster} />`, 'short wide'],
+  ['Why not', ({ why }) => html`<span class="muted"><${Sentence} text=${capital(why)} /></span>`, 'wide'],
+];
+
+/** @param {{rejected: Ranking['rejected']}} props */
+const Rejections = ({ rejected }) =>
+  rejected.length > 0 &&
+  html`
+    <${Card} title="Clusters that are ruled out">
+      <${Table} columns=${REJECTIONS} rows=${rejected.slice(0, SHOWN)} />
+      ${rejected.length > SHOWN && html`<footer class="muted">${rejected.length - SHOWN} more are ruled out. “Why not” shows any of them.</footer>`}
+    <//>`;

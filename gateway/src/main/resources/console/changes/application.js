@@ -1,0 +1,46 @@
+// The changes of one application.
+import { useState } from 'preact/hooks';
+import { applicationPath, go, useParameter } from '../lib/address.js';
+import { applicationName } from '../lib/format.js';
+import { html } from '../lib/html.js';
+import { ChangeButton, ChangeDialog } from './change.js';
+import { positive, readWeights, WeightSliders } from './weights.js';
+
+/** @param {string} application */
+const needFor = (application) => ({ namespace: application.split('/')[0] });
+
+/** @param {{status: AppStatus}} props */
+export const WeightsButton = ({ status }) =>
+  html`<${ChangeButton} name="weights" label="Change weights" icon="weights" primary><${WeightsDialog} status=${status} /><//>`;
+
+/** @param {{status: AppStatus}} props */
+function WeightsDialog({ status: { application, weights: present } }) {
+  const proposed = useParameter('weights');
+  const [weights, setWeights] = useState(proposed ? readWeights(proposed) : present);
+  const body = positive(weights);
+  const request = Object.keys(body).length
+    ? { method: 'PUT', path: `/applications/${application}/weights`, body }
+    : null;
+  return html`
+    <${ChangeDialog} title="Weights of ${applicationName(application)}" verb="Apply weights" need=${needFor(application)} request=${request}>
+      <${WeightSliders} weights=${weights} onChange=${setWeights} />
+      ${!request && html`<p class="muted">Give at least one objective a weight.</p>`}
+    <//>`;
+}
+
+/** @param {{application: string, generation: number}} props */
+export const RollbackButton = ({ application, generation }) => html`
+  <${ChangeButton} name="rollback" label="Roll back to this">
+    <${ChangeDialog} title="Roll ${applicationName(application)} back to version ${generation}" verb="Roll back" need=${needFor(application)}
+      request=${{ method: 'POST', path: `/applications/${application}/rollback`, body: { generation } }}
+      onDone=${() => go(applicationPath(application))} />
+  <//>`;
+
+/** @param {{application: string}} props */
+export const DeleteButton = ({ application }) => html`
+  <${ChangeButton} name="delete" label="Delete">
+    <${ChangeDialog} title="Delete ${applicationName(application)}" verb="Delete everywhere" danger need=${needFor(application)}
+      request=${{ method: 'DELETE', path: `/applications/${application}` }}>
+      <p class="muted">Its objects are deleted in every cluster, with their data.</p>
+    <//>
+  <//>`;

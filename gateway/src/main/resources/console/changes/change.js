@@ -1,0 +1,115 @@
+// Every change takes the same way: a button, a dialog with the gateway's preview, and a confirmation.
+import { useState } from 'preact/hooks';
+import { go, here, setParameters, useParameter, withQuery } from '../lib/address.js';
+import { api } from '../lib/api.js';
+import { html } from '../lib/html.js';
+import { connection } from '../lib/live.js';
+import { useAnswer } from '../lib/resource.js';
+import { canSignIn, may, session } from '../lib/session.js';
+import { useStore } from '../lib/store.js';
+import { Dialog } from '../parts/dialog.js';
+import { Icon } from '../parts/icon.js';
+import { Loaded, Notice, Problem } from '../parts/layout.js';
+import { askToSignIn } from '../shell/login.js';
+import { toast } from '../shell/toast.js';
+import { WhatIfAnswer } from '../whatif/answer.js';
+import { ApplicationPreview } from './preview.js';
+
+/** @typedef {{method: string, path: string, body?: unknown}} Request */
+
+const CONFLICT = 412;
+
+/**
+ * A button that opens a dialog by putting its name into the address.
+ * @param {{name: string, label: string, icon?: string, primary?: boolean, children: Children}} props
+ */
+export function ChangeButton({ name, label, icon, primary, children }) {
+  const { state } = useStore(connection);
+  const stale = state === 'silent' || state === 'behind';
+  const open = useParameter('do') === name;
+  return html`
+    <button type="button" class=${primary ? 'primary' : ''} disabled=${stale} onClick=${() => go(here({ do: name }))}>
+      ${icon && html`<${Icon} name=${icon} />`}${label}
+    </button>
+    ${open && children}`;
+}
+
+const close = () => setParameters({ do: null, weights: null });
+
+/**
+ * Previews a request, and sends it once confirmed. The request carries the generation that the preview saw, so a
+ * change that somebody made meanwhile is not overwritten.
+ * @param {object} props
+ * @param {string} props.title
+ * @param {string} props.verb the label of the confirmation
+ * @param {Need} props.need
+ * @param {Request | null} props.request null while the form is incomplete
+ * @param {boolean} [props.danger]
+ * @param {(receipt: {application: string}) => void} [props.onDone]
+ * @param {Children} [props.children] the form
+ */
+export function ChangeDialog({ title, verb, need, request, danger, onDone, children }) {
+  const user = useStore(session);
+  const live = useStore(connection).state === 'live';
+  const allowed = !!user && may(user, need);
+  const [attempt, setAttempt] = useState(0);
+  const [sending, setSending] = useState(false);
+  const [failure, setFailure] = useState(/** @type {import('../lib/api.js').RequestError | null} */ (null));
+  const dryRun = request && allowed ? { ...request, path: withQuery(request.path, { dryRun: 'true' }) } : null;
+  // The preview is made again after a time without updates, in which anything may have changed.
+  const preview = useAnswer(dryRun, [attempt, live]);
+  const confirm = async () => {
+    if (!request) return;
+    setSending(true);
+    setFailure(null);
+    await api(request.path, { ...request, generation: preview.data.generation }).then(
+      (receipt) => {
+        close();
+        toast.set(`${title}: the change is recorded.`);
+        onDone?.(receipt);
+      },
+      (error) => {
+        setFailure(error);
+        setSending(false);
+        setAttempt(attempt + 1);
+      },
+    );
+  };
+  return html`
+    <${Dialog} title=${title} onClose=${close}>
+      <div class="body" tabindex="0" role="group" aria-label="Change and preview">
+        ${user && !allowed && html`<${NotAllowed} user=${user} />`}
+        ${
+          failure?.status === CONFLICT
+            ? html`<${Notice} tone="warning">Somebody changed the application meanwhile, so nothing was sent. Check the new preview.<//>`
+            : failure && html`<${Problem} error=${failure} />`
+        }
+        ${children}
+        ${
+          dryRun &&
+          html`<section class="preview stack ${preview.current ? '' : 'outdated'}" aria-label="Preview" aria-busy=${!preview.current}>
+          <${Loaded} resource=${preview}>
+            ${(/** @type {Answer | Preview} */ data) => (need === 'operate' ? html`<${WhatIfAnswer} answer=${data} />` : html`<${ApplicationPreview} preview=${data} />`)}
+          <//>
+        </section>`
+        }
+      </div>
+      <footer class="row">
+        <span class="muted small grow">${live ? 'Nothing changes until you confirm.' : 'Changes are off until the page is live.'}</span>
+        <button type="button" onClick=${close}>Cancel</button>
+        <button type="button" class=${danger ? 'danger' : 'primary'} disabled=${!live || sending || !preview.current || !preview.data} onClick=${confirm}>${verb}</button>
+      </footer>
+    <//>`;
+}
+
+/** @param {{user: Session}} props */
+function NotAllowed({ user }) {
+  if (canSignIn(user)) {
+    return html`<${Notice}><p class="row">This change needs a login. <button type="button" onClick=${askToSignIn}>Sign in</button></p><//>`;
+  }
+  const reason =
+    user.login === 'none'
+      ? 'This gateway has no login, so it changes nothing.'
+      : `${user.user} has no right to make this change.`;
+  return html`<${Notice}>${reason} “What if” shows its effect without changing anything.<//>`;
+}

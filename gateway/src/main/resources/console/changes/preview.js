@@ -1,0 +1,37 @@
+import { count } from '../lib/format.js';
+import { html } from '../lib/html.js';
+import { Diff, Sentence } from '../parts/code.js';
+import { Notice } from '../parts/layout.js';
+import { Route } from '../parts/links.js';
+
+/**
+ * What a new version of an application would do. What it would destroy comes first.
+ * @param {{preview: Preview}} props
+ */
+export function ApplicationPreview({ preview }) {
+  const { places, explanation, diff, deletions = [] } = preview;
+  const cautions = [preview.endedCalls, preview.replacements, preview.unlinked, preview.warnings].flatMap(
+    (some) => some ?? [],
+  );
+  const deleted = deletions.filter(({ kept }) => !kept).map(({ object }) => object);
+  const changed = places.filter((place) => place.now !== place.then || !place.then).length;
+  return html`
+    <h3>Preview: ${changed ? `${count(changed, 'component')} would change place` : 'nothing would move'}</h3>
+    ${deleted.length > 0 && html`<${Notice} tone="warning"><strong>Would be deleted:</strong> ${deleted.join(', ')}<//>`}
+    ${cautions.length > 0 && html`<${Notice} tone="warning">${cautions.map((text) => html`<p><${Sentence} text=${text} /></p>`)}<//>`}
+    <ul class="boxed">
+      ${places.map((place) => {
+        const why = explanation?.components.find(({ component }) => component === place.component)?.why[0];
+        const stays = place.now && place.now === place.then;
+        return html`
+          <li>
+            <p class="row spread">
+              <strong>${place.component}</strong>
+              ${stays ? html`<span class="muted">stays on ${place.now}</span>` : html`<${Route} from=${place.now} to=${place.then} supposed />`}
+            </p>
+            ${why && !stays && html`<p class="muted small"><${Sentence} text=${why} /></p>`}
+          </li>`;
+      })}
+    </ul>
+    ${diff && html`<details open=${diff.split('\n').length < 40}><summary>Changes to the application</summary><${Diff} diff=${diff} /></details>`}`;
+}

@@ -1,0 +1,49 @@
+import { MAIN_METRICS, metricName, quantity, unitName } from '../lib/format.js';
+import { html } from '../lib/html.js';
+import { ofCluster, useResource } from '../lib/resource.js';
+import { Chart } from '../parts/chart.js';
+import { Card, Loaded } from '../parts/layout.js';
+
+/** @type {Record<string, string>} */
+const OUTLOOKS = { Calendar: 'Published ahead', PastWeek: 'Forecast from last week' };
+
+/**
+ * The past and the forecast of price, power, carbon, and every other metric that has changed.
+ * @param {{cluster: string, facts: Record<string, Fact>}} props
+ */
+export function Curves({ cluster, facts }) {
+  /** @param {{curves: Curve[]}} reply */
+  const show = ({ curves }) => {
+    const changing = (/** @type {Curve} */ { past, forecast }) =>
+      new Set([...past, ...forecast].map(([, value]) => value)).size > 1;
+    const shown = [
+      ...MAIN_METRICS.flatMap((metric) => curves.filter((curve) => curve.metric === metric && curve.past.length)),
+      ...curves.filter((curve) => !MAIN_METRICS.includes(curve.metric) && changing(curve)),
+    ];
+    return (
+      shown.length > 0 &&
+      html`<div class="columns">${shown.map((curve) => html`<${CurveCard} key=${curve.metric} ...${curve} fact=${facts[curve.metric]} />`)}</div>`
+    );
+  };
+  return html`<${Loaded} resource=${useResource(`/clusters/${cluster}/curves`, ofCluster(cluster))}>${show}<//>`;
+}
+
+/** @param {Curve & {fact?: Fact}} props */
+function CurveCard({ metric, unit, past, forecast, outlook, fact }) {
+  const series = [
+    { name: 'Past', points: past },
+    ...(forecast.length
+      ? [
+          {
+            name: OUTLOOKS[outlook] ?? 'Forecast',
+            points: [...past.slice(-1), ...forecast.filter(([at]) => at > (past.at(-1)?.[0] ?? 0))],
+            dashed: true,
+          },
+        ]
+      : []),
+  ];
+  return html`
+    <${Card} title=${metricName(metric)} aside=${html`<strong>${fact?.value == null ? unitName(unit) : quantity(fact.value, unit)}</strong>`}>
+      <${Chart} label=${metricName(metric)} unit=${unit} series=${series} />
+    <//>`;
+}

@@ -1,0 +1,48 @@
+import { useParameter } from '../lib/address.js';
+import { MAIN_METRICS, metricName, quantity } from '../lib/format.js';
+import { html } from '../lib/html.js';
+import { TIERS } from '../overview/map.js';
+import { Empty, PageHead } from '../parts/layout.js';
+import { ClusterLink, NONE } from '../parts/links.js';
+import { Meter, Status, Tier } from '../parts/status.js';
+import { ChoiceFilter, PagedTable, TextFilter } from '../parts/table.js';
+
+const STATES = ['Ready', 'Cordoned', 'Draining', 'NotReady', 'Silent', 'Unregistered'];
+
+/** @type {(metric: string) => (typeof COLUMNS)[number]} */
+const valueColumn = (metric) => [
+  metricName(metric),
+  ({ values: { [metric]: fact } }) =>
+    fact?.value == null ? NONE : `${quantity(fact.value, fact.unit)}${fact.state === 'Stale' ? ', stale' : ''}`,
+  'number',
+];
+
+/** @type {import('../parts/table.js').Columns<ClusterCard>} */
+const COLUMNS = [
+  ['Cluster', ({ cluster }) => html`<strong><${ClusterLink} name=${cluster} /></strong>`],
+  ['State', ({ state }) => html`<${Status} state=${state} />`],
+  [
+    'Tier',
+    ({ tier, region }) => html`<${Tier} tier=${tier} />${region && html`<span class="muted"> · ${region}</span>`}`,
+  ],
+  ['Components', ({ components }) => components, 'number'],
+  ...MAIN_METRICS.map(valueColumn),
+  ['CPU reserved', ({ reserved }) => html`<${Meter} share=${reserved.cpu} />`],
+];
+
+export function ClusterList() {
+  const query = { q: useParameter('q'), state: useParameter('state'), tier: useParameter('tier') };
+  const empty = Object.values(query).some(Boolean)
+    ? html`<${Empty} title="No cluster matches"><a href="/clusters">Clear the filters</a><//>`
+    : html`<${Empty} icon="cluster" title="No cluster has joined">Add one with <code>qonnect join</code>.<//>`;
+  return html`
+    <${PageHead} title="Clusters" />
+    <div class="card">
+      <div class="row filters">
+        <${TextFilter} label="Filter by name" />
+        <${ChoiceFilter} name="tier" all="All tiers" options=${TIERS} />
+        <${ChoiceFilter} name="state" all="All states" options=${STATES} />
+      </div>
+      <${PagedTable} path="/clusters" query=${query} columns=${COLUMNS} empty=${empty} />
+    </div>`;
+}

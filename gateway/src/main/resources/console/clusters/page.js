@@ -1,0 +1,72 @@
+import { EventTable } from '../activity/events.js';
+import { ClusterButtons } from '../changes/cluster.js';
+import { withQuery } from '../lib/address.js';
+import { capital, metricName, quantity } from '../lib/format.js';
+import { html } from '../lib/html.js';
+import { useResource } from '../lib/resource.js';
+import { Card, Empty, Facts, Loaded, Notice, PageHead } from '../parts/layout.js';
+import { Age, ComponentLink, NONE } from '../parts/links.js';
+import { Meter, Status, Tier } from '../parts/status.js';
+import { PagedTable, Table } from '../parts/table.js';
+import { Curves } from './curves.js';
+
+/** @type {import('../parts/table.js').Columns<[string, Fact]>} */
+const VALUES = [
+  ['Metric', ([metric]) => metricName(metric)],
+  [
+    'Value',
+    ([, { value, unit, state, problem }]) => html`
+      ${value == null ? NONE : html`<strong>${quantity(value, unit)}</strong>`} ${state === 'Stale' && html`<${Status} state=${state} />`}
+      ${problem && html`<p class="muted small">${problem}</p>`}`,
+  ],
+  ['Source', ([, { source }]) => html`<span class="muted">${source}</span>`],
+  ['Observed', ([, { observedAt }]) => html`<span class="muted"><${Age} at=${observedAt} /></span>`],
+];
+
+/** @type {import('../parts/table.js').Columns<ComponentStatus>} */
+const COMPONENTS = [
+  ['Component', (status) => html`<${ComponentLink} ...${status} />`],
+  ['State', ({ state }) => html`<${Status} state=${state} />`],
+];
+
+/** @param {{name: string}} props */
+export function ClusterPage({ name }) {
+  const resource = useResource(`/clusters/${name}`);
+  /** @type {ClusterCard | undefined} */
+  const card = resource.data?.card;
+  return html`
+    <${PageHead} title=${name} parent=${['Clusters', '/clusters']} badge=${card && html`<${Status} state=${card.state} />`}>
+      ${card && html`<${ClusterButtons} card=${card} />`}
+    <//>
+    <${Loaded} resource=${resource}>${(/** @type {ClusterDetail} */ detail) => html`<${Content} ...${detail} />`}<//>`;
+}
+
+/** @param {ClusterDetail} props */
+function Content({ card: { cluster, tier, region, reason, reserved }, status }) {
+  const labels = Object.entries(status.labels).map(([key, value]) => html`<span class="chip">${key}=${value}</span>`);
+  const known = Object.entries(status.facts).filter(([, fact]) => fact.value != null || fact.problem);
+  const suppose = (/** @type {string} */ what) => withQuery(location.pathname, { if: `${what}:${cluster}` });
+  const questions = html`<span>What if it is <a href=${suppose('lost')}>lost</a> or <a href=${suppose('drained')}>drained</a>?</span>`;
+  return html`
+    ${reason && html`<${Notice} tone="warning">${capital(reason)}<//>`}
+    <${Facts} items=${[
+      ['Tier', html`<${Tier} tier=${tier} />`],
+      ['Region', region ?? NONE],
+      ['Nodes', status.capacity.nodes],
+      [
+        'Reserved',
+        html`<div class="meters"><${Meter} label="CPU" share=${reserved.cpu} /><${Meter} label="Memory" share=${reserved.memory} /></div>`,
+      ],
+      ['Last report', html`<${Age} at=${status.lastReport} />`],
+      ...(labels.length ? [['Labels', html`<span class="chips">${labels}</span>`]] : []),
+    ]} />
+    <${Curves} cluster=${cluster} facts=${status.facts} />
+    <div class="columns top-aligned">
+      <${Card} title="What runs here" aside=${questions}>
+        <${PagedTable} path="/components" query=${{ cluster }} columns=${COMPONENTS} cursor="components" size=${10}
+          empty=${html`<${Empty} icon="component" title="Nothing runs here" />`} />
+      <//>
+      <${Card} title="Values"><${Table} columns=${VALUES} rows=${known} /><//>
+    </div>
+    <${Card} title="History"><${EventTable} query=${{ cluster }} size=${10} /><//>`;
+}

@@ -1,0 +1,107 @@
+// Formats values for people, in the words of the command line.
+
+const SIGNIFICANT = new Intl.NumberFormat('en', { maximumSignificantDigits: 3 });
+const WHOLE = new Intl.NumberFormat('en', { maximumFractionDigits: 0 });
+const TIME = new Intl.DateTimeFormat('en-GB', { hour: '2-digit', minute: '2-digit', second: '2-digit' });
+const DAY = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short' });
+
+/** @param {number} value */
+export const number = (value) => (Math.abs(value) >= 1000 ? WHOLE : SIGNIFICANT).format(value || 0).replace('-', '−');
+
+/** @param {number} share */
+export const percent = (share) => `${number(Math.round(share * 1000) / 10)} %`;
+
+/** @type {(amount: number, one: string, several?: string) => string} */
+export const count = (amount, one, several = `${one}s`) => `${WHOLE.format(amount)} ${amount === 1 ? one : several}`;
+
+/** @param {number} seconds */
+export function span(seconds) {
+  if (seconds < 10) return `${Math.max(0, Math.round(seconds * 10) / 10)} s`;
+  if (seconds < 120) return `${Math.round(seconds)} s`;
+  if (seconds < 7200) return `${Math.floor(seconds / 60)} min`;
+  return seconds < 172_800 ? `${Math.floor(seconds / 3600)} h` : `${Math.floor(seconds / 86_400)} d`;
+}
+
+/**
+ * Returns the time of day, with the date unless it is today.
+ * @param {string | number} at
+ */
+export function moment(at) {
+  const date = new Date(at);
+  const today = date.toDateString() === new Date().toDateString();
+  return today ? TIME.format(date) : `${DAY.format(date)} ${TIME.format(date).slice(0, 5)}`;
+}
+
+/**
+ * Returns `shop` for `shop/shop`, and other keys as they are.
+ * @param {string} key
+ */
+export function applicationName(key) {
+  const [namespace, name] = key.split('/');
+  return namespace === name ? name : key;
+}
+
+/** @type {Record<string, [number, string][]>} */
+const MULTIPLES = {
+  B: [
+    [2 ** 40, 'TiB'],
+    [2 ** 30, 'GiB'],
+    [2 ** 20, 'MiB'],
+  ],
+  'bit/s': [
+    [1e9, 'Gbit/s'],
+    [1e6, 'Mbit/s'],
+    [1e3, 'kbit/s'],
+  ],
+  m: [[1000, 'cores']],
+  Wh: [
+    [1e6, 'MWh'],
+    [1e3, 'kWh'],
+    [1, 'Wh'],
+    [1e-3, 'mWh'],
+  ],
+  g: [
+    [1e6, 't'],
+    [1e3, 'kg'],
+    [1, 'g'],
+    [1e-3, 'mg'],
+  ],
+};
+
+/** @type {(value: number, unit: string) => string} */
+export function quantity(value, unit) {
+  const [factor, name] = MULTIPLES[unit]?.find(([least]) => Math.abs(value) >= least) ?? [1, unitName(unit)];
+  return `${number(value / factor)} ${name}`.trim();
+}
+
+/** @param {string} unit */
+export const unitName = (unit) => unit.replace('gCO2eq', 'g');
+
+/** @type {Record<string, string>} */
+const METRICS = {
+  'cost.node': 'Price',
+  'power.node': 'Power',
+  'carbon.intensity': 'Carbon',
+  'energy.price': 'Electricity',
+  'exchange.rate': 'Exchange rate',
+  'network.bandwidth': 'Bandwidth',
+  'network.latency': 'Latency',
+  'cpu.allocatable': 'CPU',
+  'memory.allocatable': 'Memory',
+  'storage.allocatable': 'Storage',
+};
+
+/** The metrics that every cluster shows. */
+export const MAIN_METRICS = ['cost.node', 'power.node', 'carbon.intensity'];
+
+/** @param {string} id */
+export const metricName = (id) => (Object.hasOwn(METRICS, id) ? METRICS[id] : id);
+
+/**
+ * Returns `Failing over` for `FailingOver`.
+ * @param {string} code
+ */
+export const words = (code) => capital(code.replace(/(?<=[a-z])[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`));
+
+/** @param {string} text */
+export const capital = (text) => text.charAt(0).toUpperCase() + text.slice(1);

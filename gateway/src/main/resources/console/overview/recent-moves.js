@@ -1,0 +1,47 @@
+import { count, span, words } from '../lib/format.js';
+import { html } from '../lib/html.js';
+import { Card, Empty } from '../parts/layout.js';
+import { ComponentLink, Route, Time } from '../parts/links.js';
+import { Status } from '../parts/status.js';
+
+const GROUPS = 4;
+const MOVES = 4;
+
+/** @param {Transfer[]} moves */
+const routes = (moves) =>
+  moves
+    .slice(0, MOVES)
+    .map((move) => html`<p class="move small"><${ComponentLink} ...${move} /><${Route} ...${move} /></p>`);
+
+/** @param {MoveGroup} group */
+function outcome({ count: moved, served, longestSeconds }) {
+  if (served < moved) return `${moved} moved, ${served} known to serve`;
+  return `${moved} moved${longestSeconds == null ? '' : `, ${moved > 1 ? 'all ' : ''}served after ${span(longestSeconds)}`}`;
+}
+
+/** @param {{groups: MoveGroup[], moving: Transfer[], period: string}} props */
+export const RecentMoves = ({ groups, moving, period }) => html`
+  <${Card} title="What moved" note=${period} aside=${html`<a href="/moves">All moves</a>`}>
+    <ul class="list">
+      ${
+        moving.length > 0 &&
+        html`<li class="stack tight">
+        <p class="row spread"><strong>${count(moving.length, 'component')} under way</strong><${Status} state="Moving" /></p>
+        ${routes(moving)}
+      </li>`
+      }
+      ${groups.slice(0, GROUPS).map(
+        (group) => html`
+          <li key=${group.at + group.cause}>
+            <details class="group">
+              <summary>
+                <span class="grow"><strong>${words(group.cause)}${group.cluster && `: ${group.cluster}`}</strong><br />${outcome(group)}</span>
+                <span class="small"><${Time} at=${group.at} /></span>
+              </summary>
+              <div class="stack tight">${routes(group.moves)}</div>
+            </details>
+          </li>`,
+      )}
+    </ul>
+    ${!groups.length && !moving.length && html`<${Empty} icon="moves" title="Nothing moved">Moves appear here as they happen.<//>`}
+  <//>`;

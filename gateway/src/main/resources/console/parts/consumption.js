@@ -1,0 +1,53 @@
+import { percent, quantity } from '../lib/format.js';
+import { html } from '../lib/html.js';
+
+/** @typedef {{name: string, unit: string, of: (consumption?: Consumption) => number | undefined}} Measure */
+
+/**
+ * Returns money in each currency of the given amounts, then energy and carbon.
+ * @param {(Consumption | undefined)[]} amounts
+ * @returns {Measure[]}
+ */
+export function measuresOf(...amounts) {
+  const currencies = [...new Set(amounts.flatMap((amount) => Object.keys(amount?.money ?? {})))];
+  /** @type {(unit: string) => Measure} */
+  const money = (unit) => ({
+    name: currencies.length > 1 ? `Money (${unit})` : 'Money',
+    unit,
+    of: (c) => c?.money?.[unit],
+  });
+  return [
+    ...(currencies.length ? currencies : ['EUR']).map(money),
+    { name: 'Energy', unit: 'Wh', of: (c) => c?.wattHours },
+    { name: 'Carbon', unit: 'g', of: (c) => c?.grams },
+  ];
+}
+
+/**
+ * Says how much less or more an amount is than its reference.
+ * @param {{amount: number, reference: number}} props
+ */
+export function Difference({ amount, reference }) {
+  const share = reference ? amount / reference - 1 : Math.sign(amount);
+  if (Math.abs(share) < 0.0005) return html`<span class="difference muted">no change</span>`;
+  const size = reference ? `${percent(Math.abs(share))} ` : '';
+  return html`<span class="difference ${share < 0 ? 'good' : 'warning'}">${share < 0 ? `↓ ${size}less` : `↑ ${size}more`}</span>`;
+}
+
+/**
+ * Compares money, energy and carbon with a reference.
+ * @param {{amount?: Consumption, reference?: Consumption, suffix?: string}} props
+ */
+export const Comparison = ({ amount, reference, suffix = '' }) => html`
+  <dl class="comparison">
+    ${measuresOf(amount, reference).map(({ name, unit, of }) => {
+      const [value, other] = [of(amount), of(reference)];
+      if (value == null || other == null) return html`<div><dt>${name}</dt><dd class="muted">not known</dd></div>`;
+      return html`
+        <div>
+          <dt>${name}</dt>
+          <dd><strong>${quantity(value, unit)}${suffix}</strong><span class="muted small">against ${quantity(other, unit)}${suffix}</span></dd>
+          <dd><${Difference} amount=${value} reference=${other} /></dd>
+        </div>`;
+    })}
+  </dl>`;

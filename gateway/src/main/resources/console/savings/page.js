@@ -1,0 +1,85 @@
+import { useParameter, withQuery } from '../lib/address.js';
+import { API } from '../lib/api.js';
+import { moment, quantity } from '../lib/format.js';
+import { html } from '../lib/html.js';
+import { never, useResource } from '../lib/resource.js';
+import { Chart } from '../parts/chart.js';
+import { Difference, measuresOf } from '../parts/consumption.js';
+import { Icon } from '../parts/icon.js';
+import { Card, Empty, Loaded, Notice, PageHead } from '../parts/layout.js';
+import { ApplicationLink, NONE } from '../parts/links.js';
+import { Pager, PeriodFilter, Table, usePeriod } from '../parts/table.js';
+
+/** @typedef {import('../parts/consumption.js').Measure} Measure */
+
+export function SavingsPage() {
+  const since = usePeriod();
+  const resource = useResource(
+    withQuery('/savings', { since, limit: 50, after: useParameter('after') || null }),
+    never,
+  );
+  return html`
+    <${PageHead} title="Savings" lead="Estimates, against leaving each component where it was first placed.">
+      <${PeriodFilter} />
+      <a class="button" download href=${withQuery(`${API}/savings.csv`, { since })}><${Icon} name="download" />CSV</a>
+    <//>
+    <${Loaded} resource=${resource}>${(/** @type {Savings} */ savings) => html`<${Content} ...${savings} />`}<//>`;
+}
+
+/** @param {Savings} props */
+function Content({ countedFrom, total, applications, period, periods, unknown }) {
+  if (!countedFrom) {
+    return html`<div class="card"><${Empty} icon="savings" title="Nothing is counted in this time">The first sums come some minutes after an application starts.<//></div>`;
+  }
+  const measures = measuresOf(total.used, total.baseline);
+  const gaps = Object.entries(unknown).filter(([, clusters]) => clusters.length);
+  /** @type {import('../parts/table.js').Columns<SavingsLine>} */
+  const columns = [
+    ['Application', ({ name }) => html`<${ApplicationLink} application=${name} />`],
+    ['Moves', ({ moves }) => moves, 'number'],
+    ...measures.map(savedColumn),
+  ];
+  return html`
+    <div class="columns">${measures.map((measure) => html`<${Total} measure=${measure} total=${total} period=${period} periods=${periods} />`)}</div>
+    <${Card} title="By application" note="Counted from ${moment(countedFrom)}. A negative saving is a loss.">
+      <${Table} columns=${columns} rows=${applications.items} />
+      <${Pager} page=${applications} />
+    <//>
+    ${
+      gaps.length > 0 &&
+      html`<${Notice}>${gaps.map(([what, clusters]) => html`<p>The sum of ${what} leaves out the times in which these clusters had no value: ${clusters.join(', ')}.</p>`)}<//>`
+    }`;
+}
+
+/** @type {(measure: Measure) => import('../parts/table.js').Columns<SavingsLine>[number]} */
+const savedColumn = ({ name, unit, of }) => [
+  `${name} saved`,
+  ({ used, baseline, saved }) => {
+    const amount = of(saved);
+    if (amount == null) return NONE;
+    return html`${quantity(amount, unit)}<p class="small"><${Difference} amount=${of(used)} reference=${of(baseline)} /></p>`;
+  },
+  'number',
+];
+
+/** @param {{measure: Measure, total: Sums, period: string, periods: Savings['periods']}} props */
+function Total({ measure: { name, unit, of }, total, period, periods }) {
+  const [used, baseline, saved] = [of(total.used), of(total.baseline), of(total.saved)];
+  if (used == null || baseline == null || saved == null) {
+    return html`<${Card} title=${name}><${Empty} icon="info" title="Not known">The clusters in use have no value for it.<//><//>`;
+  }
+  /** @param {'used' | 'baseline'} which */
+  const points = (which) => periods.map((step) => [Date.parse(step.at) / 1000, of(step[which]) ?? 0]);
+  const series = [
+    { name: `Used per ${period}`, points: points('used') },
+    { name: 'Without moves', points: points('baseline'), dashed: true, muted: true },
+  ];
+  return html`
+    <${Card} title=${name} aside=${html`<${Difference} amount=${used} reference=${baseline} />`}>
+      <div class="body">
+        <p><span class="figure">${quantity(Math.abs(saved), unit)}</span> ${saved < 0 ? 'lost' : 'saved'}</p>
+        <p class="muted small">${quantity(used, unit)} used, against ${quantity(baseline, unit)}</p>
+      </div>
+      ${periods.length > 1 && html`<${Chart} label=${name} unit=${unit} series=${series} />`}
+    <//>`;
+}

@@ -1,0 +1,36 @@
+import { EventsPage } from '../activity/events.js';
+import { MovesPage } from '../activity/moves.js';
+import { ApplicationList } from '../applications/list.js';
+import { ApplicationPage } from '../applications/page.js';
+import { ClusterList } from '../clusters/list.js';
+import { ClusterPage } from '../clusters/page.js';
+import { html } from '../lib/html.js';
+import { OverviewPage } from '../overview/page.js';
+import { Empty, PageHead } from '../parts/layout.js';
+import { SavingsPage } from '../savings/page.js';
+
+/** The entries of the navigation. */
+export const SECTIONS = [
+  { path: '/', name: 'Overview', icon: 'overview', page: OverviewPage },
+  { path: '/applications', name: 'Applications', icon: 'application', page: ApplicationList },
+  { path: '/clusters', name: 'Clusters', icon: 'cluster', page: ClusterList },
+  { path: '/moves', name: 'Moves', icon: 'moves', page: MovesPage },
+  { path: '/events', name: 'Events', icon: 'events', page: EventsPage },
+  { path: '/savings', name: 'Savings', icon: 'savings', page: SavingsPage },
+];
+
+/** @param {string} path */
+export function pageAt(path) {
+  const section = SECTIONS.find((one) => one.path === (path.replace(/\/$/, '') || '/'));
+  if (section) return html`<${section.page} />`;
+  const [, application, tab, component] =
+    path.match(/^\/applications\/([\w-]+\/[\w-]+)(?:\/(why|versions|events)(?:\/([\w-]+))?)?\/?$/) ?? [];
+  if (application) {
+    return html`<${ApplicationPage} key=${application} application=${application} tab=${tab} component=${component} />`;
+  }
+  const [, cluster] = path.match(/^\/clusters\/(\w[\w.-]*)\/?$/) ?? [];
+  if (cluster) return html`<${ClusterPage} key=${cluster} name=${cluster} />`;
+  return html`
+    <${PageHead} title="Not found" />
+    <div class="card"><${Empty} title="No page has this address"><a href="/">Go to the overview</a><//></div>`;
+}

@@ -1,0 +1,253 @@
+// The replies of the API, as far as the console reads them. openapi.yaml defines them. This file is not served.
+
+type Children = import('preact').ComponentChildren;
+type InputOf = Event & { currentTarget: HTMLInputElement };
+/** The right that a change needs. */
+type Need = 'operate' | 'publish' | { namespace: string };
+type Weights = Record<string, number>;
+
+interface Page<T> {
+  items: T[];
+  total: number;
+  next?: string;
+}
+interface ProblemFinding {
+  code?: string;
+  path?: string;
+  line?: number;
+  message: string;
+}
+interface Change {
+  applications?: string[];
+  clusters?: string[];
+  all?: boolean;
+}
+interface Hit {
+  kind: string;
+  name: string;
+  application?: string;
+}
+interface Session {
+  login: 'none' | 'token' | 'oidc' | 'kubernetes';
+  user?: string;
+  rights: { change: { all: boolean; names?: string[] }; operate: boolean };
+  version: string;
+}
+
+interface Consumption {
+  money?: Record<string, number>;
+  wattHours?: number;
+  grams?: number;
+}
+interface Sums {
+  used: Consumption;
+  baseline: Consumption;
+  saved: Consumption;
+}
+interface SavingsLine extends Sums {
+  name: string;
+  moves: number;
+}
+interface Savings {
+  baseline: string;
+  countedFrom?: string;
+  total: SavingsLine;
+  applications: Page<SavingsLine>;
+  period: string;
+  periods: { at: string; used: Consumption; baseline: Consumption }[];
+  unknown: Record<string, string[]>;
+}
+
+interface FindingGroup {
+  area: string;
+  level: string;
+  cause: string;
+  action?: string;
+  runbook?: string;
+  count: number;
+  found: string[];
+  applications: string[];
+}
+interface Move {
+  application: string;
+  component: string;
+  at: string;
+  from?: string;
+  to: string;
+  cause: string;
+  why: string;
+  arrived?: string;
+}
+interface MoveGroup {
+  at: string;
+  cause: string;
+  cluster?: string;
+  count: number;
+  served: number;
+  longestSeconds?: number;
+  moves: Move[];
+}
+interface Transfer {
+  application: string;
+  component: string;
+  from?: string;
+  to?: string;
+  why?: string;
+}
+interface FederationEvent {
+  at: string;
+  severity: string;
+  reason: string;
+  application?: string;
+  cluster?: string;
+  message: string;
+}
+interface Overview {
+  components: number;
+  serving: number;
+  needAttention: number;
+  applications: number;
+  findings: FindingGroup[];
+  clusters: ClusterCard[];
+  moves: MoveGroup[];
+  moving: Transfer[];
+  savings: Sums;
+}
+
+interface ClusterCard {
+  cluster: string;
+  tier: string;
+  region?: string;
+  state: string;
+  reason?: string;
+  components: number;
+  reserved: { cpu: number; memory: number };
+  values: Record<string, { value?: number; unit: string; state: string }>;
+}
+interface Fact {
+  value?: number;
+  unit: string;
+  state: string;
+  source: string;
+  observedAt?: string;
+  problem?: string;
+}
+interface ClusterDetail {
+  card: ClusterCard;
+  status: {
+    capacity: { nodes: number };
+    facts: Record<string, Fact>;
+    labels: Record<string, string>;
+    lastReport?: string;
+  };
+}
+interface Curve {
+  metric: string;
+  unit: string;
+  past: [number, number][];
+  forecast: [number, number][];
+  outlook: string;
+}
+
+interface AppStatus {
+  application: string;
+  generation: number;
+  state: string;
+  components: number;
+  serving: number;
+  clusters: Record<string, string>;
+  weights: Weights;
+  algorithm?: string;
+  decidedAt?: string;
+  troubles?: string[];
+  author?: string;
+}
+interface CopyStatus {
+  cluster: string;
+  state: string;
+  ready: string;
+  message?: string;
+  idle?: boolean;
+}
+interface ComponentStatus {
+  application: string;
+  component: string;
+  state: string;
+  cluster?: string;
+  copies: CopyStatus[];
+  pending?: string;
+}
+interface Call {
+  from: string;
+  to: string;
+  fromCluster?: string;
+  toCluster?: string;
+  state: string;
+  detail?: string;
+}
+interface Stay {
+  cluster: string;
+  from?: string;
+  until?: string;
+  why?: string;
+}
+interface Lane {
+  component: string;
+  stays: Stay[];
+}
+interface AppDetail {
+  status: AppStatus;
+  author?: string;
+  publishedAt?: string;
+  components: ComponentStatus[];
+  calls: Call[];
+  timeline: Lane[];
+}
+interface Version {
+  generation: number;
+  at?: string;
+  author?: string;
+  deleted?: boolean;
+}
+interface Explanation {
+  components: { component: string; cluster: string; why: string[]; now?: string[] }[];
+}
+interface Term {
+  objective: string;
+  weight: number;
+  points: number;
+  value: string;
+}
+interface Candidate {
+  cluster: string;
+  total: number;
+  terms: Term[];
+  why: string;
+}
+interface Ranking {
+  cluster?: string;
+  algorithm: string;
+  gainNeeded: number;
+  candidates: Candidate[];
+  rejected: { cluster: string; code: string; why: string }[];
+}
+
+interface Preview {
+  generation?: number;
+  places: { component: string; now?: string; then?: string }[];
+  explanation?: Explanation;
+  deletions?: { object: string; kept?: boolean }[];
+  endedCalls?: string[];
+  replacements?: string[];
+  unlinked?: string[];
+  warnings?: string[];
+  diff?: string;
+}
+interface Answer {
+  moves: Transfer[];
+  unplaced: Transfer[];
+  blocked: (Transfer & { cluster: string })[];
+  before: Consumption;
+  after: Consumption;
+  remarks: string[];
+}

@@ -1,0 +1,42 @@
+import { useState } from 'preact/hooks';
+import { count } from '../lib/format.js';
+import { html } from '../lib/html.js';
+import { Sentence } from '../parts/code.js';
+import { Comparison } from '../parts/consumption.js';
+import { Icon } from '../parts/icon.js';
+import { ComponentLink, Route } from '../parts/links.js';
+
+const FIRST = 6;
+
+/**
+ * What would fit nowhere, what would hold up a drain, what would move, and the cost.
+ * @param {{answer: Answer}} props
+ */
+export const WhatIfAnswer = ({ answer: { moves, unplaced, blocked, before, after, remarks } }) => html`
+  <${Group} tone="bad" verdict="would fit nowhere" items=${unplaced} />
+  <${Group} tone="warning" verdict="would hold up the drain" items=${blocked} />
+  <${Group} verdict="would move" items=${moves} />
+  ${!moves.length && html`<h3>Nothing would move</h3>`}
+  <div class="stack tight"><h3>Then, per hour</h3><${Comparison} amount=${after} reference=${before} /></div>
+  ${remarks.map((text) => html`<p class="muted small"><${Sentence} text=${text} /></p>`)}`;
+
+/** @param {{tone?: string, verdict: string, items: Transfer[]}} props */
+function Group({ tone, verdict, items }) {
+  const [all, setAll] = useState(false);
+  if (!items.length) return null;
+  const title = `${count(items.length, 'component')} ${verdict}`;
+  return html`
+    <div class="stack tight">
+      <h3>${tone ? html`<span class="status ${tone}"><${Icon} name=${tone} /><strong>${title}</strong></span>` : title}</h3>
+      <ul class="boxed">
+        ${items.slice(0, all ? undefined : FIRST).map(
+          (item) => html`
+            <li>
+              <p class="row spread"><${ComponentLink} ...${item} />${item.to && html`<${Route} ...${item} supposed />`}</p>
+              <p class="muted small"><${Sentence} text=${item.why ?? ''} /></p>
+            </li>`,
+        )}
+      </ul>
+      ${!all && items.length > FIRST && html`<button type="button" class="quiet" onClick=${() => setAll(true)}>Show all</button>`}
+    </div>`;
+}
