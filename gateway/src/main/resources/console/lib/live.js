@@ -10,19 +10,19 @@ const RETRY_MILLIS = 2000;
 /**
  * The state is `silent` when no beat arrives, and `behind` when the gateway does not hear Kafka.
  * `currentAt` is when the data was last known to be current.
- * @type {Store<{state: 'connecting' | 'live' | 'silent' | 'behind', currentAt: number | null}>}
+ * @typedef {{state: 'connecting' | 'live' | 'silent' | 'behind', currentAt: number | null}} Connection
  */
-export const connection = new Store({ state: 'connecting', currentAt: null });
 
-/** @type {Store<Change>} */
-export const changes = new Store({ all: true });
+export const connection = new Store(/** @type {Connection} */ ({ state: 'connecting', currentAt: null }));
+
+export const changes = new Store(/** @type {Change} */ ({ all: true }));
 
 /** @type {EventSource | null} */
 let stream = null;
 let silence = 0;
 let retry = 0;
 
-/** @param {typeof connection.value.state} state */
+/** @param {Connection['state']} state */
 function enter(state) {
   connection.set({ state, currentAt: state === 'live' ? Date.now() : connection.value.currentAt });
 }

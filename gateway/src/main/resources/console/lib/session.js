@@ -4,11 +4,9 @@ import { Store } from './store.js';
 
 const RETRY_MILLIS = 3000;
 
-/** @type {Store<Session | null>} */
-export const session = new Store(null);
+export const session = new Store(/** @type {Session | null} */ (null));
 
-/** @type {Store<RequestError | null>} */
-export const sessionError = new Store(null);
+export const sessionError = new Store(/** @type {RequestError | null} */ (null));
 
 let retry = 0;
 
@@ -37,8 +35,7 @@ export async function signOut() {
   location.assign('/');
 }
 
-/** @type {Store<RequestError | null>} */
-export const refusedToken = new Store(null);
+export const refusedToken = new Store(/** @type {RequestError | null} */ (null));
 
 /** Loads the session, after signing in with the token in the address if there is one. */
 export async function startSession() {

@@ -51,7 +51,7 @@ export function Problem({ error }) {
       <strong>${repeats ? 'The request is refused.' : error.message}</strong>
       ${findings.map(
         ({ line, path, message }) =>
-          html`<p>${line > 0 && `Line ${line}: `}${path && html`<code>${path}</code> `}${message}</p>`,
+          html`<p>${!!line && `Line ${line}: `}${path && html`<code>${path}</code> `}${message}</p>`,
       )}
     <//>`;
 }

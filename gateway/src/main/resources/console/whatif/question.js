@@ -15,11 +15,8 @@ export const KINDS = {
   weights: 'An application has other weights',
 };
 
-/**
- * The answer that the panel shows, which the map draws as dashed arrows.
- * @type {Store<Answer | null>}
- */
-export const supposed = new Store(null);
+/** The answer that the panel shows, which the map draws as dashed arrows. */
+export const supposed = new Store(/** @type {Answer | null} */ (null));
 
 /** @type {(text: string) => Clause} */
 export function readClause(text) {
