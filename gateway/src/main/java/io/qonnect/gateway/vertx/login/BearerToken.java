@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 /** The credential of an API client, as RFC 6750 describes it. */
 final class BearerToken {
     private static final String SCHEME = "Bearer ";
-    private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9._~+/-]+=*");
+    private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9._~+/:=-]+");
 
     private BearerToken() {}
 

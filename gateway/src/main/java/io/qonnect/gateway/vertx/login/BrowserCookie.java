@@ -22,7 +22,7 @@ final class BrowserCookie {
     private final @Nullable Duration lifetime;
 
     /**
-     * @param https whether browsers reach the gateway by HTTPS
+     * @param https whether browsers always use HTTPS; if not, that is assumed of all hosts but loopback
      * @param lifetime null = until the browser is closed
      */
     BrowserCookie(String name, boolean https, @Nullable Duration lifetime) {
@@ -62,7 +62,7 @@ final class BrowserCookie {
             Cookie cookie = Cookie.cookie(name(request, part), text)
                     .setPath("/")
                     .setHttpOnly(true)
-                    .setSecure(https)
+                    .setSecure(isSecure(request))
                     .setSameSite(CookieSameSite.LAX);
             if (text.isEmpty()) {
                 cookie.setMaxAge(0);
@@ -77,11 +77,15 @@ final class BrowserCookie {
         write(request, "");
     }
 
+    private boolean isSecure(RoutingContext request) {
+        return https || !Loopback.isHostOf(request);
+    }
+
     /** Browsers send a cookie to every port of a host, so the port tells the gateways of one machine apart. */
     private String name(RoutingContext request, int part) {
         HostAndPort host = request.request().authority();
         String port = host == null || host.port() < 0 ? "" : "-" + host.port();
         // With the prefix, a browser lets no other subdomain and no page without TLS set the cookie.
-        return (https ? "__Host-" + name : name + port) + (part == 0 ? "" : "." + part);
+        return (isSecure(request) ? "__Host-" + name : name + port) + (part == 0 ? "" : "." + part);
     }
 }

@@ -23,6 +23,11 @@ final class BrowserRoutes {
 
     /** Adds the guard against requests that another site makes with the user's cookie, and the logout. */
     static void mount(Router router, BrowserCookie cookie) {
+        mount(router, cookie, request -> Future.succeededFuture());
+    }
+
+    /** @param beforeLogout ends the session elsewhere; the cookie is removed even if that fails */
+    static void mount(Router router, BrowserCookie cookie, Function<RoutingContext, Future<Void>> beforeLogout) {
         router.route().handler(request -> {
             HttpMethod method = request.request().method();
             boolean reads = method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
@@ -40,8 +45,10 @@ final class BrowserRoutes {
             }
         });
         router.post("/auth/logout").handler(request -> {
-            cookie.remove(request);
-            request.response().setStatusCode(204).end();
+            beforeLogout.apply(request).onComplete(done -> {
+                cookie.remove(request);
+                request.response().setStatusCode(204).end();
+            });
         });
     }
 
@@ -50,10 +57,16 @@ final class BrowserRoutes {
         router.post("/auth/token")
                 .handler(BodyHandler.create(false).setBodyLimit(LONGEST_BODY))
                 .handler(request -> {
+                    String origin = request.request().getHeader("Origin");
+                    if (origin != null && Loopback.protectedUrl(origin).isEmpty()) {
+                        throw new HttpException(
+                                400,
+                                "The browser keeps a login only with TLS or on loopback. Open the console with https://.");
+                    }
                     String token = token(request);
                     boolean fits = BearerToken.isWellFormed(token) && token.length() <= BrowserCookie.LONGEST_VALUE;
                     (fits ? isValid.apply(token) : Future.succeededFuture(false))
-                            .onFailure(request::fail)
+                            .onFailure(failed -> request.fail(unavailable(failed)))
                             .onSuccess(valid -> {
                                 if (valid) {
                                     cookie.write(request, token);
@@ -63,6 +76,14 @@ final class BrowserRoutes {
                                 }
                             });
                 });
+    }
+
+    /** Returns the refusal for a login that failed because the service that knows the users did not answer. */
+    static HttpException unavailable(Throwable cause) {
+        return new HttpException(
+                503,
+                "The service that checks logins does not answer. Try again; the gateway's log has the cause.",
+                cause);
     }
 
     private static String token(RoutingContext request) {

@@ -4,7 +4,6 @@ import io.qonnect.gateway.access.Rights;
 import io.qonnect.gateway.access.User;
 import io.qonnect.gateway.vertx.Login;
 import io.vertx.core.Future;
-import io.vertx.core.net.HostAndPort;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.HttpException;
@@ -46,8 +45,7 @@ final class LocalLogin implements Login {
         // A page of another site can point its own name at 127.0.0.1 (DNS rebinding), but cannot choose the Host
         // header.
         router.route().handler(request -> {
-            HostAndPort host = request.request().authority();
-            if (host != null && Loopback.isName(host.host())) {
+            if (Loopback.isHostOf(request)) {
                 request.next();
             } else {
                 request.fail(new HttpException(

@@ -1,17 +1,27 @@
 package io.qonnect.gateway.vertx.login;
 
+import io.qonnect.kb.access.Pem;
+import io.qonnect.kb.access.TextFile;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.net.TrustOptions;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /** The environment variables of the logins. Each method adds what is wrong with a variable to the list of problems. */
 final class LoginSettings {
     /** The length below which a token or key could be guessed. {@code openssl rand -hex 16} prints 32 characters. */
     static final int SHORTEST_SECRET = 32;
+
+    private static final int TIMEOUT_MILLIS = 10_000;
 
     private final Map<String, String> environment;
     private final List<String> problems;
@@ -41,9 +51,12 @@ final class LoginSettings {
     Optional<String> fileText(String variable) {
         return optional(variable).flatMap(file -> {
             try {
-                return Optional.of(Files.readString(Path.of(file)).strip());
+                return Optional.of(
+                        TextFile.read(Path.of(file), StandardCharsets.UTF_8).strip());
             } catch (IOException | InvalidPathException unreadable) {
-                refuse(variable + " names " + file + ", which cannot be read: " + unreadable);
+                // without the path, because users may have pasted the secret in its place
+                refuse(variable + " names no file that can be read ("
+                        + unreadable.getClass().getSimpleName() + "). Check the path and its permissions.");
                 return Optional.empty();
             }
         });
@@ -59,5 +72,46 @@ final class LoginSettings {
             return Optional.empty();
         }
         return secret;
+    }
+
+    /** Returns these settings with values for the variables that are not set. */
+    LoginSettings withDefaults(Map<String, String> defaults) {
+        Map<String, String> all = new HashMap<>(environment);
+        defaults.forEach(
+                (variable, value) -> all.put(variable, optional(variable).orElse(value)));
+        return new LoginSettings(all, problems);
+    }
+
+    /** Returns an address to which credentials may be sent, without a slash at its end. */
+    Optional<URI> url(String variable) {
+        return optional(variable).flatMap(text -> {
+            Optional<URI> url = Loopback.protectedUrl(text.replaceFirst("/+$", ""))
+                    .filter(parsed ->
+                            parsed.getUserInfo() == null && parsed.getQuery() == null && parsed.getFragment() == null);
+            if (url.isEmpty()) {
+                refuse(
+                        variable
+                                + " must be an address like https://HOST, without user, query and fragment; http:// is allowed for loopback only.");
+            }
+            return url;
+        });
+    }
+
+    /** Returns the options of a client that trusts the certificates in the file that a variable names, else Java's. */
+    HttpClientOptions client(String certificates) {
+        HttpClientOptions options = new HttpClientOptions()
+                .setConnectTimeout(TIMEOUT_MILLIS)
+                .setReadIdleTimeout(TIMEOUT_MILLIS)
+                .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
+                // shorter than the idle timeout, which would else close a connection that has just been taken again
+                .setKeepAliveTimeout(TIMEOUT_MILLIS / 2000);
+        fileText(certificates).ifPresent(pem -> {
+            try {
+                options.setTrustOptions(TrustOptions.wrap(Pem.trust(pem.getBytes(StandardCharsets.UTF_8))));
+            } catch (IOException | GeneralSecurityException malformed) {
+                refuse(certificates + " must name a file of certificates in PEM: " + malformed.getMessage());
+            }
+        });
+        return options;
     }
 }

@@ -1,0 +1,123 @@
+package io.qonnect.gateway.access;
+
+import io.qonnect.kb.reader.Checks;
+import io.qonnect.kb.reader.LocatedValue;
+import io.qonnect.kb.reader.Problems;
+import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.reader.StrictReader;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The rights that a file gives to the users and groups of an OpenID provider. Rights add up, and none is a default. */
+public final class Grants {
+    private static final String EVERY = "*";
+
+    private record Grant(Set<String> users, Set<String> groups, Set<String> view, Set<String> change, boolean operate) {
+        boolean appliesTo(String user, Collection<String> groupsOfUser) {
+            return users.contains(user)
+                    || users.contains(EVERY)
+                    || groupsOfUser.stream().anyMatch(groups::contains);
+        }
+    }
+
+    private final List<Grant> grants;
+
+    private Grants(List<Grant> grants) {
+        this.grants = grants;
+    }
+
+    /** Returns the grants of a YAML text, or all of its problems. */
+    public static ReadResult<Grants> read(String text) {
+        return StrictReader.read(text.getBytes(StandardCharsets.UTF_8)).then(document -> {
+            Checks checks = new Checks(new Problems());
+            List<Grant> grants = new ArrayList<>();
+            if (checks.isObject(document)) {
+                checks.fields(document, List.of("grants"), List.of());
+                checks
+                        .required(document, "grants", "List under it who may do what")
+                        .map(checks::items)
+                        .orElse(List.of())
+                        .stream()
+                        .filter(checks::isObject)
+                        .forEach(item -> grants.add(grant(item, checks)));
+            }
+            return checks.problems().isEmpty()
+                    ? ReadResult.ok(new Grants(List.copyOf(grants)))
+                    : ReadResult.refused(checks.problems().list());
+        });
+    }
+
+    private static Grant grant(LocatedValue at, Checks checks) {
+        int earlier = checks.problems().size();
+        checks.fields(at, List.of("users", "groups", "view", "change", "operate"), List.of());
+        Function<LocatedValue, Optional<String>> namespace =
+                item -> item.value().asText().equals(EVERY) ? Optional.of(EVERY) : checks.dnsLabel(item);
+        Optional<LocatedValue> operate = at.field("operate");
+        operate.filter(field -> !field.value().isBoolean())
+                .ifPresent(field ->
+                        checks.add(field.wrong(Checks.TYPE, "it must be true or false", "Write it without quotes")));
+        Grant grant = new Grant(
+                texts(at, "users", checks, checks::text),
+                texts(at, "groups", checks, checks::text),
+                texts(at, "view", checks, namespace),
+                texts(at, "change", checks, namespace),
+                operate.filter(field -> field.value().booleanValue()).isPresent());
+        if (checks.problems().size() > earlier) {
+            return grant;
+        }
+        if (grant.groups().contains(EVERY)) {
+            checks.add(at.problem(
+                    Checks.VALUE,
+                    "names the group *",
+                    "groups are matched by their exact names",
+                    "Write users: [\"*\"] for everybody who can log in"));
+        }
+        if (grant.users().isEmpty() && grant.groups().isEmpty()) {
+            checks.add(
+                    at.problem(Checks.MISSING, "names nobody", "it must have users or groups", "Write groups: [NAME]"));
+        }
+        if (grant.view().isEmpty() && grant.change().isEmpty() && !grant.operate()) {
+            checks.add(at.problem(
+                    Checks.MISSING,
+                    "allows nothing",
+                    "it must have view, change or operate",
+                    "Write view: [NAMESPACE]"));
+        }
+        return grant;
+    }
+
+    private static Set<String> texts(
+            LocatedValue at, String field, Checks checks, Function<LocatedValue, Optional<String>> read) {
+        return at.field(field).map(checks::items).orElse(List.of()).stream()
+                .flatMap(item -> read.apply(item).stream())
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Returns the sum of the grants that apply to a user. The right to change a namespace includes viewing it. */
+    public Rights of(String user, Collection<String> groups) {
+        List<Grant> own =
+                grants.stream().filter(grant -> grant.appliesTo(user, groups)).toList();
+        return new Rights(
+                namespaces(
+                        own.stream().flatMap(grant -> Stream.concat(grant.view().stream(), grant.change().stream()))),
+                namespaces(own.stream().flatMap(grant -> grant.change().stream())),
+                own.stream().anyMatch(Grant::operate));
+    }
+
+    private static Namespaces namespaces(Stream<String> listed) {
+        Set<String> names = listed.collect(Collectors.toSet());
+        return new Namespaces(names.contains(EVERY), names);
+    }
+
+    /** Whether a grant names a group. */
+    public boolean mentions(String group) {
+        return grants.stream().anyMatch(grant -> grant.groups().contains(group));
+    }
+}

@@ -1,0 +1,155 @@
+package io.qonnect.gateway.kubernetes;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.qonnect.gateway.access.Namespaces;
+import io.qonnect.gateway.access.Rights;
+import io.qonnect.gateway.access.User;
+import io.qonnect.gateway.kubernetes.Reviews.Permission;
+import io.qonnect.gateway.kubernetes.Reviews.Subject;
+import io.qonnect.kb.name.DnsLabel;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jose4j.jwt.MalformedClaimException;
+import org.jose4j.jwt.NumericDate;
+import org.jose4j.jwt.consumer.InvalidJwtException;
+import org.jose4j.jwt.consumer.JwtConsumerBuilder;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the user of a Kubernetes token with few reviews. An API server cannot list the namespaces in which a user has a
+ * right, so it is asked about all at once, and about each only if it says no. Answers are kept for a short time.
+ */
+public final class KubernetesUsers {
+    /** The longest time for which a revoked token or right still works. */
+    static final Duration KEPT = Duration.ofSeconds(30);
+    /** Refusals are kept this long for each namespace, so that a user costs about five reviews a second at most. */
+    static final Duration REFUSAL_PER_NAMESPACE = Duration.ofMillis(200);
+
+    private record Question(Subject subject, Permission permission, String namespace) {}
+
+    private record Answer<T>(CompletableFuture<T> value, Instant at) {
+        /** Whether the answer is on its way, or is younger than the time for which its value is kept. */
+        boolean holds(Instant now, Function<T, Duration> kept) {
+            return !value.isDone()
+                    || (!value.isCompletedExceptionally() && now.isBefore(at.plus(kept.apply(value.join()))));
+        }
+    }
+
+    /** @param expires null = the token does not say */
+    private record Holder(Subject subject, @Nullable Instant expires) {}
+
+    private final Reviews reviews;
+    private final InstantSource clock;
+    private final Cache<String, Answer<Optional<Holder>>> tokens;
+    private final Cache<Question, Answer<Boolean>> answers;
+
+    public KubernetesUsers(Reviews reviews, InstantSource clock) {
+        this.reviews = reviews;
+        this.clock = clock;
+        tokens = Caffeine.newBuilder()
+                .expireAfterWrite(KEPT)
+                .maximumWeight(4_000_000)
+                .weigher((String token, Answer<Optional<Holder>> answer) -> token.length() + 500)
+                .build();
+        answers = Caffeine.newBuilder()
+                .expireAfterAccess(Duration.ofMinutes(10))
+                .maximumSize(100_000)
+                .build();
+    }
+
+    /** Returns the user of a token, with the rights in the given namespaces. Empty = the token is not valid. */
+    public CompletableFuture<Optional<User>> of(String token, Set<String> namespaces) {
+        return ask(
+                        tokens,
+                        token,
+                        any -> KEPT,
+                        () -> reviews.subjectOf(token)
+                                .thenApply(found -> found.map(subject -> new Holder(subject, expiry(token)))))
+                .thenApply(found -> found.filter(
+                        holder -> holder.expires() == null || clock.instant().isBefore(holder.expires())))
+                .thenCompose(found -> found.map(holder -> rights(holder.subject(), namespaces)
+                                .thenApply(rights ->
+                                        Optional.of(new User(holder.subject().name(), rights, holder.expires()))))
+                        .orElse(CompletableFuture.completedFuture(Optional.empty())));
+    }
+
+    /** Reads the expiry of a token that the API server has accepted. */
+    private static @Nullable Instant expiry(String token) {
+        try {
+            NumericDate expires = new JwtConsumerBuilder()
+                    .setSkipSignatureVerification()
+                    .setSkipAllValidators()
+                    .build()
+                    .processToClaims(token)
+                    .getExpirationTime();
+            return expires == null ? null : Instant.ofEpochSecond(expires.getValue());
+        } catch (InvalidJwtException | MalformedClaimException noJwt) {
+            return null;
+        }
+    }
+
+    private CompletableFuture<Rights> rights(Subject subject, Set<String> namespaces) {
+        CompletableFuture<Boolean> operate = allowsEverywhere(subject, Permission.OPERATE);
+        Duration refusalKept = Collections.max(List.of(KEPT, REFUSAL_PER_NAMESPACE.multipliedBy(namespaces.size())));
+        return where(subject, Permission.VIEW, namespaces, refusalKept)
+                .thenCompose(
+                        view -> where(subject, Permission.CHANGE, view.all() ? namespaces : view.names(), refusalKept)
+                                .thenCombine(operate, (change, operates) -> new Rights(view, change, operates)));
+    }
+
+    private CompletableFuture<Namespaces> where(
+            Subject subject, Permission permission, Set<String> namespaces, Duration refusalKept) {
+        return allowsEverywhere(subject, permission).thenCompose(everywhere -> {
+            if (everywhere) {
+                return CompletableFuture.completedFuture(Namespaces.ALL);
+            }
+            Map<String, CompletableFuture<Boolean>> each = namespaces.stream()
+                    .filter(DnsLabel::is)
+                    .collect(Collectors.toMap(
+                            namespace -> namespace,
+                            namespace -> allows(new Question(subject, permission, namespace), refusalKept)));
+            return CompletableFuture.allOf(each.values().toArray(CompletableFuture<?>[]::new))
+                    .thenApply(done -> Namespaces.of(each.entrySet().stream()
+                            .filter(answer -> answer.getValue().join())
+                            .map(Map.Entry::getKey)
+                            .collect(Collectors.toSet())));
+        });
+    }
+
+    private CompletableFuture<Boolean> allowsEverywhere(Subject subject, Permission permission) {
+        return allows(new Question(subject, permission, ""), KEPT);
+    }
+
+    private CompletableFuture<Boolean> allows(Question question, Duration refusalKept) {
+        return ask(
+                answers,
+                question,
+                allowed -> allowed ? KEPT : refusalKept,
+                () -> reviews.allows(question.subject(), question.permission(), question.namespace()));
+    }
+
+    private <K, T> CompletableFuture<T> ask(
+            Cache<K, Answer<T>> known, K key, Function<T, Duration> kept, Supplier<CompletableFuture<T>> review) {
+        Instant now = clock.instant();
+        Answer<T> answer = known.getIfPresent(key);
+        if (answer != null && answer.holds(now, kept)) {
+            return answer.value();
+        }
+        return known.asMap()
+                .compute(
+                        key,
+                        (unused, old) -> old != null && old.holds(now, kept) ? old : new Answer<>(review.get(), now))
+                .value();
+    }
+}

@@ -1,0 +1,48 @@
+package io.qonnect.gateway.vertx.login;
+
+import io.qonnect.gateway.access.User;
+import io.qonnect.gateway.kubernetes.KubernetesUsers;
+import io.qonnect.gateway.vertx.Login;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Optional;
+import java.util.Set;
+
+/** The login by tokens of Kubernetes. A browser keeps the token itself in its cookie, so the replicas share no key. */
+final class KubernetesLogin implements Login {
+    private final Vertx vertx;
+    private final KubernetesUsers users;
+    private final BrowserCookie cookie;
+
+    KubernetesLogin(Vertx vertx, KubernetesUsers users, boolean https) {
+        this.vertx = vertx;
+        this.users = users;
+        cookie = BrowserCookie.session(https);
+    }
+
+    @Override
+    public Method method() {
+        return Method.kubernetes;
+    }
+
+    @Override
+    public void mount(Router router) {
+        BrowserRoutes.mount(router, cookie);
+        BrowserRoutes.mountToken(router, cookie, token -> user(token, Set.of()).map(Optional::isPresent));
+    }
+
+    @Override
+    public Future<Optional<User>> user(RoutingContext request, Set<String> namespaces) {
+        return BearerToken.of(request)
+                .or(() -> cookie.read(request))
+                .filter(BearerToken::isWellFormed)
+                .map(token -> user(token, namespaces))
+                .orElse(Future.succeededFuture(Optional.empty()));
+    }
+
+    private Future<Optional<User>> user(String token, Set<String> namespaces) {
+        return Future.fromCompletionStage(users.of(token, namespaces), vertx.getOrCreateContext());
+    }
+}

@@ -1,0 +1,77 @@
+package io.qonnect.gateway.vertx.login;
+
+import io.vertx.ext.web.RoutingContext;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * A browser's visit to the OpenID provider. Only that browser holds the verifier, in a cookie, so only it can finish the
+ * login. Each attempt has a cookie of its own, because several tabs may log in at once.
+ *
+ * @param verifier the secret of PKCE, from which state and nonce are derived
+ * @param next the path in the console to which the browser returns
+ */
+record LoginAttempt(String verifier, String next) {
+    private static final Duration LIFETIME = Duration.ofMinutes(10);
+    private static final SecureRandom RANDOM = new SecureRandom();
+    private static final int STATE_LENGTH = 22;
+    private static final Pattern STATE = Pattern.compile("[\\w-]{" + STATE_LENGTH + "}");
+    /** Browsers read // and /\\ as the start of another host, and skip tabs and line breaks before they do. */
+    private static final Pattern OWN_PATH = Pattern.compile("/(?![/\\\\]|auth/)[!-~]{0,1000}");
+
+    LoginAttempt {
+        next = OWN_PATH.matcher(next).matches() ? next : "/";
+    }
+
+    static LoginAttempt begin(RoutingContext request, boolean https) {
+        byte[] random = new byte[32];
+        RANDOM.nextBytes(random);
+        LoginAttempt attempt = new LoginAttempt(
+                HexFormat.of().formatHex(random),
+                request.queryParams().contains("next") ? request.queryParams().get("next") : "/");
+        cookie(attempt.state(), https)
+                .write(request, attempt.verifier() + "." + URLEncoder.encode(attempt.next(), StandardCharsets.UTF_8));
+        return attempt;
+    }
+
+    /** Returns the attempt that the state of a callback names, if this browser began it, and removes its cookie. */
+    static Optional<LoginAttempt> finish(RoutingContext request, boolean https) {
+        String state = request.queryParams().get("state");
+        if (state == null || !STATE.matcher(state).matches()) {
+            return Optional.empty();
+        }
+        BrowserCookie cookie = cookie(state, https);
+        Optional<String> kept = cookie.read(request);
+        cookie.remove(request);
+        return kept.flatMap(LoginAttempt::parse)
+                .filter(attempt -> attempt.state().equals(state));
+    }
+
+    private static Optional<LoginAttempt> parse(String cookie) {
+        String[] parts = cookie.split("\\.", 2);
+        try {
+            return Optional.of(new LoginAttempt(
+                    parts[0], parts.length < 2 ? "/" : URLDecoder.decode(parts[1], StandardCharsets.UTF_8)));
+        } catch (IllegalArgumentException malformed) {
+            return Optional.empty();
+        }
+    }
+
+    private static BrowserCookie cookie(String state, boolean https) {
+        return new BrowserCookie("qonnect-login-" + state, https, LIFETIME);
+    }
+
+    String state() {
+        return Digests.text("state " + verifier).substring(0, STATE_LENGTH);
+    }
+
+    String nonce() {
+        return Digests.text("nonce " + verifier);
+    }
+}

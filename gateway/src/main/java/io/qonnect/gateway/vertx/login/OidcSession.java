@@ -1,0 +1,87 @@
+package io.qonnect.gateway.vertx.login;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.gateway.access.Grants;
+import io.qonnect.gateway.access.User;
+import io.qonnect.kb.record.Json;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an OpenID provider has said of a user. A browser keeps it in a sealed cookie, so the replicas share no state.
+ *
+ * @param subject the provider's own, permanent name of the user
+ * @param groups only those that a grant names, which keeps the cookie small
+ * @param since when the provider said so
+ * @param refreshToken null = the session cannot be renewed
+ */
+record OidcSession(
+        String subject,
+        String name,
+        List<String> groups,
+        Instant since,
+        Instant expires,
+        @Nullable String refreshToken) {
+    /** Takes the user from the claims of a verified token. */
+    static OidcSession of(JsonNode claims, OidcSettings settings, Instant now, @Nullable String refreshToken) {
+        String subject = claims.path("sub").asText();
+        JsonNode name = claims.path(settings.userClaim());
+        // At many providers, users can enter any address; Kubernetes has the same rule.
+        boolean unverified = settings.userClaim().equals("email")
+                && claims.has("email_verified")
+                && !claims.path("email_verified").asBoolean();
+        JsonNode groups = claims.path(settings.groupsClaim());
+        return new OidcSession(
+                subject,
+                name.isTextual() && !name.asText().isBlank() && !unverified ? name.asText() : "sub:" + subject,
+                (groups.isArray() ? groups.valueStream() : Stream.of(groups))
+                        .filter(JsonNode::isTextual)
+                        .map(JsonNode::asText)
+                        .filter(settings.grants()::mentions)
+                        .distinct()
+                        .toList(),
+                now,
+                Instant.ofEpochSecond(claims.path("exp").asLong()),
+                refreshToken);
+    }
+
+    static Optional<OidcSession> open(String cookie, CookieSeal seal) {
+        return seal.open(cookie).flatMap(json -> {
+            try {
+                return Optional.of(Json.mapper().readValue(json, OidcSession.class));
+            } catch (JsonProcessingException ofAnotherVersion) {
+                return Optional.empty();
+            }
+        });
+    }
+
+    String seal(CookieSeal seal) {
+        return seal.seal(Json.mapper().valueToTree(this).toString());
+    }
+
+    boolean isValid(Instant now) {
+        return now.isBefore(expires);
+    }
+
+    /**
+     * Whether the last quarter of the session has begun. A renewal that early may fail without harm, as it does when two
+     * replicas show the same refresh token to a provider that accepts each only once.
+     */
+    boolean isDue(Instant now) {
+        return !now.isBefore(expires.minus(Duration.between(since, expires).dividedBy(4)));
+    }
+
+    User user(Grants grants) {
+        return new User(name, grants.of(name, groups), expires);
+    }
+
+    @Override
+    public String toString() {
+        return name + " until " + expires;
+    }
+}

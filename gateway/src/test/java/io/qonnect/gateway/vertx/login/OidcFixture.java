@@ -1,0 +1,36 @@
+package io.qonnect.gateway.vertx.login;
+
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+
+/** Sets a login by OpenID Connect up against a {@link FakeProvider}. */
+abstract class OidcFixture extends LoginFixture {
+    static final String URL = "https://qonnect.example.org";
+    static final String DEVELOPER = "developer@example.org: view [shop], change [shop]";
+
+    final FakeProvider provider = new FakeProvider(this);
+    final Browser browser = new Browser(client, "qonnect.example.org");
+
+    @BeforeEach
+    void configure() {
+        environment.putAll(Map.of(
+                Logins.LOGIN,
+                "oidc",
+                Logins.URL,
+                URL + "/",
+                OidcSettings.ISSUER,
+                provider.issuer,
+                OidcSettings.CLIENT_ID,
+                "qonnect",
+                OidcSettings.CLIENT_SECRET_FILE,
+                file("client", FakeProvider.CLIENT_SECRET),
+                OidcSettings.COOKIE_KEY_FILE,
+                file("key", SECRET),
+                OidcSettings.GRANTS_FILE,
+                file("grants.yaml", """
+                        grants:
+                        - {groups: [shop], change: [shop]}
+                        - {users: [admin@example.org], operate: true}
+                        """)));
+    }
+}
