@@ -3,6 +3,7 @@ package io.qonnect.planner.copies;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Pending;
 import io.qonnect.kb.score.ComponentScores;
@@ -37,7 +38,7 @@ final class ClaimRule {
         ClusterFacts facts = draft.input.facts();
         draft.forgetKept(kept -> facts.forgotten(kept.cluster()));
         draft.homes.values().removeIf(facts::forgotten);
-        draft.homes.keySet().removeIf(component -> !wantsClaims(draft, component));
+        draft.homes.keySet().removeIf(component -> !isUndecided(draft, component) && !wantsClaims(draft, component));
         recordHomes(draft);
     }
 
@@ -50,7 +51,9 @@ final class ClaimRule {
             if (draft.isTarget(copy)
                     && copy.is(CopyState.Serving)
                     && copy.claims()
-                    && wantsClaims(draft, copy.component)
+                    && (isUndecided(draft, copy.component)
+                            ? !hasReplacedClaim(draft, copy)
+                            : wantsClaims(draft, copy.component))
                     && !draft.input.facts().forgotten(copy.cluster)
                     && hasWritten(draft, copy)) {
                 draft.homes.put(copy.component, copy.cluster);
@@ -58,18 +61,30 @@ final class ClaimRule {
         }
     }
 
-    /**
-     * Whether the data of the component is still wanted. A wish without a decision does not count, because it may never
-     * be decided.
-     */
+    /** Whether the newest wish does not count for the claims of a component, because it may never be decided. */
+    private static boolean isUndecided(DecisionDraft draft, String component) {
+        return draft.input.waitsForSheet() || draft.heldUpByData.contains(component);
+    }
+
     private static boolean wantsClaims(DecisionDraft draft, String component) {
-        return draft.input.waitsForSheet()
-                || draft.heldUpByData.contains(component)
-                || draft.input
-                        .spec()
-                        .component(component)
-                        .filter(ClaimRule::hasClaims)
-                        .isPresent();
+        return draft.input
+                .spec()
+                .component(component)
+                .filter(ClaimRule::hasClaims)
+                .isPresent();
+    }
+
+    /**
+     * Whether a copy of a newer generation has one of this copy's claims in another cluster. A decided version has then
+     * given up the data of this copy, and a home for it would leave one claim with two homes.
+     */
+    private static boolean hasReplacedClaim(DecisionDraft draft, CopyDraft copy) {
+        List<String> ids = draft.objects.of(copy).all();
+        return draft.all().stream()
+                .filter(other ->
+                        other.state.runs() && other.generation > copy.generation && !other.cluster.equals(copy.cluster))
+                .flatMap(other -> draft.objects.of(other).all().stream())
+                .anyMatch(id -> ObjectIds.isClaim(id) && ids.contains(id));
     }
 
     /**
