@@ -2,11 +2,13 @@ package io.qonnect.cli.command;
 
 import io.qonnect.cli.Console;
 import io.qonnect.cli.page.DryRunPage;
+import io.qonnect.client.dryrun.FederationState;
 import io.qonnect.client.dryrun.ServerDryRun;
 import io.qonnect.client.kafka.Follower;
 import io.qonnect.client.text.Texts;
 import io.qonnect.client.view.DryRunResult;
 import io.qonnect.client.view.Names;
+import io.qonnect.client.view.View;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.name.AppKey;
 
@@ -16,11 +18,15 @@ final class DryRuns {
     private DryRuns() {}
 
     static ServerDryRun.Answer ask(Connection connection, AppKey application, ApplicationSpec wanted) {
-        ServerDryRun dryRun = new ServerDryRun();
-        try (Follower follower = new Follower(connection.kafka(), ServerDryRun::reads, dryRun::take)) {
+        return new ServerDryRun(state(connection)).ask(application, wanted);
+    }
+
+    static FederationState state(Connection connection) {
+        View view = new View();
+        try (Follower follower = new Follower(connection.kafka(), FederationState::reads, view::accept)) {
             connection.toEnd(follower);
         }
-        return dryRun.ask(application, wanted);
+        return FederationState.of(view);
     }
 
     static void show(Console console, PublishCommand.Output output, DryRunResult outlook) {

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.cli.page.DryRunPage;
 import io.qonnect.cli.page.ExplanationPage;
+import io.qonnect.client.dryrun.FederationState;
 import io.qonnect.client.dryrun.ServerDryRun;
 import io.qonnect.client.view.DryRunResult;
 import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.view.View;
 import io.qonnect.client.view.WishRemarks;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
@@ -44,7 +46,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ServerDryRunTest {
-    private final ServerDryRun asked = new ServerDryRun();
+    private final View view = new View();
     private long offset;
 
     /** Intake ignores an unchanged wish, and a component then moves only for the gain that its wish demands. */
@@ -56,10 +58,9 @@ class ServerDryRunTest {
         take(Topics.APPLICATIONS, "bookinfo", wish);
         placed("fog-cost", wish.generation());
 
-        assertThat(asked.answer(Bookinfo.KEY, details(Objective.energy).build()).places())
+        assertThat(outlook(details(Objective.energy).build()).places())
                 .containsExactly(new DryRunResult.Place("details", "fog-cost", "fog-cost"));
-        assertThat(asked.answer(Bookinfo.KEY, details(Objective.performance).build())
-                        .places())
+        assertThat(outlook(details(Objective.performance).build()).places())
                 .containsExactly(new DryRunResult.Place("details", "fog-cost", "fog-performance"));
     }
 
@@ -78,7 +79,7 @@ class ServerDryRunTest {
         ApplicationSpec renamed = ShopObjects.spec(ShopObjects.component("web", ShopObjects.deployment("web")))
                 .build();
 
-        assertThat(DryRunPage.text(asked.answer(Bookinfo.KEY, renamed))).endsWith("""
+        assertThat(DryRunPage.text(outlook(renamed))).endsWith("""
 
                 PersistentVolumeClaim data of details would be deleted, with its data.
                 Service old of details would be deleted.
@@ -111,13 +112,11 @@ class ServerDryRunTest {
                 .filter(object -> object.path("kind").asText().equals("Deployment"))
                 .forEach(object -> ((ObjectNode) object.at("/spec/selector/matchLabels")).put("tier", "front"));
 
-        asked.answer(Bookinfo.KEY, after);
-
-        assertThat(asked.replacements(Bookinfo.KEY, after))
+        assertThat(ask(after).replacements())
                 .containsExactly(
                         "Deployment details-v1 is made anew, as its selector changes; its old pods serve until the"
                                 + " new ones are available.");
-        assertThat(asked.replacements(Bookinfo.KEY, before)).isEmpty();
+        assertThat(ask(before).replacements()).isEmpty();
     }
 
     @Test
@@ -134,7 +133,7 @@ class ServerDryRunTest {
                 .build();
 
         measured(Instant.now());
-        DryRunResult result = asked.answer(Bookinfo.KEY, spec);
+        DryRunResult result = outlook(spec);
         assertThat(result.places()).extracting(DryRunResult.Place::then).containsExactly("fog-cost", "edge-energy");
         assertThat(List.of(DryRunPage.text(result), ExplanationPage.text(result.explanation())))
                 .allSatisfy(text -> assertThat(text)
@@ -142,8 +141,15 @@ class ServerDryRunTest {
                         .contains("reviews in fog-cost calls ratings in edge-energy over 12.00 ms"));
 
         measured(Instant.now().minusSeconds(600));
-        assertThat(DryRunPage.text(asked.answer(Bookinfo.KEY, spec)))
-                .contains("over an unknown distance, which breaks");
+        assertThat(DryRunPage.text(outlook(spec))).contains("over an unknown distance, which breaks");
+    }
+
+    private ServerDryRun.Answer ask(ApplicationSpec wanted) {
+        return new ServerDryRun(FederationState.of(view)).ask(Bookinfo.KEY, wanted);
+    }
+
+    private DryRunResult outlook(ApplicationSpec wanted) {
+        return ask(wanted).outlook();
     }
 
     private void measured(Instant at) {
@@ -151,7 +157,7 @@ class ServerDryRunTest {
         NetworkReport network = new NetworkReport(
                 ServiceEndpoints.NONE, List.of(), List.of(new NetworkReport.Connection(peer, 12.0, 0, null)));
         byte[] value = Json.bytes(Report.of("a", 3, network));
-        asked.take(new TopicRecord(Topics.reports("fog-cost"), 0, offset++, at.toEpochMilli(), "network", value));
+        view.accept(new TopicRecord(Topics.reports("fog-cost"), 0, offset++, at.toEpochMilli(), "network", value));
     }
 
     private static SpecBuilder details(Objective only) {
@@ -191,6 +197,6 @@ class ServerDryRunTest {
     }
 
     private void take(String topic, String key, Object value) {
-        asked.take(new TopicRecord(topic, 0, offset++, 0, key, Json.bytes(value)));
+        view.accept(new TopicRecord(topic, 0, offset++, 0, key, Json.bytes(value)));
     }
 }

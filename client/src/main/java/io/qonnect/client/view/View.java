@@ -18,6 +18,7 @@ import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.kb.topic.Topics;
+import io.qonnect.planner.dryrun.ClusterRecords;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -49,6 +50,7 @@ public final class View {
     private final Map<Long, DeadLetter> refusedSpecs = new TreeMap<>();
     private final WriterVersions writers = new WriterVersions();
     private final NetworkView network = new NetworkView();
+    private final ClusterLog clusterLog = new ClusterLog();
     private final List<Event> events = new ArrayList<>();
     private DecisionFold fold = new DecisionFold();
     private Terms terms = new Terms();
@@ -97,6 +99,7 @@ public final class View {
         Optional<String> cluster = Topics.clusterOfReports(entry.topic());
         if (cluster.isPresent() && entry.value() == null) {
             network.accept(cluster.get(), entry.key(), null);
+            clusterLog.report(cluster.get(), entry, null);
         } else if (cluster.isPresent()) {
             read(entry, Report.class).ifPresent(report -> take(cluster.get(), entry, report));
         } else if (entry.topic().equals(Topics.deadLetters(Topics.SPECS))) {
@@ -138,7 +141,7 @@ public final class View {
         if (entry.partition() != 0) {
             return;
         }
-        profile.ifPresent(p -> profiles.put(p.cluster(), p));
+        profile.ifPresent(p -> clusterLog.profile(profiles.put(p.cluster(), p), p));
         if (entry.value() == null && entry.key() != null) {
             profiles.remove(entry.key());
         }
@@ -174,6 +177,7 @@ public final class View {
     private void take(String cluster, TopicRecord entry, Report report) {
         lastReports.merge(cluster, entry.timestamp(), Math::max);
         network.accept(cluster, entry.key(), report);
+        clusterLog.report(cluster, entry, report);
         if (report.heartbeat() != null) {
             heartbeats.put(cluster, report.heartbeat());
         }
@@ -230,6 +234,11 @@ public final class View {
     /** Returns the last report of a cluster's agent on a component. */
     public Optional<ComponentReport> report(String cluster, ComponentKey component) {
         return Optional.ofNullable(reports.getOrDefault(cluster, Map.of()).get(component));
+    }
+
+    /** Returns an immutable copy of what a dry run needs of each cluster. */
+    public Map<String, ClusterRecords> clusterRecords() {
+        return clusterLog.all(clusters, profiles);
     }
 
     public NetworkView network() {

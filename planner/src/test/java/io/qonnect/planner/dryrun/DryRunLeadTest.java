@@ -3,8 +3,6 @@ package io.qonnect.planner.dryrun;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.Objective;
-import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.application.WishHash;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Resources;
@@ -14,23 +12,20 @@ import io.qonnect.kb.decision.Pending;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.fixture.SpecBuilder;
-import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Report;
-import io.qonnect.qos.sheet.ScoreRequest;
-import io.qonnect.qos.sheet.Scorer;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class DryRunLeadTest {
-    private final List<Decision> log = new ArrayList<>();
+    private final Map<AppKey, Decision> decisions = new TreeMap<>();
     private final List<ClusterProfile> profiles = new ArrayList<>(PaperTestbed.profiles());
 
     @Test
@@ -43,8 +38,7 @@ class DryRunLeadTest {
     @Test
     void showsMovesOfChangedWish() {
         Decision first = ask(Bookinfo.spec().only(Objective.energy), 1);
-        log.add(Decision.barrier(new Stamp(first.epoch(), 0), first.term(), "qonnect", Instant.EPOCH, "lead"));
-        log.add(first);
+        decisions.put(Bookinfo.KEY, first);
 
         Decision next = ask(Bookinfo.spec().only(Objective.cost), 2);
         assertThat(places(next))
@@ -69,29 +63,29 @@ class DryRunLeadTest {
     }
 
     private Decision ask(SpecBuilder spec, long generation) {
-        DryRunLead rehearsal = new DryRunLead("qonnect", Instant.EPOCH);
-        for (int i = 0; i < log.size(); i++) {
-            rehearsal.decision(i, log.get(i));
-        }
-        Set<String> known = new TreeSet<>();
-        for (ClusterProfile profile : profiles) {
-            known.add(profile.cluster());
-            rehearsal.profile(profile);
-            node(profile).forEach(report -> rehearsal.report(profile.cluster(), report));
-        }
+        Map<String, ClusterRecords> clusters = new TreeMap<>();
         for (ClusterRegistration registration : PaperTestbed.registrations()) {
-            if (known.contains(registration.name())) {
-                rehearsal.registration(registration);
-            }
+            String name = registration.name();
+            profiles.stream()
+                    .filter(profile -> profile.cluster().equals(name))
+                    .forEach(profile -> clusters.put(
+                            name,
+                            new ClusterRecords(
+                                    name,
+                                    registration,
+                                    profile,
+                                    node(profile).stream()
+                                            .map(report -> new ClusterRecords.Written(report, Instant.EPOCH))
+                                            .toList(),
+                                    Set.of())));
         }
-        var wanted = spec.build();
-        Map<String, Set<String>> present = new HashMap<>();
-        return rehearsal
-                .decide(
-                        new Wish(Bookinfo.KEY, generation, WishHash.of(wanted), false, wanted),
-                        full -> Scorer.score(
-                                new ScoreRequest(Bookinfo.KEY, generation, wanted, profiles, 0, present, Map.of())))
-                .orElseThrow();
+        long epoch =
+                decisions.values().stream().mapToLong(Decision::epoch).max().orElse(-1);
+        Situation situation = new Situation("qonnect", epoch, clusters, Map.of(), decisions, Set.of());
+        return new DryRunLead(situation, Instant.EPOCH.plusSeconds(60))
+                .decide(spec.wish(Bookinfo.KEY, generation))
+                .orElseThrow()
+                .decision();
     }
 
     private static List<Report> node(ClusterProfile profile) {

@@ -3,6 +3,8 @@ package io.qonnect.qos.objective;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.history.Consumption;
+import java.util.Map;
 import java.util.Objects;
 
 /** The share of a node that a component uses. */
@@ -23,6 +25,18 @@ public final class Usage {
         double memory = size(
                 cluster, Metric.MEMORY, cluster.capacity().added().largestNode().memoryBytes());
         return Math.max(used.cpuMillis() / cpu, used.memoryBytes() / memory);
+    }
+
+    /** Returns the money, energy and carbon that a request uses per hour in a cluster, as far as they are known. */
+    public static Consumption perHour(Resources request, ClusterProfile cluster) {
+        double share = share(request, cluster);
+        if (!Double.isFinite(share)) {
+            return Consumption.NONE;
+        }
+        Rates rates = Rates.of(cluster);
+        Double money = rates.money();
+        return new Consumption(money == null ? Map.of() : Map.of(rates.currency(), money), rates.watts(), rates.grams())
+                .times(share);
     }
 
     /** Returns the millicores of one node; NaN = not known. */

@@ -3,14 +3,17 @@ package io.qonnect.qos.sheet;
 import io.qonnect.kb.application.Algorithm;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.QosSpec;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.kb.score.Rejection;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.qos.method.Method;
 import io.qonnect.qos.method.Normalisation;
 import io.qonnect.qos.objective.Demand;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Creates score sheets, which rate every component of an application against every cluster. */
 public final class Scorer {
@@ -37,14 +40,34 @@ public final class Scorer {
         return new ScoreSheet(application, generation, profileOffset, Algorithm.Borda, true, List.of());
     }
 
+    /** Scores one component, and lists every cluster with all terms, which a sheet has no space for. */
+    public static ComponentScores inFull(ScoreRequest asked, ComponentSpec component) {
+        ScoreRequest request = asked.byCalendars();
+        Optional<Method> method = Normalisation.method(request.spec().qos().algorithm());
+        FeasibilityResult selection = FeasibilityResult.of(request, component, method.isPresent());
+        List<ScoredCluster> ranked = ranked(request, component, selection, method);
+        List<Rejection> rejections = selection.rejected().stream()
+                .map(FeasibilityResult.Rejected::rejection)
+                .toList();
+        return new ComponentScores(
+                component.name(),
+                ranked.stream().map(cluster -> cluster.candidate(true)).toList(),
+                ranked.size(),
+                rejections.stream().collect(Collectors.toMap(Rejection::code, one -> 1, Integer::sum)),
+                rejections,
+                OfferJudge.offers(request, component.name(), ranked));
+    }
+
+    private static List<ScoredCluster> ranked(
+            ScoreRequest request, ComponentSpec component, FeasibilityResult selection, Optional<Method> method) {
+        QosSpec qos = request.spec().qos();
+        return method.map(m -> ClusterRanking.run(selection.feasible(), qos, Demand.of(qos, component), m))
+                .orElse(List.of());
+    }
+
     private static ComponentScores score(ScoreRequest request, ComponentSpec component, Optional<Method> method) {
         FeasibilityResult selection = FeasibilityResult.of(request, component, method.isPresent());
-        List<ScoredCluster> ranked = method.map(m -> ClusterRanking.run(
-                        selection.feasible(),
-                        request.spec().qos(),
-                        Demand.of(request.spec().qos(), component),
-                        m))
-                .orElse(List.of());
+        List<ScoredCluster> ranked = ranked(request, component, selection, method);
         return SheetListing.of(
                         component.name(),
                         ranked,

@@ -1,0 +1,58 @@
+package io.qonnect.client.dryrun;
+
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.view.View;
+import io.qonnect.kb.decision.DecisionFold;
+import io.qonnect.kb.topic.Topics;
+import io.qonnect.planner.dryrun.ClusterRecords;
+import io.qonnect.planner.dryrun.Situation;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * All that a dry run needs of a federation. Immutable, so a dry run may go on while the view that it came from changes.
+ *
+ * @param complete false = the log of decisions has records that only a newer version understands
+ */
+public record FederationState(Situation situation, boolean complete) {
+    private static final Set<String> TOPICS =
+            Set.of(Topics.APPLICATIONS, Topics.CLUSTERS, Topics.CLUSTER_PROFILES, Topics.DECISIONS);
+
+    /** Copies the references that a view holds, and computes nothing. */
+    public static FederationState of(View view) {
+        DecisionFold fold = view.fold();
+        return new FederationState(
+                new Situation(
+                        fold.systemId().orElse("qonnect"),
+                        fold.epoch(),
+                        view.clusterRecords(),
+                        view.wishes(),
+                        fold.decisions(),
+                        Set.of()),
+                !fold.isBehind());
+    }
+
+    /** Whether the view must be given the records of a topic. */
+    public static boolean reads(String topic) {
+        return TOPICS.contains(topic) || Topics.clusterOfReports(topic).isPresent();
+    }
+
+    /** Returns the registered clusters by name. */
+    public Map<String, ClusterRecords> members() {
+        Map<String, ClusterRecords> members = new TreeMap<>(situation.clusters());
+        members.values().removeIf(cluster -> cluster.registration() == null);
+        return members;
+    }
+
+    /** Fails with a {@link RequestFailed} if no dry run is possible. */
+    public void requireUsable() {
+        if (members().isEmpty()) {
+            throw RequestFailed.notAccepted("No cluster has joined yet, so nothing can be placed.");
+        }
+        if (!complete) {
+            throw RequestFailed.notAccepted("The lead has made decisions that only a newer version understands."
+                    + " Use the version of the lead for dry runs.");
+        }
+    }
+}

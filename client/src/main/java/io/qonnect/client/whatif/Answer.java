@@ -1,0 +1,98 @@
+package io.qonnect.client.whatif;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.qonnect.kb.history.Consumption;
+import io.qonnect.kb.name.AppKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a change would bring about once all has settled, compared with what happens without the change.
+ *
+ * @param unplaced components that would have no cluster, or would have to leave theirs and find no other
+ * @param blocked what would be left in a drained cluster
+ * @param before what all components use per hour without the change
+ * @param after what they would use per hour with the change
+ * @param change the difference, over the components for which both amounts are known
+ * @param commands the commands that make the change real
+ * @param basis what the answer was summed up from; null in an answer that was read from JSON
+ */
+public record Answer(
+        List<Move> moves,
+        List<Unplaced> unplaced,
+        List<Blocked> blocked,
+        Consumption before,
+        Consumption after,
+        Consumption change,
+        List<String> remarks,
+        List<String> commands,
+        @JsonIgnore @Nullable Basis basis) {
+
+    /**
+     * A component that would run elsewhere.
+     *
+     * @param from its cluster without the change; null = it has none
+     */
+    public record Move(
+            AppKey application, String component, @Nullable String from, String to, String why) {}
+
+    /**
+     * A component that finds no cluster.
+     *
+     * @param from its cluster without the change; null = it has none
+     */
+    public record Unplaced(
+            AppKey application, String component, @Nullable String from, String why) {}
+
+    public record Blocked(AppKey application, String component, String cluster, String why) {}
+
+    /** The parts of an answer, kept so that it can be summed up again for some applications. */
+    public static final class Basis {
+        private final List<ComponentOutcome> components;
+        private final List<String> remarks;
+
+        /** @param remarks sentences that are about no application */
+        Basis(List<ComponentOutcome> components, List<String> remarks) {
+            this.components = List.copyOf(components);
+            this.remarks = List.copyOf(remarks);
+        }
+    }
+
+    static Answer of(Basis basis, List<String> commands) {
+        List<ComponentOutcome> all = basis.components;
+        List<String> remarks = new ArrayList<>(basis.remarks);
+        remarks.addAll(ComponentOutcome.remarks(all));
+        return new Answer(
+                all.stream().flatMap(one -> Stream.ofNullable(one.move())).toList(),
+                all.stream().flatMap(one -> Stream.ofNullable(one.unplaced())).toList(),
+                all.stream().flatMap(one -> one.blocked().stream()).toList(),
+                sum(all, ComponentOutcome::before),
+                sum(all, ComponentOutcome::after),
+                sum(all, ComponentOutcome::change),
+                List.copyOf(remarks),
+                List.copyOf(commands),
+                basis);
+    }
+
+    private static Consumption sum(List<ComponentOutcome> all, Function<ComponentOutcome, Consumption> part) {
+        // rounding removes what is left when equal amounts cancel out
+        return all.stream()
+                .map(part)
+                .reduce(Consumption.NONE, Consumption::plus)
+                .map(amount -> Math.rint(amount * 1e9) / 1e9 + 0.0);
+    }
+
+    /** Returns the answer without anything of other applications, in its sums and sentences too. */
+    public Answer only(Predicate<AppKey> wanted) {
+        Basis all = Objects.requireNonNull(basis, "an answer that was read from JSON cannot be filtered");
+        List<ComponentOutcome> some = all.components.stream()
+                .filter(one -> wanted.test(one.component().application()))
+                .toList();
+        return of(new Basis(some, all.remarks), commands);
+    }
+}

@@ -1,0 +1,135 @@
+package io.qonnect.client.whatif;
+
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.decision.Choice;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.history.Consumption;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.planner.dryrun.Settled;
+import io.qonnect.planner.dryrun.Situation;
+import io.qonnect.qos.objective.Usage;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Compares where the components settle with a change and without it. */
+final class Comparison {
+    private final Situation present;
+    private final Situation changed;
+    private final Settled without;
+    private final Settled with;
+    private final Collection<String> drained;
+    private final MoveReasons reasons;
+
+    Comparison(
+            Situation present,
+            Situation changed,
+            Settled without,
+            Settled with,
+            Collection<String> drained,
+            Instant now) {
+        this.present = present;
+        this.changed = changed;
+        this.without = without;
+        this.with = with;
+        this.drained = drained;
+        this.reasons = new MoveReasons(present, changed, now);
+    }
+
+    List<ComponentOutcome> outcomes() {
+        List<ComponentOutcome> outcomes = new ArrayList<>();
+        with.decisions().forEach((key, decision) -> {
+            Wish wish = changed.wishes().get(key);
+            Optional.ofNullable(wish)
+                    .flatMap(Wish::wanted)
+                    .ifPresent(spec -> spec.components()
+                            .forEach(component -> outcomes.add(outcome(key, spec, component, decision))));
+        });
+        return outcomes;
+    }
+
+    private ComponentOutcome outcome(AppKey key, ApplicationSpec spec, ComponentSpec component, Decision decision) {
+        String name = component.name();
+        Decision anyway = without.decisions().get(key);
+        String today = place(present.decisions().get(key), name);
+        String from = place(anyway, name);
+        String to = place(decision, name);
+        boolean runs = to != null && !changed.lost().contains(to);
+        Answer.Move move = to == null || !runs || to.equals(from)
+                ? null
+                : new Answer.Move(key, name, from, to, reasons.of(key, spec, component, decision, today, from, to));
+        List<Answer.Blocked> blocked = blocked(key, name, decision);
+        boolean worse = runs
+                ? decision.pending(name) != null && (anyway == null || anyway.pending(name) == null)
+                : from != null && !isDone(decision, name);
+        Answer.Unplaced unplaced = worse && blocked.isEmpty()
+                ? new Answer.Unplaced(key, name, from, whyLeft(decision, name, from + " is lost"))
+                : null;
+        return new ComponentOutcome(
+                key.component(name),
+                move,
+                unplaced,
+                blocked,
+                use(component, from, without),
+                use(component, to == null ? from : to, with),
+                move == null && runs && today != null && !today.equals(from));
+    }
+
+    /** Returns the cluster in which a component serves or starts; null = none. */
+    static @Nullable String place(@Nullable Decision decision, String component) {
+        return decision == null
+                ? null
+                : decision.copiesOf(component).stream()
+                        .filter(copy -> copy.state() == CopyState.Serving || copy.state() == CopyState.Preparing)
+                        .min(Comparator.comparing(copy -> copy.state() != CopyState.Serving))
+                        .map(Copy::cluster)
+                        .orElse(null);
+    }
+
+    private static boolean isDone(Decision decision, String component) {
+        Choice choice = decision.choice(component);
+        return choice != null && choice.done() != null;
+    }
+
+    private List<Answer.Blocked> blocked(AppKey key, String component, Decision decision) {
+        List<Answer.Blocked> blocked = new ArrayList<>();
+        for (Copy copy : decision.copiesOf(component)) {
+            if (drained.contains(copy.cluster())) {
+                String otherwise = copy.state() == CopyState.Retired
+                        ? "its removal waits until " + copy.cluster() + " answers"
+                        : copy.state() == CopyState.Draining
+                                ? "its old copy stays until the Jobs that run there have finished"
+                                : copy.reason();
+                blocked.add(
+                        new Answer.Blocked(key, component, copy.cluster(), whyLeft(decision, component, otherwise)));
+            }
+        }
+        decision.kept().stream()
+                .filter(kept -> kept.component().equals(component) && drained.contains(kept.cluster()))
+                .forEach(kept -> blocked.add(new Answer.Blocked(
+                        key, component, kept.cluster(), "it left its data there, in its claims " + kept.claims())));
+        return blocked;
+    }
+
+    private static String whyLeft(Decision decision, String component, String otherwise) {
+        Pending pending = decision.pending(component);
+        return pending == null ? otherwise : pending.message();
+    }
+
+    private static Consumption use(ComponentSpec component, @Nullable String cluster, Settled settled) {
+        ClusterProfile profile = cluster == null ? null : settled.profiles().get(cluster);
+        return profile == null || component.totalRequest().pods() == 0
+                ? Consumption.NONE
+                : Usage.perHour(component.totalRequest(), profile);
+    }
+}

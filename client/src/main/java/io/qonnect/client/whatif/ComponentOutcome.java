@@ -1,0 +1,65 @@
+package io.qonnect.client.whatif;
+
+import io.qonnect.client.text.Texts;
+import io.qonnect.kb.history.Consumption;
+import io.qonnect.kb.name.ComponentKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a change means for one component.
+ *
+ * @param move null = it runs where it would run anyway, or nowhere
+ * @param unplaced null = the change leaves it no worse off for a cluster
+ * @param movesAnyway whether it moves without the change, and to the same cluster with the change
+ */
+record ComponentOutcome(
+        ComponentKey component,
+        Answer.@Nullable Move move,
+        Answer.@Nullable Unplaced unplaced,
+        List<Answer.Blocked> blocked,
+        Consumption before,
+        Consumption after,
+        boolean movesAnyway) {
+
+    /** Returns the difference. An amount that is unknown in one of two clusters counts as unchanged, not as saved. */
+    Consumption change() {
+        if (move != null && move.from() == null) {
+            return after;
+        }
+        Consumption difference = after.minus(before);
+        return new Consumption(
+                before.money().isEmpty() || after.money().isEmpty() ? Map.of() : difference.money(),
+                before.wattHours() == null || after.wattHours() == null ? null : difference.wattHours(),
+                before.grams() == null || after.grams() == null ? null : difference.grams());
+    }
+
+    private boolean isKnownOnOneSide() {
+        return (move == null || move.from() != null)
+                && (before.money().isEmpty() != after.money().isEmpty()
+                        || (before.wattHours() == null) != (after.wattHours() == null)
+                        || (before.grams() == null) != (after.grams() == null));
+    }
+
+    /** Returns what a reader must know about the lists and sums of these components. */
+    static List<String> remarks(List<ComponentOutcome> all) {
+        List<String> remarks = new ArrayList<>();
+        long anyway = all.stream().filter(ComponentOutcome::movesAnyway).count();
+        if (anyway > 0) {
+            remarks.add("Not listed: " + Texts.count(anyway, "component") + " that would move without the change too.");
+        }
+        long halfKnown = all.stream().filter(ComponentOutcome::isKnownOnOneSide).count();
+        if (halfKnown > 0) {
+            remarks.add("For " + Texts.count(halfKnown, "component")
+                    + ", the price, power or carbon is known only before or"
+                    + " only after. The change leaves those amounts out.");
+        }
+        if (all.stream()
+                .anyMatch(one -> one.unplaced() != null && one.unplaced().from() != null)) {
+            remarks.add("What finds no place is counted in its old cluster, not as a saving.");
+        }
+        return remarks;
+    }
+}

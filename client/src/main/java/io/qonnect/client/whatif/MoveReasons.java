@@ -1,0 +1,100 @@
+package io.qonnect.client.whatif;
+
+import io.qonnect.client.text.Texts;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.planner.dryrun.ClusterRecords;
+import io.qonnect.planner.dryrun.Situation;
+import io.qonnect.qos.filter.Codes;
+import io.qonnect.qos.filter.Feasibility;
+import io.qonnect.qos.filter.FilterInput;
+import io.qonnect.qos.filter.Filters;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Says why a component would leave its cluster, and why the lead would choose the new one. */
+final class MoveReasons {
+    private final Situation present;
+    private final Situation changed;
+    private final Instant now;
+
+    MoveReasons(Situation present, Situation changed, Instant now) {
+        this.present = present;
+        this.changed = changed;
+        this.now = now;
+    }
+
+    /**
+     * @param today its cluster now; null = none
+     * @param from its cluster without the change; null = none
+     */
+    String of(
+            AppKey key,
+            ApplicationSpec spec,
+            ComponentSpec component,
+            Decision decision,
+            @Nullable String today,
+            @Nullable String from,
+            String to) {
+        if (to.equals(today)) {
+            return "It stays in " + today + ". Without the change it would "
+                    + (from == null ? "end" : "move to " + from) + ".";
+        }
+        List<String> sentences = new ArrayList<>();
+        Optional<String> forced = today == null ? Optional.empty() : mustLeave(spec, component, today);
+        forced.ifPresent(sentences::add);
+        Optional.ofNullable(decision.choice(component.name()))
+                .flatMap(choice -> choice.why().stream().findFirst())
+                .ifPresent(why -> sentences.add(withoutHead(why, component.name(), to)));
+        if (today != null && forced.isEmpty()) {
+            cooldownLeft(present.decisions().get(key), decision.generation(), spec, component.name(), now)
+                    .ifPresent(left -> sentences.add("It moves in " + Texts.span(left) + ", after its cooldown."));
+        }
+        if (today != null && !today.equals(from)) {
+            sentences.add("It runs in " + today + " now, which it leaves in any case.");
+        }
+        return String.join(" ", sentences);
+    }
+
+    private Optional<String> mustLeave(ApplicationSpec spec, ComponentSpec component, String name) {
+        ClusterRecords cluster = changed.clusters().get(name);
+        if (changed.lost().contains(name)) {
+            return Optional.of(name + " is lost.");
+        }
+        if (cluster == null || cluster.profile() == null) {
+            return Optional.empty();
+        }
+        if (cluster.registration() != null && cluster.registration().draining()) {
+            return Optional.of(name + " is drained.");
+        }
+        FilterInput input =
+                new FilterInput(component, spec.qos(), cluster.profile().at(now), true);
+        return Filters.check(input).feasibility() instanceof Feasibility.Infeasible no
+                        && !Codes.isOnlyForNew(no.code().text())
+                ? Optional.of(no.text())
+                : Optional.empty();
+    }
+
+    /** Returns for how long a component takes no offer; empty = it takes one now, as it does for a new wish. */
+    static Optional<Duration> cooldownLeft(
+            @Nullable Decision decision, long generation, ApplicationSpec spec, String component, Instant now) {
+        return decision == null || decision.generation() != generation
+                ? Optional.empty()
+                : Optional.of(Duration.between(now, decision.lastMove(component).at())
+                                .plusSeconds(spec.cooldownSeconds()))
+                        .filter(left -> left.toSeconds() > 0);
+    }
+
+    /** Returns a sentence of an explanation without the names that it begins with, which the reader has beside it. */
+    static String withoutHead(String sentence, String component, String cluster) {
+        String head = component + " -> " + cluster + ": ";
+        String rest = sentence.startsWith(head) ? sentence.substring(head.length()) : sentence;
+        return rest.isEmpty() ? rest : Character.toUpperCase(rest.charAt(0)) + rest.substring(1);
+    }
+}

@@ -1,0 +1,87 @@
+package io.qonnect.client.whatif;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Changes that are imagined to happen now, all at once. A list that is left out is empty.
+ *
+ * @param lost clusters that fall silent and do not return
+ * @param drained clusters that an operator drains
+ * @param cordoned clusters that take nothing new
+ */
+public record Question(
+        List<String> lost,
+        List<String> drained,
+        List<String> cordoned,
+        List<Value> values,
+        List<Added> added,
+        List<Weights> weights) {
+
+    public static final Question NONE = new Question(List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+
+    /**
+     * Another value of a cluster. Exactly one of factor and value is given.
+     *
+     * @param metric an id such as {@code cost.node}, or a short name such as {@code price}
+     * @param factor by how much the present value and its forecast are multiplied
+     * @param value the new value with its unit, such as {@code 0.20 EUR/h}
+     */
+    public record Value(
+            String cluster,
+            String metric,
+            @Nullable Double factor,
+            @Nullable String value) {}
+
+    /** A new, empty cluster with the nodes, values, labels and distances of an existing one. */
+    public record Added(String name, String like) {}
+
+    /**
+     * Other weights of an application. Objectives that are not named weigh 0.
+     *
+     * @param application {@code namespace/name}
+     */
+    public record Weights(String application, Map<String, Double> weights) {}
+
+    public Question {
+        lost = copy("lost", lost);
+        drained = copy("drained", drained);
+        cordoned = copy("cordoned", cordoned);
+        values = copy("values", values);
+        added = copy("added", added);
+        weights = copy("weights", weights);
+    }
+
+    private static <T> List<T> copy(String field, @Nullable List<T> given) {
+        if (given != null && given.stream().anyMatch(Objects::isNull)) {
+            throw new IllegalArgumentException(field + " has an entry that is null");
+        }
+        return given == null ? List.of() : List.copyOf(given);
+    }
+
+    public static Question losing(String... clusters) {
+        return new Question(List.of(clusters), List.of(), List.of(), List.of(), List.of(), List.of());
+    }
+
+    public static Question draining(String... clusters) {
+        return new Question(List.of(), List.of(clusters), List.of(), List.of(), List.of(), List.of());
+    }
+
+    public static Question cordoning(String... clusters) {
+        return new Question(List.of(), List.of(), List.of(clusters), List.of(), List.of(), List.of());
+    }
+
+    public static Question of(Value... values) {
+        return new Question(List.of(), List.of(), List.of(), List.of(values), List.of(), List.of());
+    }
+
+    public static Question of(Added added) {
+        return new Question(List.of(), List.of(), List.of(), List.of(), List.of(added), List.of());
+    }
+
+    public static Question of(Weights weights) {
+        return new Question(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(weights));
+    }
+}

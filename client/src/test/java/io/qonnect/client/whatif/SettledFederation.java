@@ -1,0 +1,184 @@
+package io.qonnect.client.whatif;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.client.dryrun.FederationState;
+import io.qonnect.client.publish.ClusterChange;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.application.WishHash;
+import io.qonnect.kb.application.reading.ApplicationReader;
+import io.qonnect.kb.cluster.Capacity;
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.Fact;
+import io.qonnect.kb.cluster.Metric;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.cluster.reading.Facts;
+import io.qonnect.kb.cluster.reading.NodeLimitsReader;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.record.JsonHash;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.report.Heartbeat;
+import io.qonnect.kb.report.NodeCapacity;
+import io.qonnect.kb.report.NodeReport;
+import io.qonnect.kb.report.Report;
+import io.qonnect.kb.report.Work;
+import io.qonnect.planner.dryrun.ClusterRecords;
+import io.qonnect.planner.dryrun.DryRunLead;
+import io.qonnect.planner.dryrun.Situation;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Builds the records of a federation whose applications are placed and serve. Each cluster has one node. */
+final class SettledFederation {
+    static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
+
+    private final Map<String, ClusterRegistration> registrations = new TreeMap<>();
+    private final Map<String, Resources> sizes = new TreeMap<>();
+    private final Map<AppKey, Wish> wishes = new TreeMap<>();
+    private final Map<ComponentKey, Work> work = new TreeMap<>();
+    private Map<AppKey, Decision> decisions = Map.of();
+
+    /** Adds a cluster of the tier fog, with declared values such as {@code price=1 EUR/h}. */
+    SettledFederation cluster(String name, int cores, String... values) {
+        registrations.put(name, ClusterRegistration.open(name, Tier.fog, null, null, Map.of(), Map.of()));
+        sizes.put(name, new Resources(cores * 1000L, (long) cores << 32, 1L << 40, 1000));
+        return set(name, values);
+    }
+
+    /** Declares values, without letting the lead decide. */
+    SettledFederation set(String cluster, String... values) {
+        Map<String, String> changes = Arrays.stream(values)
+                .map(value -> value.split("=", 2))
+                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
+        registrations.computeIfPresent(cluster, (name, old) -> ClusterChange.apply(old, changes));
+        return this;
+    }
+
+    /** Adds an application with the one component {@code web}, which wants the lowest price. */
+    SettledFederation application(String name, int cores, String fields) {
+        return application(
+                name, "qos: {weights: {cost: 1}}, " + fields, List.of(component(name, "web", cores * 1000, "")));
+    }
+
+    SettledFederation application(String name, String fields, List<String> components) {
+        AppKey key = AppKey.parse(name);
+        String yaml = """
+                apiVersion: qonnect.io/v1alpha1
+                kind: Application
+                metadata: {name: %s, namespace: %s}
+                spec: {components: [%s], %s}
+                """.formatted(key.name(), key.namespace(), String.join(", ", components), fields);
+        ApplicationSpec spec = ApplicationReader.read(yaml.getBytes(StandardCharsets.UTF_8))
+                .orElseThrow()
+                .spec();
+        wishes.put(key, new Wish(key, 1, WishHash.of(spec), false, spec));
+        return this;
+    }
+
+    /** Returns a component with a Deployment, and with further manifests, each of which ends with a comma. */
+    static String component(String application, String name, int millicores, String manifests) {
+        return """
+                {name: %1$s, manifests: [%4$s {apiVersion: apps/v1, kind: Deployment, metadata: {name: %2$s-%1$s},
+                  spec: {selector: {matchLabels: {app: %2$s-%1$s}}, template: {metadata: {labels: {app: %2$s-%1$s}},
+                    spec: {containers: [{name: main, image: web, resources: {requests: {cpu: %3$dm, memory: 1Mi}}}]}}}}]}
+                """.formatted(name, AppKey.parse(application).name(), millicores, manifests)
+                .replace("\n", " ");
+    }
+
+    /** Lets the agent of a component report that its Job runs. */
+    SettledFederation runningJob(String application, String component) {
+        AppKey key = AppKey.parse(application);
+        JsonNode job = Objects.requireNonNull(wishes.get(key))
+                .wanted()
+                .orElseThrow()
+                .component(component)
+                .orElseThrow()
+                .manifests()
+                .stream()
+                .filter(manifest -> manifest.path("kind").asText().equals("Job"))
+                .findFirst()
+                .orElseThrow();
+        Work.Run run = new Work.Run(job.at("/metadata/name").asText(), null, JsonHash.of(job), false);
+        work.put(key.component(component), new Work(List.of(), List.of(run)));
+        return this;
+    }
+
+    /** Lets the lead decide, an hour before {@link #NOW}. */
+    SettledFederation settle() {
+        Situation situation = state().situation();
+        decisions = new DryRunLead(situation, NOW.minusSeconds(3600))
+                .settle(situation)
+                .decisions();
+        return this;
+    }
+
+    FederationState state() {
+        Map<String, ClusterRecords> clusters = new TreeMap<>();
+        registrations.forEach((name, registration) -> clusters.put(name, records(registration)));
+        long epoch =
+                decisions.values().stream().mapToLong(Decision::epoch).max().orElse(-1);
+        return new FederationState(new Situation("qonnect", epoch, clusters, wishes, decisions, Set.of()), true);
+    }
+
+    private ClusterRecords records(ClusterRegistration registration) {
+        String name = registration.name();
+        List<Report> reports = new ArrayList<>();
+        Resources requested = Resources.ZERO;
+        for (Map.Entry<AppKey, Decision> decision : decisions.entrySet()) {
+            for (Copy copy : decision.getValue().copies()) {
+                if (copy.cluster().equals(name)) {
+                    ComponentKey key = decision.getKey().component(copy.component());
+                    ComponentReport report = new ComponentReport(
+                            key, copy.stamp(), copy.generation(), CopyCondition.Available, true, 1, 1, null, null);
+                    reports.add(Report.of("a", reports.size(), report.withWork(work.getOrDefault(key, Work.NONE))));
+                    requested = requested.plus(copy.request());
+                }
+            }
+        }
+        Resources size = Objects.requireNonNull(sizes.get(name));
+        NodeReport node = new NodeReport("n", true, true, true, size, requested, Map.of(), Map.of());
+        reports.add(Report.of("a", reports.size(), node));
+        reports.add(Report.of("a", reports.size(), new Heartbeat(1000, true, false, 60_000L)));
+        Map<String, Fact> facts = new TreeMap<>();
+        facts.put(Metric.CPU.id(), Facts.declared(Metric.CPU.id(), size.cpuMillis() + "m"));
+        facts.put(Metric.MEMORY.id(), Facts.declared(Metric.MEMORY.id(), size.memoryBytes() + " B"));
+        registration.facts().forEach((metric, text) -> facts.put(metric, Facts.declared(metric, text)));
+        Capacity capacity = NodeCapacity.of(
+                List.of(node), NodeLimitsReader.most(registration).orElse(null));
+        return new ClusterRecords(
+                name,
+                registration,
+                new ClusterProfile(
+                        name,
+                        true,
+                        registration.tier(),
+                        null,
+                        null,
+                        Map.of(),
+                        registration.closed(),
+                        true,
+                        null,
+                        facts,
+                        capacity,
+                        "a",
+                        0),
+                reports.stream()
+                        .map(report -> new ClusterRecords.Written(report, NOW))
+                        .toList(),
+                Set.of());
+    }
+}

@@ -1,0 +1,300 @@
+package io.qonnect.client.whatif;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.dryrun.FederationState;
+import io.qonnect.client.publish.ClusterChange;
+import io.qonnect.client.text.Texts;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.history.Consumption;
+import io.qonnect.kb.record.Json;
+import io.qonnect.planner.dryrun.ClusterRecords;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class WhatIfTest {
+    private static final String CLAIM = "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data},"
+            + " spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}},";
+    private static final String JOB = "{apiVersion: batch/v1, kind: Job, metadata: {name: import}, spec: {template:"
+            + " {spec: {restartPolicy: Never, containers: [{name: main, image: import}]}}}},";
+    private static final String BY_COST = "qos: {weights: {cost: 1}}";
+
+    private final SettledFederation federation = new SettledFederation()
+            .cluster("cheap", 10, "price=1 EUR/h", "power=200 W", "carbon=500 g/kWh")
+            .cluster("middle", 10, "price=1.5 EUR/h", "power=150 W", "carbon=400 g/kWh")
+            .cluster("dear", 10, "price=4 EUR/h", "power=100 W", "carbon=100 g/kWh");
+
+    @Test
+    void lostClusterMovesItsComponentsAndChangesTheSums() {
+        federation.application("shop", 1, "").settle();
+
+        Answer answer = ask(Question.losing("cheap"));
+
+        assertThat(moves(answer)).containsExactly("shop cheap>middle");
+        assertThat(answer.moves().get(0).why()).startsWith("cheap is lost. Cost decides");
+        assertThat(answer.before()).isEqualTo(new Consumption(Map.of("EUR", 0.1), 20.0, 10.0));
+        assertThat(answer.after()).isEqualTo(new Consumption(Map.of("EUR", 0.15), 15.0, 6.0));
+        assertThat(answer.change()).isEqualTo(new Consumption(Map.of("EUR", 0.05), -5.0, -4.0));
+    }
+
+    @Test
+    void drainGoesOnBeyondThePacedFirstMovesAndFillsClusters() {
+        federation.cluster("cheap", 30, "price=1 EUR/h");
+        IntStream.range(0, 23).forEach(i -> federation.application("app-" + i, 1, ""));
+        federation.settle();
+
+        Answer answer = ask(Question.draining("cheap"));
+
+        assertThat(answer.moves().stream().collect(Collectors.groupingBy(Answer.Move::to, Collectors.counting())))
+                .isEqualTo(Map.of("middle", 10L, "dear", 10L));
+        assertThat(answer.blocked())
+                .hasSize(3)
+                .allSatisfy(left -> assertThat(left.why()).contains("no other cluster can take it"));
+        assertThat(answer.commands()).containsExactly("./qonnect drain cheap");
+    }
+
+    @Test
+    void roomThatAMoveFreesGoesToAComponentThatWaits() {
+        federation.application("first", 8, "").settle();
+        federation
+                .application("second", BY_COST, List.of(onlyIn("cheap", "second", 8000)))
+                .settle();
+
+        assertThat(moves(ask(Question.of(factor("cheap", "price", 2)))))
+                .containsExactly("first cheap>middle", "second null>cheap");
+    }
+
+    @Test
+    void namesWhatFitsNowhereAndCountsNoSavingForIt() {
+        federation
+                .application("shop", BY_COST, List.of(onlyIn("cheap", "shop", 1000)))
+                .settle();
+
+        Answer answer = ask(Question.losing("cheap"));
+
+        assertThat(answer.moves()).isEmpty();
+        assertThat(answer.unplaced()).singleElement().satisfies(one -> {
+            assertThat(one.from()).isEqualTo("cheap");
+            assertThat(one.why()).contains("fits nowhere");
+        });
+        assertThat(answer.change().money()).containsEntry("EUR", 0.0);
+    }
+
+    @Test
+    void dataAndRunningJobsHoldUpADrain() {
+        federation
+                .application("db", BY_COST, List.of(SettledFederation.component("db", "web", 100, CLAIM)))
+                .application("batch", BY_COST, List.of(SettledFederation.component("batch", "web", 100, JOB)))
+                .settle()
+                .runningJob("batch", "web");
+
+        Answer answer = ask(Question.draining("cheap"));
+
+        assertThat(answer.moves()).isEmpty();
+        assertThat(answer.unplaced()).isEmpty();
+        assertThat(answer.blocked())
+                .extracting(Answer.Blocked::why)
+                .satisfiesExactly(
+                        why -> assertThat(why).contains("until its Job import has finished"),
+                        why -> assertThat(why).contains("the data of web is there"));
+    }
+
+    @Test
+    void exclusiveComponentMovesOnceItHasSurelyStopped() {
+        federation.application("ledger", 1, "failover: {fencing: Strict}").settle();
+
+        assertThat(moves(ask(Question.losing("cheap")))).containsExactly("ledger cheap>middle");
+        assertThat(moves(ask(Question.draining("cheap")))).containsExactly("ledger cheap>middle");
+    }
+
+    @Test
+    void waitsOutCooldownAndToleration() {
+        federation
+                .application("shop", 1, "rescheduling: {cooldown: 3h}, failover: {cluster: {tolerationSeconds: 900}}")
+                .settle();
+
+        assertThat(ask(Question.of(factor("cheap", "price", 2))).moves())
+                .singleElement()
+                .satisfies(move -> assertThat(move.why()).contains("after its cooldown"));
+        assertThat(moves(ask(Question.losing("cheap")))).containsExactly("shop cheap>middle");
+    }
+
+    @Test
+    void priceThatGainsTooLittleMovesNothingButCostsMore() {
+        federation.application("shop", 1, "").settle();
+
+        Answer answer = ask(Question.of(new Question.Value("cheap", "price", null, "1.52 EUR/h")));
+
+        assertThat(answer.moves()).isEmpty();
+        assertThat(answer.change().money()).containsEntry("EUR", 0.052);
+        assertThat(answer.commands()).containsExactly("./qonnect set cluster cheap 'price=1.52 EUR/h'");
+    }
+
+    @Test
+    void brokenLimitIsTheReasonOfAMove() {
+        federation
+                .application(
+                        "shop",
+                        "qos: {weights: {cost: 1}, constraints: [{metric: carbon.intensity, op: lt, value: 600 g/kWh}]}",
+                        List.of(SettledFederation.component("shop", "web", 100, "")))
+                .settle();
+
+        assertThat(ask(Question.of(factor("cheap", "carbon", 2))).moves())
+                .singleElement()
+                .satisfies(move -> assertThat(move.why()).contains("carbon.intensity", "1000"));
+    }
+
+    @Test
+    void addedClusterIsEmptyAndTakesValuesOfItsOwn() {
+        federation.application("big", 9, "").application("next", 9, "").settle();
+        Question.Added twin = new Question.Added("cheap-2", "cheap");
+
+        assertThat(moves(ask(Question.of(twin)))).containsExactly("next middle>cheap-2");
+        assertThat(ask(new Question(
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                List.of(factor("cheap-2", "price", 9)),
+                                List.of(twin),
+                                List.of()))
+                        .moves())
+                .isEmpty();
+    }
+
+    @Test
+    void elasticClusterGrowsUpToItsLimit() {
+        federation.cluster("cheap", 40, "price=1 EUR/h").set("middle", "max-cpu=20", "max-memory=1Ti");
+        IntStream.range(0, 3).forEach(i -> federation.application("app-" + i, 9, ""));
+        federation.settle();
+
+        assertThat(ask(Question.losing("cheap")).moves())
+                .extracting(Answer.Move::to)
+                .containsExactly("middle", "middle", "dear");
+    }
+
+    @Test
+    void weightsMoveOnlyTheirApplication() {
+        federation.application("shop", 1, "").application("other", 1, "").settle();
+
+        Answer answer = ask(Question.of(new Question.Weights("shop/shop", Map.of("carbon", 1.0))));
+
+        assertThat(moves(answer)).containsExactly("shop cheap>dear");
+        assertThat(answer.commands()).containsExactly("./qonnect set qos shop carbon=1");
+    }
+
+    @Test
+    void doesNotBlameWhatWouldMoveAnyway() {
+        federation.application("shop", 1, "").settle().set("cheap", "price=3 EUR/h");
+
+        Answer unrelated = ask(Question.cordoning("dear"));
+        Answer prevents = ask(Question.cordoning("middle"));
+
+        assertThat(unrelated.moves()).isEmpty();
+        assertThat(unrelated.change().money()).containsEntry("EUR", 0.0);
+        assertThat(unrelated.remarks())
+                .containsExactly("Not listed: 1 component that would move without the change too.");
+        assertThat(prevents.moves())
+                .extracting(Answer.Move::to, Answer.Move::why)
+                .containsExactly(tuple("cheap", "It stays in cheap. Without the change it would move to middle."));
+    }
+
+    @Test
+    void saysThatAMassFailureWaitsForAnOperator() {
+        federation.application("shop", 1, "").settle();
+
+        Answer answer = ask(Question.losing("cheap", "middle"));
+
+        assertThat(moves(answer)).containsExactly("shop cheap>dear");
+        assertThat(answer.remarks()).singleElement().asString().contains("resume");
+    }
+
+    @Test
+    void unknownAmountIsNoSaving() {
+        federation.set("middle", "power=").application("shop", 1, "").settle();
+
+        Answer answer = ask(Question.draining("cheap"));
+
+        assertThat(answer.change().wattHours()).isNull();
+        assertThat(answer.remarks()).singleElement().asString().contains("known only before or only after");
+    }
+
+    @Test
+    void filteredAnswerEqualsThatOfAFederationWithoutTheOthers() throws IOException {
+        Answer alone = WhatIf.answer(
+                federation.application("a/shop", 1, "").settle().state(),
+                Question.losing("cheap"),
+                SettledFederation.NOW);
+        federation
+                .application("b/secret", BY_COST, List.of(onlyIn("cheap", "secret", 1000)))
+                .settle();
+
+        Answer all = ask(Question.losing("cheap"));
+
+        assertThat(all.unplaced()).hasSize(1);
+        assertThat(Texts.json(all.only(key -> key.namespace().equals("a")))).isEqualTo(Texts.json(alone));
+        assertThat(Json.mapper().readValue(Texts.json(all), Answer.class).moves())
+                .isEqualTo(all.moves());
+    }
+
+    @Test
+    void answersForAnotherRegistration() {
+        FederationState state = federation.application("shop", 1, "").settle().state();
+        ClusterRegistration middle = Optional.ofNullable(state.members().get("middle"))
+                .map(ClusterRecords::registration)
+                .orElseThrow();
+        ClusterRegistration cheaper = ClusterChange.apply(middle, Map.of("price", "0.1 EUR/h"));
+
+        assertThat(moves(WhatIf.ifRegistered(state, cheaper, SettledFederation.NOW)))
+                .containsExactly("shop cheap>middle");
+        assertThat(moves(WhatIf.ifRegistered(state, cheaper.asCordoned(), SettledFederation.NOW)))
+                .isEmpty();
+    }
+
+    @Test
+    void refusesABadQuestionWithEveryProblem() throws IOException {
+        federation.application("shop", 1, "").settle();
+        Question question = Json.mapper().readValue("""
+                {"lost": ["chaep"], "added": [{"name": "dear", "like": "cheap"}, {"like": "cheap"}],
+                 "values": [{"cluster": "dear", "metric": "prize", "factor": 2}, {"cluster": "dear", "metric": "price"},
+                   {"cluster": "dear", "metric": "power", "factor": -1}, {"cluster": "dear", "metric": "latency", "factor": 2},
+                   {"cluster": "dear", "metric": "carbon", "value": "much"}, {"metric": "price", "factor": 2}],
+                 "weights": [{"application": "shop", "weights": {"speed": 1}}, {"application": "gone/away"}]}
+                """, Question.class);
+
+        assertThatThrownBy(() -> ask(question))
+                .isInstanceOfSatisfying(
+                        RequestFailed.class,
+                        failed -> assertThat(failed.sentences()).hasSize(11))
+                .hasMessageContainingAll(
+                        "Did you mean cheap?", "dear exists already", "either a factor or a value", "speed");
+        assertThatThrownBy(() -> ask(Question.NONE)).hasMessageContaining("names 0 changes");
+    }
+
+    private static String onlyIn(String cluster, String application, int millicores) {
+        return SettledFederation.component(application, "web", millicores, "")
+                .replaceFirst(
+                        "manifests:", "placement: {clusterAffinity: {clusterNames: [" + cluster + "]}}, manifests:");
+    }
+
+    private static Question.Value factor(String cluster, String metric, double factor) {
+        return new Question.Value(cluster, metric, factor, null);
+    }
+
+    private Answer ask(Question question) {
+        return WhatIf.answer(federation.state(), question, SettledFederation.NOW);
+    }
+
+    private static List<String> moves(Answer answer) {
+        return answer.moves().stream()
+                .map(move -> move.application().name() + " " + move.from() + ">" + move.to())
+                .toList();
+    }
+}

@@ -1,0 +1,5 @@
+/** Tests of what-if questions. */
+@NullMarked
+package io.qonnect.client.whatif;
+
+import org.jspecify.annotations.NullMarked;

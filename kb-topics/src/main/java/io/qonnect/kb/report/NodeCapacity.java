@@ -1,0 +1,39 @@
+package io.qonnect.kb.report;
+
+import io.qonnect.kb.cluster.Capacity;
+import io.qonnect.kb.cluster.Growth;
+import io.qonnect.kb.cluster.Resources;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Sums the capacity of the ready and schedulable nodes of a cluster. */
+public final class NodeCapacity {
+    private NodeCapacity() {}
+
+    /** Returns the nodes that are ready and schedulable. */
+    public static List<NodeReport> counted(List<NodeReport> nodes) {
+        return nodes.stream().filter(n -> n.ready() && n.schedulable()).toList();
+    }
+
+    /**
+     * Returns the capacity of the counted nodes.
+     *
+     * @param most upper limit for all nodes together; null = the cluster does not scale
+     */
+    public static Capacity of(List<NodeReport> counted, @Nullable Growth most) {
+        Resources allocatable = Resources.ZERO;
+        Resources requested = Resources.ZERO;
+        Resources largest = Resources.ZERO;
+        boolean first = true;
+        for (NodeReport node : counted) {
+            allocatable = allocatable.plus(node.allocatable());
+            requested = requested.plus(node.requested());
+            Resources free = node.allocatable().minus(node.requested());
+            // do not start at zero: when every node is overcommitted, the maximum is negative
+            largest = first ? free : largest.most(free);
+            first = false;
+        }
+        Growth growth = most == null ? null : most.minus(allocatable);
+        return new Capacity(counted.size(), allocatable, requested, largest, growth);
+    }
+}

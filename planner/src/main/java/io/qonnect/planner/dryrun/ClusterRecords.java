@@ -1,0 +1,68 @@
+package io.qonnect.planner.dryrun;
+
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.Fact;
+import io.qonnect.kb.cluster.reading.Facts;
+import io.qonnect.kb.report.Report;
+import io.qonnect.qos.filter.ProfileChange;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the topics hold about one cluster.
+ *
+ * @param registration null = the cluster is not registered
+ * @param profile null = Assess has published none
+ * @param reports the last report on each subject, oldest first
+ * @param changedValues the ids of the metrics whose value is known to have changed; see {@link Timing#changed}
+ */
+public record ClusterRecords(
+        String name,
+        @Nullable ClusterRegistration registration,
+        @Nullable ClusterProfile profile,
+        List<Written> reports,
+        Set<String> changedValues) {
+
+    /** A report with the time at which the broker appended it. */
+    public record Written(Report report, Instant at) {}
+
+    public ClusterRecords {
+        reports = List.copyOf(reports);
+        changedValues = Set.copyOf(changedValues);
+    }
+
+    /** Returns the records after an operator has changed the registration, and Assess has followed. */
+    public ClusterRecords with(ClusterRegistration declared, Map<String, Fact> facts) {
+        if (profile == null) {
+            return new ClusterRecords(name, declared, null, reports, changedValues);
+        }
+        ClusterProfile next = Profiles.declared(profile, registration, declared).withFacts(facts);
+        Set<String> changed = new TreeSet<>(changedValues);
+        changed.addAll(new ProfileChange(profile, next).newValues());
+        return new ClusterRecords(name, declared, next, reports, changed);
+    }
+
+    /** Returns the records with another registration. A value that is taken back falls back on the reading that it hid. */
+    public ClusterRecords with(ClusterRegistration declared) {
+        Map<String, String> old = registration == null ? Map.of() : registration.facts();
+        Map<String, Fact> facts = new TreeMap<>(facts());
+        old.keySet().stream()
+                .filter(metric -> !declared.facts().containsKey(metric))
+                .forEach(metric -> facts.computeIfPresent(metric, (id, fact) -> fact.hidden()));
+        // all are read again, because the exchange rate may be another one
+        declared.facts().forEach((metric, text) -> facts.put(metric, Facts.declared(metric, text)));
+        Facts.convert(facts);
+        return with(declared, facts);
+    }
+
+    /** Returns the facts of the profile; none without a profile. */
+    public Map<String, Fact> facts() {
+        return profile == null ? Map.of() : profile.facts();
+    }
+}

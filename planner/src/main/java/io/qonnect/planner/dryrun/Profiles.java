@@ -1,0 +1,73 @@
+package io.qonnect.planner.dryrun;
+
+import io.qonnect.kb.cluster.Capacity;
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.Growth;
+import io.qonnect.kb.cluster.reading.NodeLimitsReader;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the changed copies of a profile that Assess would publish. */
+final class Profiles {
+    private Profiles() {}
+
+    /** Returns the profile with the traits of another registration. What the old one declared no longer counts. */
+    static ClusterProfile declared(ClusterProfile of, @Nullable ClusterRegistration old, ClusterRegistration next) {
+        Map<String, String> labels = new TreeMap<>(of.labels());
+        if (old != null) {
+            labels.keySet().removeAll(old.labels().keySet());
+        }
+        labels.putAll(next.labels());
+        Capacity had = of.capacity();
+        Growth growth = NodeLimitsReader.most(next)
+                .map(most -> most.minus(had.allocatable()))
+                .orElse(null);
+        return new ClusterProfile(
+                of.cluster(),
+                true,
+                next.tier(),
+                next.region() == null ? of.region() : next.region(),
+                next.gatewayAddress(),
+                labels,
+                next.closed(),
+                of.ready(),
+                of.notReadyReason(),
+                of.facts(),
+                new Capacity(had.nodes(), had.allocatable(), had.requested(), had.largestNodeFree(), growth),
+                of.incarnation(),
+                of.sequence());
+    }
+
+    static ClusterProfile silent(ClusterProfile profile) {
+        return copy(profile, profile.cluster(), profile.cordoned(), "it is lost.", profile.capacity());
+    }
+
+    static ClusterProfile with(ClusterProfile profile, Capacity capacity) {
+        return copy(profile, profile.cluster(), profile.cordoned(), profile.notReadyReason(), capacity);
+    }
+
+    /** Returns the profile of an open, ready cluster that has the values of another. */
+    static ClusterProfile twin(ClusterProfile like, String name, Capacity capacity) {
+        return copy(like, name, false, null, capacity);
+    }
+
+    private static ClusterProfile copy(
+            ClusterProfile of, String name, boolean cordoned, @Nullable String notReady, Capacity capacity) {
+        return new ClusterProfile(
+                name,
+                of.registered(),
+                of.tier(),
+                of.region(),
+                of.gatewayAddress(),
+                of.labels(),
+                cordoned,
+                notReady == null,
+                notReady,
+                of.facts(),
+                capacity,
+                of.incarnation(),
+                of.sequence());
+    }
+}

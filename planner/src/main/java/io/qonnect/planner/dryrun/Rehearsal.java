@@ -1,0 +1,129 @@
+package io.qonnect.planner.dryrun;
+
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.report.Report;
+import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.planner.lead.Effect;
+import io.qonnect.planner.lead.Input;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+
+/** Lets a lead, Score and the agents of a dry run take turns, until none of them has anything left to do. */
+final class Rehearsal {
+    /** The time that an agent takes to carry out a command. */
+    private static final Duration STEP = Duration.ofSeconds(1);
+
+    private static final Duration MEASURE_EVERY = Duration.ofSeconds(30);
+
+    /** Limit for the turns of the lead, so that a dry run ends even if the decisions never rest. */
+    private static final int MAX_TURNS = 20_000;
+
+    private final OfflineLead lead;
+    private final ModelScore score;
+    private final Map<String, ModelAgent> working;
+    private Duration measured = Duration.ZERO;
+    private long wakeAt;
+    private int turns;
+
+    Rehearsal(OfflineLead lead, ModelScore score) {
+        this.lead = lead;
+        this.score = score;
+        this.working = lead.working();
+    }
+
+    /** Lets the lead decide all that it can with what it has read. Returns whether it decided anything. */
+    boolean decide() {
+        boolean any = false;
+        boolean again = true;
+        while (again && ++turns < MAX_TURNS) {
+            again = false;
+            for (Effect effect : lead.decide()) {
+                if (effect instanceof Effect.Append append) {
+                    carry(append.decision());
+                    any = true;
+                } else if (effect instanceof Effect.Ask ask) {
+                    score.rescore(ask.rescore());
+                } else if (effect instanceof Effect.WakeAt wake) {
+                    wakeAt = wake.nanos();
+                }
+                again |= effect instanceof Effect.Append || effect instanceof Effect.ReadReports;
+            }
+        }
+        return any;
+    }
+
+    private void carry(Decision decision) {
+        AppKey key = decision.application();
+        if (key != null) {
+            score.decided(key, decision);
+            decision.copies()
+                    .forEach(copy -> lead.agent(copy.cluster())
+                            .ifPresent(agent -> agent.command(key.component(copy.component()), copy)));
+        }
+    }
+
+    /** Runs until a time after the start of the dry run, or until nothing is due before it. */
+    void runUntil(Duration end) {
+        Duration pause = STEP;
+        while (!isCutShort()) {
+            boolean busy = decideWithNewSheets();
+            pass(STEP);
+            busy |= work();
+            // a lead that only looks again and again is woken less and less often
+            pause = busy ? STEP : pause.multipliedBy(2);
+            Duration idle = busy ? Duration.ZERO : lead.until(wakeAt);
+            if (lead.elapsed().plus(idle).compareTo(end) > 0) {
+                return;
+            }
+            if (!busy) {
+                pass(Collections.max(List.of(idle, pause.minus(STEP).minus(STEP))));
+            }
+        }
+    }
+
+    private boolean decideWithNewSheets() {
+        boolean any = false;
+        List<ScoreSheet> sheets = score.takeSheets();
+        do {
+            sheets.forEach(sheet -> lead.give(new Input.SheetRead(sheet)));
+            any |= decide();
+            sheets = score.takeSheets();
+        } while (!sheets.isEmpty() && !isCutShort());
+        return any;
+    }
+
+    /** Lets the agents work. Returns whether any had something to report. */
+    private boolean work() {
+        boolean any = false;
+        for (Map.Entry<String, ModelAgent> agent : working.entrySet()) {
+            List<Report> reports = agent.getValue().work();
+            lead.report(agent.getKey(), reports);
+            if (reports.stream().anyMatch(report -> report.node() != null)) {
+                score.change(
+                        agent.getKey(),
+                        profile -> Profiles.with(profile, agent.getValue().capacity()));
+            }
+            any |= !reports.isEmpty();
+        }
+        return any;
+    }
+
+    private void pass(Duration time) {
+        lead.pass(time);
+        if (lead.elapsed().minus(measured).compareTo(MEASURE_EVERY) >= 0) {
+            measured = lead.elapsed();
+            lead.measure();
+        }
+    }
+
+    private boolean isCutShort() {
+        return turns >= MAX_TURNS;
+    }
+
+    Settled result() {
+        return new Settled(lead.decisions(), score.profiles(), lead.hadMassFailure(), !isCutShort());
+    }
+}

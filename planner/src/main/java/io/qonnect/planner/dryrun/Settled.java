@@ -1,0 +1,23 @@
+package io.qonnect.planner.dryrun;
+
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.name.AppKey;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The state in which a dry run of all applications came to rest.
+ *
+ * @param decisions the last decision of each application
+ * @param massFailure whether so many clusters were lost at once that an operator had to confirm it first
+ * @param atRest false = the lead was still deciding when the dry run was cut short
+ */
+public record Settled(
+        Map<AppKey, Decision> decisions, Map<String, ClusterProfile> profiles, boolean massFailure, boolean atRest) {
+    public Settled {
+        decisions = Collections.unmodifiableSortedMap(new TreeMap<>(decisions));
+        profiles = Map.copyOf(profiles);
+    }
+}
