@@ -38,11 +38,9 @@ final class ApplicationChecks {
         int serving = 0;
         List<Finding> waiting = new ArrayList<>();
         for (Decision decision : snapshot.view().fold().decisions().values()) {
-            String app = Texts.app(Objects.requireNonNull(decision.application()));
-            decision.pending().forEach(p -> waiting.add(pending(app, decision, p, snapshot)));
+            waiting.addAll(of(decision, snapshot));
             for (Copy copy : decision.copies()) {
                 serving += copy.state() == CopyState.Serving ? 1 : 0;
-                copy(app, decision, copy, snapshot).ifPresent(waiting::add);
             }
         }
         if (waiting.isEmpty()) {
@@ -57,6 +55,15 @@ final class ApplicationChecks {
                     "`" + snapshot.commands().of("get components") + "` lists all.",
                     Runbook.UNSCHEDULABLE));
         }
+        return findings;
+    }
+
+    /** Returns all findings about the application of a decision. */
+    static List<Finding> of(Decision decision, Snapshot snapshot) {
+        String app = Texts.app(Objects.requireNonNull(decision.application()));
+        List<Finding> findings = new ArrayList<>();
+        decision.pending().forEach(p -> findings.add(pending(app, decision, p, snapshot)));
+        decision.copies().forEach(copy -> copy(app, decision, copy, snapshot).ifPresent(findings::add));
         return findings;
     }
 

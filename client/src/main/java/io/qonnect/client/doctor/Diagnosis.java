@@ -1,5 +1,6 @@
 package io.qonnect.client.doctor;
 
+import io.qonnect.kb.name.AppKey;
 import io.qonnect.client.doctor.Finding.Level;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,20 @@ public record Diagnosis(List<Finding> findings) {
             findings.addAll(VersionChecks.of(snapshot));
         }
         return new Diagnosis(findings);
+    }
+
+    /** Runs only the checks of clusters, which need nothing but the records. */
+    public static List<Finding> ofClusters(Snapshot snapshot) {
+        return ClusterChecks.of(snapshot);
+    }
+
+    /** Returns every finding about an application; {@link #of} lists only the first few of all applications. */
+    public static List<Finding> ofApplication(Snapshot snapshot, AppKey application) {
+        return snapshot.view()
+                .fold()
+                .decision(application)
+                .map(decision -> ApplicationChecks.of(decision, snapshot))
+                .orElse(List.of());
     }
 
     /** Returns the number of findings of a level. */

@@ -64,7 +64,7 @@ public final class SavingsFold {
                 .ifPresentOrElse(this::accept, () -> unreadable++);
     }
 
-    private void accept(HistoryRecord record) {
+    void accept(HistoryRecord record) {
         Instant at = record.at();
         if (!at.isAfter(since)) {
             return;
@@ -82,12 +82,11 @@ public final class SavingsFold {
 
     private void add(HistoryRecord.Total total, Instant until) {
         Sums sum = sumsOf(total.application());
-        Instant begins = until.minusMillis(Math.round(total.seconds() * 1000));
         Instant covered = Objects.requireNonNullElse(sum.until, since);
         if (!until.isAfter(covered)) {
             return;
         }
-        Instant from = begins.isAfter(covered) ? begins : covered;
+        Instant from = firstUncovered(total, until, covered);
         if (sum.from == null) {
             sum.from = from;
         } else {
@@ -101,6 +100,12 @@ public final class SavingsFold {
         total.unknown()
                 .forEach((quantity, clusters) -> unknown.computeIfAbsent(quantity, absent -> new TreeSet<>())
                         .addAll(clusters));
+    }
+
+    /** Returns the start of the part of a total that earlier totals do not cover. */
+    static Instant firstUncovered(HistoryRecord.Total total, Instant until, Instant covered) {
+        Instant begins = until.minusMillis(Math.round(total.seconds() * 1000));
+        return begins.isAfter(covered) ? begins : covered;
     }
 
     private Sums sumsOf(AppKey application) {

@@ -1,5 +1,7 @@
 package io.qonnect.client.kafka;
 
+import java.util.Optional;
+import java.util.function.Function;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.access.kafka.KafkaAccess;
@@ -50,7 +52,7 @@ public final class Follower implements AutoCloseable {
     private final Map<String, Long> startOffsets = new HashMap<>();
     private Set<TopicPartition> assigned = Set.of();
     private Consumer<String> lossListener = topic -> {};
-    private @Nullable Instant startTime;
+    private Function<String, Optional<Instant>> startTimes = topic -> Optional.empty();
     private boolean recordsLost;
     private boolean readingForbidden;
     private long searchedNanos;
@@ -96,7 +98,12 @@ public final class Follower implements AutoCloseable {
 
     /** Skips the records that were written before a time. Must be called before reading. */
     public void skipBefore(Instant time) {
-        startTime = time;
+        startTimes = topic -> Optional.of(time);
+    }
+
+    /** Skips the records of one topic that were written before a time. Must be called before reading. */
+    public void skipBefore(String topic, Instant time) {
+        startTimes = name -> Optional.of(time).filter(any -> name.equals(topic));
     }
 
     /** Returns whether the last read found any of the wanted topics. */
@@ -198,19 +205,22 @@ public final class Follower implements AutoCloseable {
             added.stream()
                     .filter(p -> startOffsets.containsKey(p.topic()))
                     .forEach(p -> consumer.seek(p, startOffsets.getOrDefault(p.topic(), 0L)));
-            if (startTime != null) {
-                seek(added, startTime);
-            }
+            seekToStartTimes(added);
             assigned = all;
         }
         searchedNanos = System.nanoTime();
     }
 
-    private void seek(Set<TopicPartition> partitions, Instant time) {
+    private void seekToStartTimes(Set<TopicPartition> partitions) {
         Map<TopicPartition, Long> times = new HashMap<>();
-        partitions.forEach(partition -> times.put(partition, Math.max(0, time.toEpochMilli())));
+        partitions.forEach(partition -> startTimes
+                .apply(partition.topic())
+                .ifPresent(time -> times.put(partition, Math.max(0, time.toEpochMilli()))));
+        if (times.isEmpty()) {
+            return;
+        }
         // the ends are asked first, so that a record that arrives between the two requests is read
-        Map<TopicPartition, Long> starts = new HashMap<>(consumer.endOffsets(partitions));
+        Map<TopicPartition, Long> starts = new HashMap<>(consumer.endOffsets(times.keySet()));
         consumer.offsetsForTimes(times).forEach((partition, first) -> {
             if (first != null) {
                 starts.put(partition, first.offset());

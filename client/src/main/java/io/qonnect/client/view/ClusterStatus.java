@@ -1,5 +1,6 @@
 package io.qonnect.client.view;
 
+import java.util.HashMap;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.qonnect.kb.cluster.Capacity;
 import io.qonnect.kb.cluster.ClusterProfile;
@@ -58,21 +59,30 @@ public record ClusterStatus(
 
     /** Returns every cluster that is registered or reports. A removed cluster is listed until its agent stops. */
     public static List<ClusterStatus> all(View view) {
+        return all(view, application -> true);
+    }
+
+    /** Returns the same clusters, and counts only the copies of some applications. */
+    public static List<ClusterStatus> all(View view, Predicate<AppKey> counted) {
         Set<String> names = new TreeSet<>(view.clusters().keySet());
         view.profiles().values().stream()
                 .filter(p -> p.registered() || p.ready())
                 .forEach(p -> names.add(p.cluster()));
-        return names.stream().map(name -> of(view, name)).toList();
+        Map<String, Integer> copies = new HashMap<>();
+        view.fold().decisions().entrySet().stream()
+                .filter(entry -> counted.test(entry.getKey()))
+                .flatMap(entry -> entry.getValue().copies().stream())
+                .filter(copy -> copy.state().runs())
+                .forEach(copy -> copies.merge(copy.cluster(), 1, Integer::sum));
+        return names.stream()
+                .map(name -> of(view, name, copies.getOrDefault(name, 0)))
+                .toList();
     }
 
-    private static ClusterStatus of(View view, String name) {
+    private static ClusterStatus of(View view, String name, int copies) {
         ClusterRegistration registration = view.clusters().get(name);
         ClusterProfile profile = view.profiles().get(name);
         Instant heard = view.lastReport(name).map(Instant::ofEpochMilli).orElse(null);
-        int copies = (int) view.fold().decisions().values().stream()
-                .flatMap(d -> d.copies().stream())
-                .filter(c -> c.cluster().equals(name) && c.state().runs())
-                .count();
         if (profile == null) {
             return new ClusterStatus(
                     name,

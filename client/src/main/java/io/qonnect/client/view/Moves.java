@@ -1,5 +1,6 @@
 package io.qonnect.client.view;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.qonnect.kb.decision.Choice;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
@@ -35,6 +36,7 @@ public final class Moves {
      * @param from the previous cluster; null = none
      * @param to the new cluster
      * @param why what triggered the decision, and why this cluster was chosen
+     * @param cause the type of the decision's trigger; null = it has none
      * @param arrived when the new copy was first known to serve; null = not yet, or never
      */
     public record Move(
@@ -43,6 +45,7 @@ public final class Moves {
             @Nullable String from,
             String to,
             String why,
+            @JsonIgnore @Nullable String cause,
             @Nullable Instant arrived) {
         /** Returns the time until the new copy served; empty = it does not serve yet, or never did. */
         public Optional<Duration> took() {
@@ -50,7 +53,7 @@ public final class Moves {
         }
 
         private Move arrivedAt(Instant when) {
-            return new Move(component, at, from, to, why, when);
+            return new Move(component, at, from, to, why, cause, when);
         }
     }
 
@@ -72,7 +75,8 @@ public final class Moves {
             if (!choice.cluster().equals(from)) {
                 route.open.put(component, route.moves.size());
                 String why = why(decision.trigger(), choice);
-                route.moves.add(new Move(component, decision.at(), from, choice.cluster(), why, null));
+                String cause = decision.trigger() == null ? null : decision.trigger().type();
+                route.moves.add(new Move(component, decision.at(), from, choice.cluster(), why, cause, null));
             }
         }
         route.open.values().removeIf(i -> arrives(decision, route.moves, i));
@@ -117,5 +121,16 @@ public final class Moves {
     List<Move> of(AppKey application) {
         Route route = routes.get(application);
         return route == null ? List.of() : List.copyOf(route.moves);
+    }
+
+    /** Forgets the moves before a time, except the last one of each component, which says since when it is in its cluster. */
+    void forgetBefore(Instant time) {
+        for (Route route : routes.values()) {
+            if (route.open.isEmpty()) {
+                Map<String, Move> last = new HashMap<>();
+                route.moves.forEach(move -> last.put(move.component(), move));
+                route.moves.removeIf(move -> move.at().isBefore(time) && !move.equals(last.get(move.component())));
+            }
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.qonnect.client.view;
 
+import java.time.Instant;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
@@ -47,7 +48,7 @@ public final class View {
     private final Map<String, Heartbeat> heartbeats = new TreeMap<>();
     private final Map<String, ServedApi> servedApis = new TreeMap<>();
     private final Map<String, Long> lastReports = new TreeMap<>();
-    private final Map<Long, DeadLetter> refusedSpecs = new TreeMap<>();
+    private final TreeMap<Long, DeadLetter> refusedSpecs = new TreeMap<>();
     private final WriterVersions writers = new WriterVersions();
     private final NetworkView network = new NetworkView();
     private final ClusterLog clusterLog = new ClusterLog();
@@ -95,11 +96,26 @@ public final class View {
         }
     }
 
+    /**
+     * Forgets old events, refusals and moves, so that a view that follows the topics for months does not grow.
+     *
+     * @param most the number of events that stay; a tenth as many refusals stay
+     */
+    public void trim(Instant before, int most) {
+        events.subList(0, Math.max(0, events.size() - most)).clear();
+        while (refusedSpecs.size() > most / 10) {
+            refusedSpecs.pollFirstEntry();
+        }
+        moves.forgetBefore(before);
+    }
+
     private void takeOther(TopicRecord entry) {
         Optional<String> cluster = Topics.clusterOfReports(entry.topic());
         if (cluster.isPresent() && entry.value() == null) {
             network.accept(cluster.get(), entry.key(), null);
             clusterLog.report(cluster.get(), entry, null);
+            Optional.ofNullable(reports.get(cluster.get()))
+                    .ifPresent(all -> all.keySet().removeIf(key -> (Report.COMPONENT_KEY + key).equals(entry.key())));
         } else if (cluster.isPresent()) {
             read(entry, Report.class).ifPresent(report -> take(cluster.get(), entry, report));
         } else if (entry.topic().equals(Topics.deadLetters(Topics.SPECS))) {
@@ -289,7 +305,12 @@ public final class View {
     }
 
     private Optional<Event> newest(Predicate<Event> wanted) {
-        return events.stream().filter(wanted).reduce((older, newer) -> newer);
+        for (int i = events.size() - 1; i >= 0; i--) {
+            if (wanted.test(events.get(i))) {
+                return Optional.of(events.get(i));
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns how many records could not be parsed. */
