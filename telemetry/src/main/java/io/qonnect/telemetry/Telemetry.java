@@ -2,14 +2,11 @@ package io.qonnect.telemetry;
 
 import io.micrometer.core.instrument.Metrics;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Starts the metrics, health endpoints and traces of a process, as far as its environment asks for them. The code of a
@@ -17,9 +14,6 @@ import java.util.regex.Pattern;
  */
 public final class Telemetry {
     private static final String ADDRESS = "QONNECT_METRICS_ADDRESS";
-    private static final Pattern HOST_AND_PORT =
-            Pattern.compile("(?:([^\\s:/]*|\\[[0-9a-fA-F:.]+]):)?([1-9][0-9]{0,4})");
-    private static final int HIGHEST_PORT = 65_535;
 
     private Telemetry() {}
 
@@ -35,9 +29,9 @@ public final class Telemetry {
         if (text.isEmpty()) {
             return problems;
         }
-        Optional<InetSocketAddress> address = address(text);
+        Optional<InetSocketAddress> address = ListenAddress.parse(text).filter(parsed -> parsed.getPort() > 0);
         if (address.isEmpty()) {
-            problems.add(ADDRESS + " is \"" + text + "\"; it must be PORT or HOST:PORT, an IPv6 address in brackets.");
+            problems.add(ADDRESS + " is \"" + text + "\"; it must be " + ListenAddress.FORM + ".");
             return problems;
         }
         try {
@@ -46,20 +40,6 @@ public final class Telemetry {
             problems.add(ADDRESS + " is \"" + text + "\", which cannot be opened: " + failed.getMessage() + ".");
         }
         return problems;
-    }
-
-    /** Parses an address. Without a host it is on the loopback interface. */
-    static Optional<InetSocketAddress> address(String text) {
-        Matcher matcher = HOST_AND_PORT.matcher(text);
-        if (!matcher.matches() || Integer.parseInt(matcher.group(2)) > HIGHEST_PORT) {
-            return Optional.empty();
-        }
-        String host = matcher.group(1);
-        int port = Integer.parseInt(matcher.group(2));
-        return Optional.of(
-                host == null || host.isEmpty()
-                        ? new InetSocketAddress(InetAddress.getLoopbackAddress(), port)
-                        : new InetSocketAddress(host, port));
     }
 
     /** Returns whether metrics are served, so that values are worth computing. */

@@ -27,8 +27,11 @@ class TelemetryTest {
     void listensOnLoopbackUnlessToldOtherwise() {
         assertThat(List.of("9464", ":9464", "[::1]:9464"))
                 .allMatch(text ->
-                        Telemetry.address(text).orElseThrow().getAddress().isLoopbackAddress());
-        assertThat(Telemetry.address("0.0.0.0:9464").orElseThrow().getAddress().isAnyLocalAddress())
+                        ListenAddress.parse(text).orElseThrow().getAddress().isLoopbackAddress());
+        assertThat(ListenAddress.parse("0.0.0.0:9464")
+                        .orElseThrow()
+                        .getAddress()
+                        .isAnyLocalAddress())
                 .isTrue();
     }
 

@@ -1,7 +1,7 @@
 package io.qonnect.client.doctor;
 
-import io.qonnect.kb.name.AppKey;
 import io.qonnect.client.doctor.Finding.Level;
+import io.qonnect.kb.name.AppKey;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,23 +1,24 @@
 package io.qonnect.client.history;
 
-import java.util.function.Predicate;
-import java.util.List;
-import java.util.HashMap;
-import java.time.Duration;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.Map;
-import java.util.stream.Stream;
-import io.qonnect.kb.name.AppKey;
-import java.time.Instant;
 import io.qonnect.kb.history.Consumption;
-import java.util.TreeMap;
-import java.util.LinkedHashSet;
 import io.qonnect.kb.history.HistoryRecord;
-import java.util.Objects;
 import io.qonnect.kb.history.HistoryRecord.Total;
+import io.qonnect.kb.name.AppKey;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Keeps the records of {@code history} in memory for a process that answers many questions. The totals of an application
@@ -50,7 +51,7 @@ public final class HistoryRollup {
         }
     }
 
-    private static void add(TreeMap<Instant, Total> kept, Total total, Instant until, Instant now) {
+    private static void add(NavigableMap<Instant, Total> kept, Total total, Instant until, Instant now) {
         Instant covered = kept.isEmpty() ? Instant.EPOCH : kept.lastKey();
         if (!until.isAfter(covered)) {
             return;
@@ -60,7 +61,11 @@ public final class HistoryRollup {
                 / 1000.0;
         double share = seconds / total.seconds();
         Total part = new Total(
-                total.application(), seconds, total.used().times(share), baseline(total).times(share), total.unknown());
+                total.application(),
+                seconds,
+                total.used().times(share),
+                baseline(total).times(share),
+                total.unknown());
         ChronoUnit unit = until.isBefore(now.minus(HOURLY)) ? ChronoUnit.DAYS : ChronoUnit.HOURS;
         boolean samePeriod = !kept.isEmpty() && start(covered, unit).equals(start(until, unit));
         kept.put(until, samePeriod ? sum(kept.pollLastEntry().getValue(), part) : part);
@@ -125,7 +130,9 @@ public final class HistoryRollup {
                         start(until, unit),
                         new Period(start(until, unit), total.used(), baseline(total)),
                         (one, other) -> new Period(
-                                one.at(), one.used().plus(other.used()), one.baseline().plus(other.baseline()))));
+                                one.at(),
+                                one.used().plus(other.used()),
+                                one.baseline().plus(other.baseline()))));
         return List.copyOf(periods.values());
     }
 

@@ -1,7 +1,5 @@
 package io.qonnect.client.kafka;
 
-import java.util.Optional;
-import java.util.function.Function;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.access.kafka.KafkaAccess;
@@ -15,8 +13,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -30,7 +30,6 @@ import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads topics from their beginning to their present end, and then further records as they come. Partitions are

@@ -1,6 +1,5 @@
 package io.qonnect.client.view;
 
-import java.util.HashMap;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.qonnect.kb.cluster.Capacity;
 import io.qonnect.kb.cluster.ClusterProfile;
@@ -8,13 +7,16 @@ import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.name.AppKey;
 import io.qonnect.qos.objective.Amounts;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**

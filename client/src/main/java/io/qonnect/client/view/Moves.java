@@ -75,7 +75,8 @@ public final class Moves {
             if (!choice.cluster().equals(from)) {
                 route.open.put(component, route.moves.size());
                 String why = why(decision.trigger(), choice);
-                String cause = decision.trigger() == null ? null : decision.trigger().type();
+                String cause =
+                        decision.trigger() == null ? null : decision.trigger().type();
                 route.moves.add(new Move(component, decision.at(), from, choice.cluster(), why, cause, null));
             }
         }

@@ -1,6 +1,5 @@
 package io.qonnect.client.view;
 
-import java.time.Instant;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
@@ -20,6 +19,7 @@ import io.qonnect.kb.report.Report;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.planner.dryrun.ClusterRecords;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;

@@ -1,0 +1,115 @@
+package io.qonnect.gateway;
+
+import io.qonnect.gateway.api.Operations;
+import io.qonnect.gateway.kafka.KafkaChangeWriter;
+import io.qonnect.gateway.kafka.ModelFeeds;
+import io.qonnect.gateway.model.Models;
+import io.qonnect.gateway.vertx.GatewayServer;
+import io.qonnect.gateway.vertx.login.Logins;
+import io.qonnect.kb.access.kafka.KafkaAccess;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A running gateway. It keeps no state of its own, so any number of them can serve one federation. */
+public final class Gateway implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
+
+    private final Models models = Models.empty();
+    private final GatewayServer server;
+    private final ModelFeeds feeds;
+    private final KafkaChangeWriter writer;
+    private int port;
+
+    /** The settings of a gateway cannot be used. */
+    public static final class InvalidSettings extends RuntimeException {
+        private final transient List<String> problems;
+
+        InvalidSettings(List<String> problems) {
+            super(String.join(" ", problems));
+            this.problems = List.copyOf(problems);
+        }
+
+        List<String> problems() {
+            return problems;
+        }
+    }
+
+    private Gateway(GatewayServer server, KafkaAccess kafka) {
+        this.server = server;
+        feeds = new ModelFeeds(kafka, models);
+        writer = new KafkaChangeWriter(kafka);
+    }
+
+    /**
+     * Opens the port, and begins to read the topics.
+     *
+     * @throws InvalidSettings with every problem of the environment
+     */
+    public static Gateway start(Map<String, String> environment) {
+        List<String> problems = new ArrayList<>();
+        GatewaySettings settings = GatewaySettings.of(environment, problems);
+        KafkaAccess kafka = KafkaAccess.of(environment, problems);
+        boolean loopback = settings.address().getAddress().isLoopbackAddress();
+        Gateway gateway = new Gateway(
+                new GatewayServer(
+                        settings.address(),
+                        settings.limits(),
+                        vertx -> Logins.of(vertx, environment, loopback, problems),
+                        Clock.systemUTC()),
+                kafka);
+        try {
+            if (problems.isEmpty()) {
+                gateway.listen();
+                LOG.info(
+                        "The gateway listens. host={} port={} brokers={}",
+                        settings.address().getHostString(),
+                        gateway.port,
+                        kafka);
+                return gateway;
+            }
+        } catch (IOException e) {
+            problems.add("The port " + settings.address().getPort() + " cannot be opened: " + e.getMessage()
+                    + ". Name another in " + GatewaySettings.ADDRESS + ".");
+        }
+        gateway.close();
+        throw new InvalidSettings(problems);
+    }
+
+    private void listen() throws IOException {
+        port = server.listen(models.present(), new Operations(models, writer));
+        feeds.start();
+    }
+
+    public int port() {
+        return port;
+    }
+
+    /** Whether the topics have been read once. The gateway stays ready while Kafka is away, and says that it is stale. */
+    public boolean isReady() {
+        return models.present().currentAt().isPresent();
+    }
+
+    /** Waits until {@link #isReady}. */
+    public void awaitReady() throws InterruptedException {
+        while (!isReady()) {
+            var unused = models.present().await(state -> models.present().currentAt(), Duration.ofMinutes(1));
+        }
+    }
+
+    boolean isAlive() {
+        return feeds.isAlive();
+    }
+
+    @Override
+    public void close() {
+        server.close();
+        writer.close();
+        feeds.close();
+    }
+}

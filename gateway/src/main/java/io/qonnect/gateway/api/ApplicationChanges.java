@@ -1,0 +1,245 @@
+package io.qonnect.gateway.api;
+
+import io.qonnect.client.publish.WishToApplication;
+import io.qonnect.client.versions.Rollback;
+import io.qonnect.client.versions.SecretMask;
+import io.qonnect.client.versions.Version;
+import io.qonnect.client.view.Blockers;
+import io.qonnect.client.view.ComponentStatus;
+import io.qonnect.gateway.access.Rights;
+import io.qonnect.gateway.model.FederationModel;
+import io.qonnect.gateway.model.PresentState;
+import io.qonnect.kb.application.Application;
+import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.application.WishHash;
+import io.qonnect.kb.application.reading.ApplicationReader;
+import io.qonnect.kb.application.reading.DeleteOptions;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.order.Order;
+import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.record.ChangeHeaders;
+import io.qonnect.kb.record.ExpectedGeneration;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.topic.Topics;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+
+/** The operations that change applications, or show what a change would do. A preview needs only the right to view. */
+final class ApplicationChanges {
+    /** How long a reply waits for Intake's verdict. Kafka keeps the change whether or not the verdict comes. */
+    private static final Duration VERDICT_TIMEOUT = Duration.ofSeconds(2);
+
+    private final FederationModel model;
+    private final ChangeWriter writer;
+
+    /** Reading a document takes many times its size in memory, so only a few are read at once. */
+    private final Semaphore readers = new Semaphore(2);
+
+    /** The version to go back to; null = the one before the version in force. */
+    record RollbackRequest(@Nullable Long generation) {}
+
+    /** Weights by objective. */
+    static final class Weights extends LinkedHashMap<String, Double> {}
+
+    ApplicationChanges(FederationModel model, ChangeWriter writer) {
+        this.model = model;
+        this.writer = writer;
+    }
+
+    /** Publishes the application of the body, which names its namespace. */
+    ApiReply publish(ApiRequest request) {
+        byte[] bytes = request.body().bytes();
+        Application application = read(bytes);
+        Rights rights = request.rightsIn().apply(application.key().namespace());
+        return publish(request, rights, application, bytes, request.expected());
+    }
+
+    ApiReply replace(ApiRequest request) {
+        AppKey key = request.application();
+        byte[] bytes = request.body().bytes();
+        Application application = read(bytes);
+        if (!application.key().equals(key)) {
+            throw ApiError.refused(
+                    null,
+                    List.of("The document is that of " + application.key() + ", but the path names " + key
+                            + ". Change one of them."));
+        }
+        return publish(request, request.rights(), application, bytes, request.expected());
+    }
+
+    ApiReply setWeights(ApiRequest request) {
+        AppKey key = request.application();
+        Map<Objective, Double> weights = new TreeMap<>();
+        request.body(Weights.class).forEach((name, weight) -> {
+            Objective objective = Objective.named(name)
+                    .filter(known -> weight != null)
+                    .orElseThrow(() -> ApiError.refused(
+                            null,
+                            List.of(SafeText.quoted(name) + " is no objective with a weight. Give a number for one of "
+                                    + String.join(", ", Objective.byName().keySet())
+                                    + ", or for a metric such as water.usage.")));
+            weights.put(objective, weight);
+        });
+        if (weights.values().stream().allMatch(weight -> weight == 0)) {
+            throw ApiError.refused(null, List.of("No weight is above 0. Give at least one, such as {\"energy\": 1}."));
+        }
+        Wish inForce = inForce(key);
+        byte[] bytes =
+                Json.bytes(WishToApplication.document(key, inForce.wanted().orElseThrow(), weights));
+        return publish(request, request.rights(), read(bytes), bytes, basedOn(request, inForce.generation()));
+    }
+
+    ApiReply rollBack(ApiRequest request) {
+        AppKey key = request.application();
+        Long generation = request.body(RollbackRequest.class).generation();
+        Rollback rollback = model.read(state -> Rollback.of(state.versions(), key, generation));
+        return publish(
+                request,
+                request.rights(),
+                rollback.application(),
+                rollback.bytes(),
+                basedOn(request, rollback.from().generation()));
+    }
+
+    /** Returns the condition of a change that is made from the version in force, and must not replace a newer one. */
+    private static Optional<ExpectedGeneration> basedOn(ApiRequest request, long generation) {
+        return request.expected()
+                .filter(expected -> !expected.equals(ExpectedGeneration.ANY))
+                .or(() -> Optional.of(ExpectedGeneration.of(generation)));
+    }
+
+    ApiReply delete(ApiRequest request) {
+        AppKey key = request.application();
+        boolean orphan = request.flag("orphan");
+        Wish inForce = inForce(key);
+        if (request.flag("dryRun")) {
+            return ApiReply.json(
+                    Preview.ofDeletion(inForce, model.read(state -> ComponentStatus.of(state.view(), key)), orphan));
+        }
+        requireChange(request.rights(), key);
+        return write(request, key, orphan ? DeleteOptions.orphan() : null, WishHash.DELETED, request.expected());
+    }
+
+    ApiReply resume(ApiRequest request) {
+        AppKey key = request.application();
+        requireChange(request.rights(), key);
+        Decision decision = model.read(state -> state.view().fold().decision(key))
+                .orElseThrow(() -> ApplicationQueries.missing(key));
+        if (Blockers.failed(decision).isEmpty()) {
+            throw new ApiError(409, "Nothing of " + key + " has failed: there is nothing to resume.");
+        }
+        Order order = new Order(Order.Kind.Resume, key, decision.stamp(), request.now());
+        return ApiReply.accepted(
+                new Receipt(Topics.ORDERS, writer.order(order, request.user().name()), key, null));
+    }
+
+    private ApiReply publish(
+            ApiRequest request,
+            Rights rights,
+            Application application,
+            byte[] bytes,
+            Optional<ExpectedGeneration> expected) {
+        AppKey key = application.key();
+        boolean preview = request.flag("dryRun");
+        if (!preview || !rights.mayView(key.namespace())) {
+            requireChange(rights, key);
+        }
+        if (SecretMask.isIn(key, application.spec())) {
+            throw ApiError.refused(
+                    null,
+                    List.of("A Secret has " + SecretMask.HIDDEN
+                            + " as a value, which only stands for a hidden one. Write the real value."));
+        }
+        return preview
+                ? ApiReply.json(Preview.ofVersion(model, application, rights))
+                : write(request, key, bytes, WishHash.of(application.spec()), expected);
+    }
+
+    private ApiReply write(
+            ApiRequest request,
+            AppKey key,
+            byte @Nullable [] value,
+            String hash,
+            Optional<ExpectedGeneration> expected) {
+        Optional<Wish> before = model.read(state -> ApplicationQueries.wish(state, key));
+        expected.ifPresent(condition -> refuseIfOutdated(condition, before, hash));
+        long offset =
+                writer.spec(key, value, ChangeHeaders.by(request.user().name()).expecting(expected.orElse(null)));
+        try {
+            Optional<Long> generation = model.await(state -> verdict(state, key, offset, hash), VERDICT_TIMEOUT);
+            ApiReply reply = ApiReply.accepted(new Receipt(Topics.SPECS, offset, key, generation.orElse(null)));
+            return generation.map(reply::ofGeneration).orElse(reply);
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            return ApiReply.accepted(new Receipt(Topics.SPECS, offset, key, null));
+        }
+    }
+
+    /**
+     * Refuses a change whose condition names a generation that has been replaced. Intake decides all other conditions,
+     * because another replica may have written a version that this one has not read yet.
+     */
+    private static void refuseIfOutdated(ExpectedGeneration expected, Optional<Wish> inForce, String hash) {
+        inForce.filter(wish -> !wish.hash().equals(hash)
+                        && expected.text().matches("[0-9]+")
+                        && Long.parseLong(expected.text()) < wish.generation())
+                .ifPresent(wish -> {
+                    throw new ApiError(
+                            412,
+                            wish.application() + " is at generation " + wish.generation() + ", not at "
+                                    + expected.text() + ". Look at what has changed, and try again.");
+                });
+    }
+
+    /** Returns the generation once Intake has accepted a record, and throws if Intake has refused it. */
+    private static Optional<Long> verdict(PresentState state, AppKey key, long offset, String hash) {
+        state.view().refusedSpec(offset).ifPresent(letter -> {
+            throw letter.code().equals(ExpectedGeneration.CONFLICT)
+                    ? new ApiError(412, String.join(" ", letter.problems()))
+                    : ApiError.refused(letter.code(), letter.problems());
+        });
+        Optional<Wish> inForce = ApplicationQueries.wish(state, key);
+        if (inForce.filter(wish -> wish.hash().equals(hash)).isPresent()) {
+            return inForce.map(Wish::generation);
+        }
+        // a later version may have replaced this one already; a later generation alone does not show that it was
+        // accepted
+        return state.versions().of(key).stream()
+                .map(Version::generation)
+                .filter(generation -> generation == offset)
+                .findFirst();
+    }
+
+    private Wish inForce(AppKey key) {
+        return model.read(state -> ApplicationQueries.wish(state, key))
+                .filter(wish -> !wish.deleted())
+                .orElseThrow(() -> ApplicationQueries.missing(key));
+    }
+
+    private Application read(byte[] bytes) {
+        readers.acquireUninterruptibly();
+        try {
+            ReadResult<Application> read = ApplicationReader.read(bytes);
+            return read.value().orElseThrow(() -> ApiError.refused(read.problems()));
+        } finally {
+            readers.release();
+        }
+    }
+
+    private static void requireChange(Rights rights, AppKey key) {
+        if (!rights.mayChange(key.namespace())) {
+            throw new ApiError(
+                    403,
+                    "You may not change applications in this namespace. Log in, or ask an operator for the right.");
+        }
+    }
+}

@@ -1,0 +1,251 @@
+package io.qonnect.gateway.api;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.dryrun.FederationState;
+import io.qonnect.client.text.Texts;
+import io.qonnect.client.versions.KeptVersions;
+import io.qonnect.client.versions.SecretMask;
+import io.qonnect.client.versions.SpecDiff;
+import io.qonnect.client.versions.Version;
+import io.qonnect.client.view.AppExplanation;
+import io.qonnect.client.view.AppState;
+import io.qonnect.client.view.AppStatus;
+import io.qonnect.client.view.Calls;
+import io.qonnect.client.view.ComponentStatus;
+import io.qonnect.client.whatif.Ranking;
+import io.qonnect.gateway.model.ApplicationEntry;
+import io.qonnect.gateway.model.Models;
+import io.qonnect.gateway.model.PresentState;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.planner.connectivity.CallGraph;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The operations that read applications and their components. */
+final class ApplicationQueries {
+    private final Models models;
+
+    /**
+     * An application in a list.
+     *
+     * @param author who published the version in force; null = not said
+     */
+    record ApplicationSummary(
+            @JsonUnwrapped AppStatus status, @Nullable String author) {}
+
+    /**
+     * An application with all that its page shows.
+     *
+     * @param author who published the version in force; null = not said
+     * @param publishedAt null = not known
+     */
+    record ApplicationDetail(
+            AppStatus status,
+            @Nullable String author,
+            @Nullable Instant publishedAt,
+            List<ComponentStatus> components,
+            List<ComponentCall> calls,
+            List<MoveLog.Lane> timeline) {}
+
+    /**
+     * The calls of a component to a Service.
+     *
+     * @param to the component that answers, or else the name that is called
+     * @param toCluster null = no copy answers
+     * @param detail the way that the calls take, or what is in their way
+     */
+    record ComponentCall(
+            String from,
+            String to,
+            String service,
+            String fromCluster,
+            @Nullable String toCluster,
+            CallState state,
+            String detail) {}
+
+    /** Whether calls arrive. {@code Obstructed} ones do not reach the chosen cluster, and are not known to fail. */
+    enum CallState {
+        Working,
+        Obstructed,
+        Failing
+    }
+
+    /** A unified diff of two versions, in which the values of Secrets are masked; empty = they are the same. */
+    record VersionDiff(long from, long to, String diff) {}
+
+    ApplicationQueries(Models models) {
+        this.models = models;
+    }
+
+    /** Returns the applications that the user may view and that pass the filter by namespace. */
+    static Stream<ApplicationEntry> shown(PresentState state, ApiRequest request) {
+        return state.applications().values().stream()
+                .filter(one -> request.shows(one.status().application()));
+    }
+
+    ApiReply list(ApiRequest request) {
+        Predicate<AppState> wanted = request.oneOf("state", AppState.class);
+        return ApiReply.json(models.present().read(state -> {
+            Stream<AppStatus> found = shown(state, request)
+                    .filter(one -> request.text("cluster").isEmpty()
+                            || one.components().stream().anyMatch(component -> isIn(request, component)))
+                    .map(ApplicationEntry::status)
+                    .filter(one -> wanted.test(one.state())
+                            && request.finds(one.application().toString()));
+            return Page.of(request, found, one -> one.application().toString())
+                    .map(one -> new ApplicationSummary(
+                            one,
+                            wish(state, one.application()).map(Wish::author).orElse(null)));
+        }));
+    }
+
+    ApiReply components(ApiRequest request) {
+        Predicate<AppState> wanted = request.oneOf("state", AppState.class);
+        Function<ComponentStatus, String> key = one -> one.application() + "/" + one.component();
+        Stream<ComponentStatus> found = models
+                .present()
+                .read(state -> shown(state, request).toList())
+                .stream()
+                .flatMap(one -> one.components().stream())
+                .filter(one -> wanted.test(one.state())
+                        && (request.text("cluster").isEmpty() || isIn(request, one))
+                        && request.finds(key.apply(one)));
+        return ApiReply.json(Page.of(request, found, key));
+    }
+
+    private static boolean isIn(ApiRequest request, ComponentStatus component) {
+        return component.copies().stream().anyMatch(copy -> request.admits("cluster", copy.cluster()));
+    }
+
+    ApiReply get(ApiRequest request) {
+        AppKey key = request.application();
+        ApplicationDetail detail = models.present().read(state -> {
+            ApplicationEntry entry = existing(state, key);
+            Optional<Wish> wish = wish(state, key);
+            List<MoveLog.Move> moves = MoveLog.of(state.view(), models.past(), key);
+            return new ApplicationDetail(
+                    entry.status(),
+                    wish.map(Wish::author).orElse(null),
+                    wish.map(Wish::at).orElse(null),
+                    entry.components(),
+                    wish.flatMap(Wish::wanted)
+                            .map(spec -> calls(Calls.of(state.view(), key), spec))
+                            .orElse(List.of()),
+                    entry.components().stream()
+                            .map(component -> MoveLog.lane(component, moves))
+                            .toList());
+        });
+        return ApiReply.json(detail).ofGeneration(detail.status().generation());
+    }
+
+    private static List<ComponentCall> calls(List<Calls.Call> calls, ApplicationSpec spec) {
+        CallGraph graph = new CallGraph(spec);
+        return calls.stream()
+                .map(call -> new ComponentCall(
+                        call.caller(),
+                        graph.service(call.service())
+                                .flatMap(service ->
+                                        graph.providers(service).stream().findFirst())
+                                .orElse(call.service()),
+                        call.service(),
+                        call.from(),
+                        call.to(),
+                        call.fails()
+                                ? CallState.Failing
+                                : call.obstacle() == null ? CallState.Working : CallState.Obstructed,
+                        call.obstacle() == null
+                                ? Objects.requireNonNullElse(call.way(), "")
+                                : "The calls " + call.obstacle() + "."))
+                .toList();
+    }
+
+    ApiReply explanation(ApiRequest request) {
+        AppKey key = request.application();
+        return ApiReply.json(models.present().read(state -> {
+            existing(state, key);
+            return AppExplanation.at(request.now(), state.view(), key, Optional.empty());
+        }));
+    }
+
+    ApiReply ranking(ApiRequest request) {
+        AppKey key = request.application();
+        String component = request.name("component");
+        FederationState federation = models.present().read(state -> {
+            if (wish(state, key)
+                    .flatMap(Wish::wanted)
+                    .flatMap(spec -> spec.component(component))
+                    .isEmpty()) {
+                throw new ApiError(404, "There is no component " + key.component(component) + ".");
+            }
+            return FederationState.of(state.view());
+        });
+        return ApiReply.json(Ranking.of(federation, key.component(component), request.now()));
+    }
+
+    ApiReply versions(ApiRequest request) {
+        List<Version> all = kept(request, KeptVersions::all);
+        return ApiReply.json(new Page<>(all, all.size(), null));
+    }
+
+    ApiReply spec(ApiRequest request) {
+        AppKey key = request.application();
+        return kept(request, versions -> {
+            Version version = version(request, "generation", versions).orElseGet(versions::inForce);
+            ApplicationSpec spec = versions.spec(version)
+                    .orElseThrow(() -> new ApiError(
+                            404, "Generation " + version.generation() + " is the deletion of " + key + "."));
+            return ApiReply.text("application/yaml", Texts.yaml(SecretMask.of(key, spec)))
+                    .ofGeneration(version.generation());
+        });
+    }
+
+    ApiReply diff(ApiRequest request) {
+        record Sides(Version from, Version to, SpecDiff.Side before, SpecDiff.Side after) {}
+        Sides sides = kept(request, versions -> {
+            Version from = version(request, "from", versions).orElseGet(versions::previous);
+            Version to = version(request, "to", versions).orElseGet(versions::inForce);
+            return new Sides(from, to, versions.side(from), versions.side(to));
+        });
+        return ApiReply.json(new VersionDiff(
+                sides.from().generation(),
+                sides.to().generation(),
+                SpecDiff.of(request.application(), sides.before(), sides.after())));
+    }
+
+    private static Optional<Version> version(ApiRequest request, String parameter, KeptVersions versions) {
+        return request.number(parameter, 0, Long.MAX_VALUE).stream()
+                .mapToObj(versions::at)
+                .findFirst();
+    }
+
+    /** Answers from the kept versions of the request's application, which outlive its deletion. */
+    private <T> T kept(ApiRequest request, Function<KeptVersions, T> question) {
+        AppKey key = request.application();
+        try {
+            return models.present().read(state -> question.apply(KeptVersions.of(state.versions(), key)));
+        } catch (RequestFailed missing) {
+            throw new ApiError(404, String.join(" ", missing.sentences()));
+        }
+    }
+
+    static Optional<Wish> wish(PresentState state, AppKey application) {
+        return Optional.ofNullable(state.view().wishes().get(application));
+    }
+
+    private static ApplicationEntry existing(PresentState state, AppKey application) {
+        return Optional.ofNullable(state.applications().get(application)).orElseThrow(() -> missing(application));
+    }
+
+    static ApiError missing(AppKey application) {
+        return new ApiError(404, "There is no application " + application + ".");
+    }
+}

@@ -1,0 +1,108 @@
+package io.qonnect.gateway.api;
+
+import io.qonnect.client.dryrun.FederationState;
+import io.qonnect.client.publish.ClusterChange;
+import io.qonnect.client.view.Blockers;
+import io.qonnect.client.whatif.Answer;
+import io.qonnect.client.whatif.Question;
+import io.qonnect.client.whatif.WhatIf;
+import io.qonnect.gateway.model.FederationModel;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.reading.ClusterReader;
+import io.qonnect.kb.order.Order;
+import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.topic.Topics;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** The operations that change clusters, and the questions about what a change would do. */
+final class ClusterChanges {
+    private final FederationModel model;
+    private final ChangeWriter writer;
+
+    /** New values by field, as {@code qonnect set cluster} takes them. */
+    static final class Declarations extends LinkedHashMap<String, String> {}
+
+    ClusterChanges(FederationModel model, ChangeWriter writer) {
+        this.model = model;
+        this.writer = writer;
+    }
+
+    ApiReply cordon(ApiRequest request) {
+        return change(request, ClusterRegistration::asCordoned);
+    }
+
+    ApiReply uncordon(ApiRequest request) {
+        return change(request, ClusterRegistration::asOpen);
+    }
+
+    ApiReply drain(ApiRequest request) {
+        return change(request, request.flag("force") ? ClusterRegistration::asForced : ClusterRegistration::asDraining);
+    }
+
+    ApiReply declare(ApiRequest request) {
+        Map<String, String> values = request.body(Declarations.class);
+        values.replaceAll((field, value) -> Objects.requireNonNullElse(value, ""));
+        return change(request, registration -> ClusterChange.apply(registration, values));
+    }
+
+    private ApiReply change(ApiRequest request, UnaryOperator<ClusterRegistration> change) {
+        String name = request.name("cluster");
+        boolean preview = request.flag("dryRun");
+        if (!preview) {
+            requireOperate(request);
+        }
+        ClusterRegistration changed = change.apply(
+                model.read(state -> Optional.ofNullable(state.view().clusters().get(name)))
+                        .orElseThrow(() -> ClusterQueries.missing(name)));
+        ReadResult<ClusterRegistration> read = ClusterReader.read(name, Json.bytes(changed));
+        if (!read.isOk()) {
+            throw ApiError.refused(read.problems());
+        }
+        if (preview) {
+            return answer(request, WhatIf.ifRegistered(federation(), changed, request.now()));
+        }
+        long offset = writer.cluster(name, change, request.user().name());
+        return ApiReply.accepted(new Receipt(Topics.CLUSTERS, offset, null, null));
+    }
+
+    /** Ends a mass-failure stop. */
+    ApiReply resume(ApiRequest request) {
+        requireOperate(request);
+        if (model.read(state -> Blockers.massFailure(state.view())).isEmpty()) {
+            throw new ApiError(409, "No mass-failure stop holds: there is nothing to resume.");
+        }
+        Order order = new Order(Order.Kind.Resume, null, null, request.now());
+        return ApiReply.accepted(
+                new Receipt(Topics.ORDERS, writer.order(order, request.user().name()), null, null));
+    }
+
+    ApiReply whatIf(ApiRequest request) {
+        Question question = request.body(Question.class);
+        boolean foreign = question.weights().stream()
+                .map(change -> String.valueOf(change.application()).split("/", 2)[0])
+                .anyMatch(namespace -> !request.rights().mayView(namespace));
+        if (foreign) {
+            throw new ApiError(403, "The question names a namespace that you may not view.");
+        }
+        return answer(request, WhatIf.answer(federation(), question, request.now()));
+    }
+
+    private FederationState federation() {
+        return model.read(state -> FederationState.of(state.view()));
+    }
+
+    private static ApiReply answer(ApiRequest request, Answer answer) {
+        return ApiReply.json(answer.only(request::shows));
+    }
+
+    private static void requireOperate(ApiRequest request) {
+        if (!request.rights().operate()) {
+            throw new ApiError(403, "You may not operate clusters. Log in, or ask an operator for the right.");
+        }
+    }
+}

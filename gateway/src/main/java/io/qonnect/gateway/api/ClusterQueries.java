@@ -1,0 +1,132 @@
+package io.qonnect.gateway.api;
+
+import io.qonnect.client.view.ClusterStatus;
+import io.qonnect.client.view.View;
+import io.qonnect.gateway.access.Rights;
+import io.qonnect.gateway.model.ClusterCurves;
+import io.qonnect.gateway.model.Models;
+import io.qonnect.gateway.model.PresentState;
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.Fact;
+import io.qonnect.kb.cluster.FactState;
+import io.qonnect.kb.cluster.Metric;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.cluster.Tier;
+import io.qonnect.qos.objective.Amounts;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The operations that read clusters. Every user sees all clusters, and in them only the components that the user may view. */
+final class ClusterQueries {
+    private static final List<Metric> ON_CARD = List.of(Metric.COST, Metric.ENERGY_PRICE, Metric.POWER, Metric.CARBON);
+
+    private final Models models;
+
+    /**
+     * A cluster at a glance.
+     *
+     * @param region null = not known
+     * @param reason why it is not Ready; null when it is
+     * @param components the number of copies in it that the user may view
+     * @param values the known ones of price, power and carbon, by metric
+     */
+    record ClusterCard(
+            String cluster,
+            Tier tier,
+            @Nullable String region,
+            ClusterStatus.State state,
+            @Nullable String reason,
+            int components,
+            ReservedShare reserved,
+            Map<String, ShownValue> values) {}
+
+    /** The shares of a cluster's CPU and memory that pods request, from 0 to 1. */
+    record ReservedShare(double cpu, double memory) {}
+
+    /** A value with its text for people. */
+    record ShownValue(double value, String unit, String text, FactState state) {}
+
+    /** A cluster with all its values, their sources and their ages. */
+    record ClusterDetail(ClusterStatus status, ClusterCard card) {}
+
+    /** The past and coming values of a cluster. */
+    record Curves(List<ClusterCurves.MetricCurve> curves) {}
+
+    ClusterQueries(Models models) {
+        this.models = models;
+    }
+
+    ApiReply list(ApiRequest request) {
+        Predicate<Tier> tier = request.oneOf("tier", Tier.class);
+        Predicate<ClusterStatus.State> state = request.oneOf("state", ClusterStatus.State.class);
+        Stream<ClusterStatus> found = models.present().read(present -> all(present, request.rights())).stream()
+                .filter(one -> tier.test(one.tier()) && state.test(one.state()) && request.finds(one.cluster()));
+        return ApiReply.json(Page.of(request, found, ClusterStatus::cluster).map(ClusterQueries::card));
+    }
+
+    ApiReply get(ApiRequest request) {
+        String name = request.name("cluster");
+        ClusterStatus status = models.present().read(present -> all(present, request.rights())).stream()
+                .filter(one -> one.cluster().equals(name))
+                .findFirst()
+                .orElseThrow(() -> missing(name));
+        return ApiReply.json(new ClusterDetail(status, card(status)));
+    }
+
+    ApiReply curves(ApiRequest request) {
+        String name = request.name("cluster");
+        Optional<ClusterProfile> profile = models.present().read(present -> {
+            View view = present.view();
+            if (!view.clusters().containsKey(name) && !view.profiles().containsKey(name)) {
+                throw missing(name);
+            }
+            return Optional.ofNullable(view.profiles().get(name));
+        });
+        return ApiReply.json(new Curves(
+                profile.map(known -> models.past().curves(known, request.now())).orElse(List.of())));
+    }
+
+    static ApiError missing(String cluster) {
+        return new ApiError(404, "There is no cluster " + cluster + ".");
+    }
+
+    /** Returns the status of all clusters, with the number of the copies that the rights allow to view. */
+    static List<ClusterStatus> all(PresentState state, Rights rights) {
+        return ClusterStatus.all(state.view(), application -> rights.mayView(application.namespace()));
+    }
+
+    static ClusterCard card(ClusterStatus status) {
+        Map<String, ShownValue> values = new LinkedHashMap<>();
+        for (Metric metric : ON_CARD) {
+            Fact fact = status.facts().get(metric.id());
+            Double value = fact == null ? null : fact.value();
+            if (fact != null && value != null) {
+                values.put(
+                        metric.id(),
+                        new ShownValue(value, fact.unit(), Amounts.text(value, fact.unit()), fact.state()));
+            }
+        }
+        Resources all = status.capacity().allocatable();
+        Resources requested = status.capacity().requested();
+        return new ClusterCard(
+                status.cluster(),
+                status.tier(),
+                status.region(),
+                status.state(),
+                status.reason(),
+                status.copies(),
+                new ReservedShare(
+                        share(requested.cpuMillis(), all.cpuMillis()),
+                        share(requested.memoryBytes(), all.memoryBytes())),
+                values);
+    }
+
+    private static double share(long part, long whole) {
+        return whole <= 0 ? 0 : Math.min(1, Math.round(1000.0 * part / whole) / 1000.0);
+    }
+}

@@ -1,0 +1,194 @@
+package io.qonnect.gateway.api;
+
+import io.qonnect.client.history.Savings;
+import io.qonnect.client.view.AppState;
+import io.qonnect.client.view.ComponentStatus;
+import io.qonnect.gateway.model.ApplicationEntry;
+import io.qonnect.gateway.model.Models;
+import io.qonnect.gateway.model.PastRecords;
+import io.qonnect.gateway.model.PresentState;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.event.Event;
+import io.qonnect.kb.name.AppKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The operations that read across applications and clusters. */
+final class FederationQueries {
+    private static final Duration DAY = Duration.ofDays(1);
+    private static final int MAX_LISTED = 20;
+
+    /** The states of a component that do not end without somebody's help, or without a change in the clusters. */
+    private static final Set<AppState> TROUBLED = Set.of(AppState.Pending, AppState.NotAvailable, AppState.Stalled);
+
+    private final Models models;
+    private final SavingsQueries savings;
+
+    /**
+     * The first page.
+     *
+     * @param serving the number of components that serve or have finished their work
+     * @param needAttention the number of components that are Pending, NotAvailable or Stalled, and of applications that are Disconnected
+     * @param moves the newest groups of moves
+     * @param moving the first few components whose new copy starts now
+     * @param savings of the last 24 hours
+     */
+    record Overview(
+            int applications,
+            int components,
+            int serving,
+            int needAttention,
+            List<Findings.FindingGroup> findings,
+            List<ClusterQueries.ClusterCard> clusters,
+            List<MoveLog.MoveGroup> moves,
+            List<RunningMove> moving,
+            Savings.Line savings) {}
+
+    /** A component that has a copy in one cluster while its copy in another one starts. */
+    record RunningMove(AppKey application, String component, String from, String to) {}
+
+    /**
+     * Something whose name contains the text of a search.
+     *
+     * @param kind {@code application}, {@code component} or {@code cluster}
+     * @param application null for a cluster
+     */
+    record SearchHit(String kind, String name, @Nullable AppKey application) {}
+
+    FederationQueries(Models models, SavingsQueries savings) {
+        this.models = models;
+        this.savings = savings;
+    }
+
+    ApiReply overview(ApiRequest request) {
+        Instant since = request.since(DAY);
+        Savings.Line saved = savings.since(request.now().minus(DAY), request).total();
+        return ApiReply.json(models.present().read(state -> {
+            List<ApplicationEntry> shown =
+                    ApplicationQueries.shown(state, request).toList();
+            return new Overview(
+                    shown.size(),
+                    shown.stream().mapToInt(one -> one.status().components()).sum(),
+                    shown.stream().mapToInt(one -> one.status().serving()).sum(),
+                    shown.stream().mapToInt(FederationQueries::troubles).sum(),
+                    Findings.of(state, models.checkup(), request),
+                    ClusterQueries.all(state, request.rights()).stream()
+                            .map(ClusterQueries::card)
+                            .toList(),
+                    MoveLog.groups(moves(state, request, since)).stream()
+                            .limit(MAX_LISTED)
+                            .toList(),
+                    shown.stream()
+                            .flatMap(one -> one.components().stream())
+                            .flatMap(FederationQueries::runningMove)
+                            .limit(MAX_LISTED)
+                            .toList(),
+                    saved);
+        }));
+    }
+
+    private static int troubles(ApplicationEntry application) {
+        long components = application.components().stream()
+                .filter(component -> TROUBLED.contains(component.state()))
+                .count();
+        return application.status().state() == AppState.Disconnected ? 1 : (int) components;
+    }
+
+    private static Stream<RunningMove> runningMove(ComponentStatus component) {
+        return component.copies().size() < 2
+                ? Stream.empty()
+                : clusterWith(component, Set.of(CopyState.Preparing)).stream()
+                        .flatMap(to -> clusterWith(component, Set.of(CopyState.Serving, CopyState.Stranded)).stream()
+                                .map(from ->
+                                        new RunningMove(component.application(), component.component(), from, to)));
+    }
+
+    private static Optional<String> clusterWith(ComponentStatus component, Set<CopyState> states) {
+        return component.copies().stream()
+                .filter(copy -> states.contains(copy.state()))
+                .map(ComponentStatus.CopyStatus::cluster)
+                .findFirst();
+    }
+
+    private Stream<MoveLog.Move> moves(PresentState state, ApiRequest request, Instant since) {
+        return state.applications().keySet().stream()
+                .filter(key -> request.shows(key) && request.admits("application", key.toString()))
+                .flatMap(key -> MoveLog.of(state.view(), models.past(), key).stream())
+                .filter(move -> move.from() != null && move.at().isAfter(since));
+    }
+
+    ApiReply moves(ApiRequest request) {
+        Instant since = request.since(PastRecords.KEPT);
+        return ApiReply.json(models.present()
+                .read(state -> Page.of(
+                        request,
+                        moves(state, request, since)
+                                .filter(move ->
+                                        request.admits("cluster", move.from()) || request.admits("cluster", move.to())),
+                        move -> Page.newestFirst(move.at(), move.application() + "/" + move.component()))));
+    }
+
+    ApiReply findings(ApiRequest request) {
+        List<Findings.FindingGroup> groups =
+                models.present().read(state -> Findings.of(state, models.checkup(), request));
+        return ApiReply.json(new Page<>(groups, groups.size(), null));
+    }
+
+    ApiReply events(ApiRequest request) {
+        Instant since = request.since(PastRecords.KEPT);
+        Predicate<Event.Severity> severity = request.oneOf("severity", Event.Severity.class);
+        Stream<Event> events = models
+                .present()
+                .read(state -> List.copyOf(state.view().events()))
+                .stream()
+                .filter(event -> event.at().isAfter(since)
+                        && severity.test(event.severity())
+                        && request.admits("application", event.application())
+                        && request.admits("cluster", event.cluster())
+                        && shows(request, event));
+        return ApiReply.json(Page.of(
+                request,
+                events,
+                event -> Page.newestFirst(
+                        event.at(), event.reason() + event.application() + event.component() + event.message())));
+    }
+
+    /** Whether a request shows an event. The message of one that belongs to no application may name any application. */
+    private static boolean shows(ApiRequest request, Event event) {
+        String application = event.application();
+        if (application == null) {
+            return request.rights().view().all() && request.text("namespace").isEmpty();
+        }
+        String namespace = application.split("/", 2)[0];
+        return request.rights().mayView(namespace) && request.admits("namespace", namespace);
+    }
+
+    ApiReply search(ApiRequest request) {
+        List<SearchHit> hits = models.present().read(state -> {
+            List<ApplicationEntry> shown =
+                    ApplicationQueries.shown(state, request).toList();
+            Stream<SearchHit> applications = shown.stream()
+                    .map(one -> one.status().application())
+                    .filter(key -> request.finds(key.toString()))
+                    .map(key -> new SearchHit("application", key.name(), key));
+            Stream<SearchHit> clusters = state.view().clusters().keySet().stream()
+                    .filter(request::finds)
+                    .map(name -> new SearchHit("cluster", name, null));
+            Stream<SearchHit> components = shown.stream()
+                    .flatMap(one -> one.components().stream())
+                    .filter(component -> request.finds(component.component()))
+                    .map(component -> new SearchHit("component", component.component(), component.application()));
+            return Stream.of(applications, clusters, components)
+                    .flatMap(Function.identity())
+                    .toList();
+        });
+        return ApiReply.json(new Page<>(hits.stream().limit(MAX_LISTED).toList(), hits.size(), null));
+    }
+}

@@ -1,0 +1,112 @@
+package io.qonnect.gateway.kafka;
+
+import io.qonnect.client.doctor.Diagnosis;
+import io.qonnect.client.doctor.Snapshot;
+import io.qonnect.client.kafka.KafkaInspector;
+import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.view.View;
+import io.qonnect.gateway.model.Checkup;
+import io.qonnect.gateway.model.ClusterCurves;
+import io.qonnect.gateway.model.FederationModel;
+import io.qonnect.gateway.model.Models;
+import io.qonnect.gateway.model.PastRecords;
+import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.topic.Topics;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The threads that keep the models of a gateway up to date. */
+public final class ModelFeeds implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ModelFeeds.class);
+    private static final Duration CHECKUP_INTERVAL = Duration.ofSeconds(30);
+    private static final Duration TRIM_INTERVAL = Duration.ofMinutes(15);
+
+    private final KafkaAccess kafka;
+    private final Models models;
+    private final List<TopicFeed> feeds;
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "checkup"));
+
+    public ModelFeeds(KafkaAccess kafka, Models models) {
+        this.kafka = kafka;
+        this.models = models;
+        feeds = List.of(
+                new TopicFeed("present", kafka, FederationModel::reads, follower -> {}, present(models.present())),
+                new TopicFeed(
+                        "past",
+                        kafka,
+                        PastRecords::reads,
+                        follower -> follower.skipBefore(
+                                Topics.READINGS, Instant.now().minus(ClusterCurves.KEPT)),
+                        records -> records.forEach(record -> models.past().accept(record, Instant.now()))));
+    }
+
+    private static TopicFeed.Sink present(FederationModel model) {
+        return new TopicFeed.Sink() {
+            @Override
+            public void accept(List<TopicRecord> records) {
+                model.accept(records);
+            }
+
+            @Override
+            public void recordsLost(String topic) {
+                model.recordsLost(topic);
+            }
+
+            @Override
+            public void caughtUp(Instant at) {
+                model.caughtUp(at);
+            }
+        };
+    }
+
+    public void start() {
+        feeds.forEach(TopicFeed::start);
+        every(CHECKUP_INTERVAL, this::checkUp);
+        every(TRIM_INTERVAL, () -> models.past().tidy(Instant.now()));
+    }
+
+    private void every(Duration interval, Runnable task) {
+        Runnable logged = () -> {
+            try {
+                task.run();
+            } catch (RuntimeException e) {
+                LOG.error("A periodic task failed, and runs again in {} s.", interval.toSeconds(), e);
+            }
+        };
+        var unused =
+                timer.scheduleWithFixedDelay(logged, interval.toSeconds() / 6, interval.toSeconds(), TimeUnit.SECONDS);
+    }
+
+    /** Runs the checks of {@code doctor}. The log of decisions must have reached what was cited before the brokers were asked. */
+    private void checkUp() {
+        FederationModel model = models.present();
+        if (model.currentAt().isEmpty()) {
+            return;
+        }
+        model.tidy(Instant.now());
+        View.Cited cited = model.read(state -> state.view().cited());
+        Snapshot.Kafka brokers = KafkaInspector.at(
+                kafka, model.read(state -> List.copyOf(state.view().clusters().keySet())));
+        models.checkup()
+                .renew(model.read(
+                        state -> Diagnosis.of(Checkup.snapshot(state.view(), cited, brokers, Instant.now()))));
+    }
+
+    /** Whether all threads run. */
+    public boolean isAlive() {
+        return feeds.stream().allMatch(TopicFeed::isAlive);
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+        feeds.forEach(TopicFeed::close);
+    }
+}

@@ -1,0 +1,149 @@
+package io.qonnect.gateway.kafka;
+
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.kafka.Follower;
+import io.qonnect.client.view.TopicRecord;
+import io.qonnect.kb.access.kafka.KafkaAccess;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.InterruptException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A thread that follows topics for as long as the gateway runs, and goes on when Kafka returns after an outage. */
+public final class TopicFeed implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(TopicFeed.class);
+
+    /** The interval at which the brokers are asked for the ends of the topics. A poll does not notice an outage. */
+    private static final Duration END_CHECK_INTERVAL = Duration.ofSeconds(2);
+
+    private static final int MAX_BATCH = 500;
+
+    /** The receiver of the records. Its methods are called on the thread of the feed. */
+    public interface Sink {
+        void accept(List<TopicRecord> records);
+
+        /** Says that a topic lost records before they were read. */
+        default void recordsLost(String topic) {}
+
+        /** Says that all records that were written before a time have been delivered. */
+        default void caughtUp(Instant at) {}
+    }
+
+    private final KafkaAccess kafka;
+    private final Predicate<String> topics;
+    private final Consumer<Follower> setUp;
+    private final Sink sink;
+    private final Thread thread;
+    private final List<TopicRecord> batch = new ArrayList<>();
+    private @Nullable Follower follower;
+    private boolean failing;
+
+    /** @param setUp says where to begin; called once, before the first record is read */
+    public TopicFeed(String name, KafkaAccess kafka, Predicate<String> topics, Consumer<Follower> setUp, Sink sink) {
+        this.kafka = kafka;
+        this.topics = topics;
+        this.setUp = setUp;
+        this.sink = sink;
+        thread = new Thread(this::run, name);
+    }
+
+    public void start() {
+        thread.start();
+    }
+
+    /** Whether the thread runs. Only a bug ends it before it is closed. */
+    public boolean isAlive() {
+        return thread.isAlive();
+    }
+
+    private void run() {
+        try {
+            while (!Thread.currentThread().isInterrupted()) {
+                followOrWait();
+            }
+        } catch (InterruptedException | InterruptException stopped) {
+            LOG.debug("The feed was stopped. feed={}", thread.getName(), stopped);
+        } finally {
+            // the consumer refuses to close on an interrupted thread
+            Thread.interrupted();
+            Optional.ofNullable(follower).ifPresent(Follower::close);
+        }
+    }
+
+    private void followOrWait() throws InterruptedException {
+        try {
+            follow(follower());
+        } catch (InterruptException stopped) {
+            throw stopped;
+        } catch (RequestFailed | KafkaException e) {
+            flush();
+            if (!failing) {
+                LOG.warn("The topics cannot be read; retrying. feed={} why={}", thread.getName(), e.getMessage());
+            }
+            failing = true;
+            Thread.sleep(END_CHECK_INTERVAL.toMillis());
+        }
+    }
+
+    /** Returns the follower. Creating one fails while the name of the brokers cannot be resolved. */
+    private Follower follower() {
+        if (follower == null) {
+            follower = new Follower(kafka, topics, this::add);
+            follower.onRecordsLost(topic -> {
+                flush();
+                sink.recordsLost(topic);
+            });
+            setUp.accept(follower);
+        }
+        return follower;
+    }
+
+    private void follow(Follower from) {
+        Instant asked = Instant.now();
+        from.toEnd();
+        flush();
+        sink.caughtUp(asked);
+        if (failing && from.hasTopics()) {
+            LOG.info("The topics can be read again. feed={}", thread.getName());
+            failing = false;
+        }
+        long until = System.nanoTime() + END_CHECK_INTERVAL.toNanos();
+        for (long left = END_CHECK_INTERVAL.toNanos(); left > 0; left = until - System.nanoTime()) {
+            from.more(Duration.ofNanos(left));
+            flush();
+        }
+    }
+
+    private void add(TopicRecord record) {
+        batch.add(record);
+        if (batch.size() >= MAX_BATCH) {
+            flush();
+        }
+    }
+
+    private void flush() {
+        if (!batch.isEmpty()) {
+            List<TopicRecord> records = List.copyOf(batch);
+            batch.clear();
+            sink.accept(records);
+        }
+    }
+
+    @Override
+    public void close() {
+        thread.interrupt();
+        try {
+            thread.join(END_CHECK_INTERVAL.toMillis());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package io.qonnect.gateway.model;
+
+import io.qonnect.client.SuggestedCommands;
+import io.qonnect.client.doctor.Diagnosis;
+import io.qonnect.client.doctor.Finding;
+import io.qonnect.client.doctor.Snapshot;
+import io.qonnect.client.view.View;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The findings of {@code doctor} that need a look at the brokers or at all applications, and are therefore renewed from
+ * time to time instead of for each request. Thread safe.
+ */
+public final class Checkup {
+    private static final SuggestedCommands COMMANDS = new SuggestedCommands("qonnect", "");
+
+    /** The areas that {@code Findings} checks for each request. */
+    private static final Set<Finding.Area> LIVE = Set.of(Finding.Area.clusters, Finding.Area.applications);
+
+    private static final Snapshot.Kafka NOT_INSPECTED =
+            new Snapshot.Kafka("", null, false, 0, List.of(), -1, null, List.of());
+
+    private List<Finding> lastLook = List.of();
+    private List<Finding> confirmed = List.of();
+
+    /** Returns the input of the checks that need only records. */
+    public static Snapshot snapshot(View view, Instant now) {
+        return snapshot(view, view.cited(), NOT_INSPECTED, now);
+    }
+
+    /** Returns the input of all checks except those of etcd, to which the gateway has no access. */
+    public static Snapshot snapshot(View view, View.Cited cited, Snapshot.Kafka kafka, Instant now) {
+        return new Snapshot(COMMANDS, false, now, kafka, List.of(), view, cited);
+    }
+
+    /** Takes a new diagnosis. A finding counts at its second look, since the first may have met a change in progress. */
+    public synchronized void renew(Diagnosis diagnosis) {
+        List<Finding> look = diagnosis.findings().stream()
+                .filter(finding -> finding.level() != Finding.Level.ok && !LIVE.contains(finding.area()))
+                .toList();
+        confirmed = look.stream()
+                .filter(finding -> lastLook.stream()
+                        .anyMatch(
+                                earlier -> earlier.area() == finding.area() && earlier.runbook() == finding.runbook()))
+                .toList();
+        lastLook = look;
+    }
+
+    public synchronized List<Finding> findings() {
+        return confirmed;
+    }
+}

@@ -1,0 +1,156 @@
+package io.qonnect.gateway.model;
+
+import io.qonnect.client.versions.VersionFold;
+import io.qonnect.client.view.TopicRecord;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.topic.Topics;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The present state of a federation, written by one thread and read by many. An event loop may call
+ * {@link #takeChanges}, {@link #namespaces} and the methods about the model's age, which never block.
+ */
+public final class FederationModel {
+    /** The time after which a model that has not heard from Kafka counts as stale. */
+    private static final Duration STALE_AFTER = Duration.ofSeconds(8);
+
+    private final PresentState state = new PresentState();
+    private final ReadWriteLock lock = new ReentrantReadWriteLock();
+    private final Condition changed = lock.writeLock().newCondition();
+    private final Set<AppKey> changedApplications = ConcurrentHashMap.newKeySet();
+    private final Set<String> changedClusters = ConcurrentHashMap.newKeySet();
+    private volatile Set<String> namespaces = Set.of();
+    private volatile @Nullable Instant currentAt;
+
+    /** Whether the model needs the records of a topic. */
+    public static boolean reads(String topic) {
+        return Topics.clusterOfReports(topic).isPresent()
+                || VersionFold.reads(topic)
+                || Set.of(
+                                Topics.APPLICATIONS,
+                                Topics.DECISIONS,
+                                Topics.CLUSTERS,
+                                Topics.CLUSTER_PROFILES,
+                                Topics.SCORE_SHEETS,
+                                Topics.EVENTS,
+                                Topics.deadLetters(Topics.SPECS))
+                        .contains(topic);
+    }
+
+    /** Adds records. Those of a partition must come in order. */
+    public void accept(List<TopicRecord> records) {
+        change(() -> records.forEach(record -> state.accept(record, changedApplications::add, changedClusters::add)));
+    }
+
+    /** Says that a topic lost records before they were read. */
+    public void recordsLost(String topic) {
+        change(() -> {
+            state.view().onRecordsLost(topic);
+            state.markDirty(state.applications().keySet());
+        });
+    }
+
+    /** Says that all records up to a time have been added. */
+    public void caughtUp(Instant at) {
+        change(() -> {
+            refresh();
+            currentAt = at;
+        });
+    }
+
+    /** Derives every status again, and forgets the moves and events that are too old to be asked for. */
+    public void tidy(Instant now) {
+        List<AppKey> all = read(present -> List.copyOf(present.applications().keySet()));
+        // one at a time, so that requests are answered in between
+        all.forEach(key -> change(() -> state.markDirty(List.of(key))));
+        change(() -> state.trim(now.minus(PastRecords.KEPT)));
+    }
+
+    /** Applies a change. Nothing is derived from the first reading of the topics until that is complete. */
+    private void change(Runnable change) {
+        lock.writeLock().lock();
+        try {
+            change.run();
+            if (currentAt != null) {
+                refresh();
+            }
+            changed.signalAll();
+        } finally {
+            lock.writeLock().unlock();
+        }
+    }
+
+    private void refresh() {
+        Set<AppKey> differing = new HashSet<>();
+        state.refresh(differing::add);
+        if (!differing.isEmpty()) {
+            namespaces = state.applications().keySet().stream()
+                    .map(AppKey::namespace)
+                    .collect(Collectors.toUnmodifiableSet());
+            changedApplications.addAll(differing);
+        }
+    }
+
+    /** Answers a question. The answer must not refer to the state, which changes afterwards. */
+    public <T> T read(Function<PresentState, T> question) {
+        lock.readLock().lock();
+        try {
+            return question.apply(state);
+        } finally {
+            lock.readLock().unlock();
+        }
+    }
+
+    /** Returns what has changed since the last call. */
+    public Changes takeChanges() {
+        return new Changes(drain(changedApplications), drain(changedClusters));
+    }
+
+    private static <T> Set<T> drain(Set<T> from) {
+        Set<T> taken = Set.copyOf(from);
+        from.removeAll(taken);
+        return taken;
+    }
+
+    /** Returns the namespaces that have applications. */
+    public Set<String> namespaces() {
+        return namespaces;
+    }
+
+    /** Returns the last time at which the model was known to have all records; empty = the first reading goes on. */
+    public Optional<Instant> currentAt() {
+        return Optional.ofNullable(currentAt);
+    }
+
+    /** Whether Kafka was heard within the last seconds. */
+    public boolean isCurrent(Instant now) {
+        return currentAt().filter(at -> at.plus(STALE_AFTER).isAfter(now)).isPresent();
+    }
+
+    /** Waits until a question has an answer. It is asked again whenever records have been added. */
+    public <T> Optional<T> await(Function<PresentState, Optional<T>> question, Duration atMost)
+            throws InterruptedException {
+        lock.writeLock().lock();
+        try {
+            Optional<T> answer = question.apply(state);
+            for (long left = atMost.toNanos(); answer.isEmpty() && left > 0; answer = question.apply(state)) {
+                left = changed.awaitNanos(left);
+            }
+            return answer;
+        } finally {
+            lock.writeLock().unlock();
+        }
+    }
+}

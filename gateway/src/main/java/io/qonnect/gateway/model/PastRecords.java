@@ -1,0 +1,68 @@
+package io.qonnect.gateway.model;
+
+import io.qonnect.client.history.HistoryRollup;
+import io.qonnect.client.view.TopicRecord;
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.history.HistoryRecord;
+import io.qonnect.kb.reading.ReadingReader;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.topic.Topics;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * What a federation has used, and how the values of its clusters have run. This is kept apart from the present state,
+ * because reading weeks of records must not hold up the first page. Thread safe.
+ */
+public final class PastRecords {
+    /** How far the history reaches back, which is as far as its topic does. */
+    public static final Duration KEPT = Duration.ofDays(35);
+
+    private final HistoryRollup history = new HistoryRollup();
+    private final ClusterCurves curves = new ClusterCurves();
+    private long historyOffset = -1;
+
+    /** Whether a topic has records for this class. */
+    public static boolean reads(String topic) {
+        return Set.of(Topics.HISTORY, Topics.READINGS, Topics.CLUSTER_PROFILES).contains(topic);
+    }
+
+    /** Adds a record. An unreadable one is left out: Streams reports bad readings, and {@code doctor} the others. */
+    public synchronized void accept(TopicRecord record, Instant now) {
+        byte[] value = record.value();
+        Instant written = Instant.ofEpochMilli(record.timestamp());
+        if (value == null) {
+            return;
+        }
+        if (record.topic().equals(Topics.HISTORY)) {
+            Json.tryRead(value, HistoryRecord.class).ifPresent(read -> history.accept(read, now));
+            historyOffset = record.offset();
+        } else if (record.topic().equals(Topics.READINGS)) {
+            ReadingReader.read(value, written).value().ifPresent(reading -> curves.accept(reading, now));
+        } else if (record.partition() == 0) {
+            Json.tryRead(value, ClusterProfile.class).ifPresent(profile -> curves.accept(profile, written, now));
+        }
+    }
+
+    public synchronized void tidy(Instant now) {
+        history.trim(now.minus(KEPT), now);
+        curves.trim(now);
+    }
+
+    /** Returns a number that changes whenever the history does. */
+    public synchronized long historyOffset() {
+        return historyOffset;
+    }
+
+    /** Answers a question. The answer must not refer to the history, which changes afterwards. */
+    public synchronized <T> T history(Function<HistoryRollup, T> question) {
+        return question.apply(history);
+    }
+
+    public synchronized List<ClusterCurves.MetricCurve> curves(ClusterProfile profile, Instant now) {
+        return curves.of(profile, now);
+    }
+}

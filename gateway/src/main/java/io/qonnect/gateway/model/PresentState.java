@@ -1,0 +1,121 @@
+package io.qonnect.gateway.model;
+
+import io.qonnect.client.versions.VersionFold;
+import io.qonnect.client.view.AppState;
+import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.view.View;
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.DnsLabel;
+import io.qonnect.kb.report.Report;
+import io.qonnect.kb.topic.Topics;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** The present state of a federation. Not thread safe: {@link FederationModel} guards it. */
+public final class PresentState {
+    private static final int MAX_EVENTS = 10_000;
+
+    private final View view = new View();
+    private final VersionFold versions = new VersionFold();
+    private final NavigableMap<AppKey, ApplicationEntry> applications = new TreeMap<>();
+
+    /** Applications whose entry may be outdated. */
+    private final Set<AppKey> dirty = new HashSet<>();
+
+    public View view() {
+        return view;
+    }
+
+    public VersionFold versions() {
+        return versions;
+    }
+
+    /** Returns the applications that are wanted or still have a copy, ordered by key. */
+    public Map<AppKey, ApplicationEntry> applications() {
+        return Collections.unmodifiableMap(applications);
+    }
+
+    /** Adds a record, and names what a user would see change. Reports and profiles mostly repeat what is known. */
+    void accept(TopicRecord record, Consumer<AppKey> changedApplication, Consumer<String> changedCluster) {
+        String key = Objects.requireNonNullElse(record.key(), "");
+        List<?> before = shownOf(key);
+        view.accept(record);
+        versions.accept(record);
+        switch (record.topic()) {
+            case Topics.APPLICATIONS, Topics.DECISIONS ->
+                application(key).ifPresent(changedApplication.andThen(dirty::add));
+            case Topics.SCORE_SHEETS, Topics.EVENTS -> application(key).ifPresent(changedApplication);
+            default -> reported(record.topic(), key).ifPresent(dirty::add);
+        }
+        boolean eventOfCluster =
+                record.topic().equals(Topics.EVENTS) && view.clusters().containsKey(key);
+        if (eventOfCluster || !before.equals(shownOf(key))) {
+            changedCluster.accept(key);
+        }
+    }
+
+    /** Returns what pages show of a cluster, without the times that change with every report. */
+    private List<?> shownOf(String cluster) {
+        Optional<ClusterProfile> profile = Optional.ofNullable(view.profiles().get(cluster));
+        return List.of(
+                Optional.ofNullable(view.clusters().get(cluster)),
+                profile.map(ClusterProfile::traits),
+                profile.map(ClusterProfile::capacity),
+                profile.stream()
+                        .flatMap(known -> known.facts().values().stream())
+                        .map(fact -> Arrays.asList(fact.value(), fact.state()))
+                        .toList());
+    }
+
+    private static Optional<AppKey> reported(String topic, String key) {
+        return Topics.clusterOfReports(topic).isEmpty()
+                ? Optional.empty()
+                : Stream.of(Report.COMPONENT_KEY, Report.LINKS_KEY)
+                        .filter(key::startsWith)
+                        .findFirst()
+                        .flatMap(prefix -> application(key.substring(prefix.length())));
+    }
+
+    /** Returns the application of a key that begins with {@code namespace/name}. */
+    private static Optional<AppKey> application(String key) {
+        String[] parts = key.split("/", 3);
+        return parts.length >= 2 && DnsLabel.is(parts[0]) && DnsLabel.is(parts[1])
+                ? Optional.of(new AppKey(parts[0], parts[1]))
+                : Optional.empty();
+    }
+
+    /** Marks applications whose calls may have changed through a record about a cluster or another application. */
+    void markDirty(Collection<AppKey> keys) {
+        dirty.addAll(keys);
+    }
+
+    /** Derives the outdated entries again, and names those that differ. */
+    void refresh(Consumer<AppKey> changed) {
+        for (AppKey key : dirty) {
+            ApplicationEntry entry = ApplicationEntry.of(view, key);
+            boolean gone = entry.status().state() == AppState.Deleted;
+            ApplicationEntry before = gone ? applications.remove(key) : applications.put(key, entry);
+            if (!Objects.equals(before, gone ? null : entry)) {
+                changed.accept(key);
+            }
+        }
+        dirty.clear();
+    }
+
+    void trim(Instant before) {
+        view.trim(before, MAX_EVENTS);
+    }
+}

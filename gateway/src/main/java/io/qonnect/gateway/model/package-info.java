@@ -1,0 +1,5 @@
+/** What the gateway knows of a federation, folded from the records of its topics. No I/O and no clock. */
+@NullMarked
+package io.qonnect.gateway.model;
+
+import org.jspecify.annotations.NullMarked;

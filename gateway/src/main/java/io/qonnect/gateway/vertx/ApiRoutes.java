@@ -1,0 +1,218 @@
+package io.qonnect.gateway.vertx;
+
+import io.qonnect.gateway.access.Rights;
+import io.qonnect.gateway.access.User;
+import io.qonnect.gateway.api.ApiDescription;
+import io.qonnect.gateway.api.ApiError;
+import io.qonnect.gateway.api.ApiReply;
+import io.qonnect.gateway.api.ApiRequest;
+import io.qonnect.gateway.api.Operations;
+import io.qonnect.gateway.model.FederationModel;
+import io.qonnect.kb.name.DnsLabel;
+import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.record.ProductVersion;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import io.vertx.ext.web.handler.HttpException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Leads each request of the API through the login and the limits to its operation. */
+final class ApiRoutes {
+    private static final Logger LOG = LoggerFactory.getLogger(ApiRoutes.class);
+
+    private final Vertx vertx;
+    private final ApiDescription description = new ApiDescription();
+    private final FederationModel model;
+    private final Operations operations;
+    private final Login login;
+    private final InstantSource clock;
+    private final RateLimiter rates;
+    private final EventStreams streams;
+    private final RequestQueue reads;
+    private final RequestQueue previews;
+    private final RequestQueue changes;
+
+    /**
+     * Who the sender of a request is.
+     *
+     * @param login how users log in
+     * @param user null = nobody is logged in
+     * @param expires when the user's credential ends; null = not known
+     * @param version that of the gateway
+     */
+    record Session(
+            Login.Method login,
+            @Nullable String user,
+            @Nullable Instant expires,
+            Rights rights,
+            String version) {}
+
+    ApiRoutes(
+            Vertx vertx,
+            FederationModel model,
+            Operations operations,
+            Login login,
+            Limits limits,
+            InstantSource clock) {
+        this.clock = clock;
+        this.vertx = vertx;
+        this.model = model;
+        this.operations = operations;
+        this.login = login;
+        rates = new RateLimiter(limits.requestsPerSecond());
+        streams = new EventStreams(vertx, model, limits, clock);
+        reads = new RequestQueue(vertx, "reads", 2, 1_000);
+        previews = new RequestQueue(vertx, "previews", 1, 8);
+        changes = new RequestQueue(vertx, "changes", 16, 32);
+    }
+
+    /** Adds the routes of the login, which are limited by address because their users are not known yet, and those of the API. */
+    void mount(Router router) {
+        router.route("/auth/*").handler(context -> {
+            rates.count(address(context));
+            context.next();
+        });
+        login.mount(router);
+        Map<String, List<String>> methods = new HashMap<>();
+        for (ApiDescription.Operation operation : description.operations()) {
+            String path = ApiDescription.ROOT + operation.path().replaceAll("\\{(\\w+)}", ":$1");
+            methods.computeIfAbsent(path, absent -> new ArrayList<>()).add(operation.method());
+            router.route(HttpMethod.valueOf(operation.method()), path)
+                    .handler(context -> handle(operation, context).onFailure(context::fail));
+        }
+        methods.forEach((path, allowed) -> router.route(path).handler(context -> {
+            context.response().putHeader("Allow", String.join(", ", allowed));
+            throw new ApiError(405, "This path takes " + String.join(", ", allowed) + ".");
+        }));
+    }
+
+    private Future<Void> handle(ApiDescription.Operation operation, RoutingContext context) {
+        context.request().pause();
+        Map<String, String> parameters = parameters(operation, context);
+        Set<String> namespaces = new HashSet<>(model.namespaces());
+        Optional.ofNullable(parameters.get("namespace")).filter(DnsLabel::is).ifPresent(namespaces::add);
+        return identify(context, namespaces).compose(found -> {
+            rates.count(found.map(user -> client(user, context)).orElse(address(context)));
+            return switch (operation.id()) {
+                case "getOpenApi" -> reply(context, ApiReply.text("application/yaml", description.text()));
+                case "getSession" -> reply(context, ApiReply.json(session(found)));
+                case "stream" -> stream(context, known(found), namespaces);
+                default -> run(operation, context, known(found), parameters).compose(reply -> reply(context, reply));
+            };
+        });
+    }
+
+    /** Returns the parameters of a request. An unknown one is refused: a misspelt {@code dryRun} must not make a change. */
+    private static Map<String, String> parameters(ApiDescription.Operation operation, RoutingContext context) {
+        Map<String, String> parameters = new HashMap<>();
+        context.queryParams().forEach((name, value) -> {
+            if (!operation.query().contains(name) || parameters.put(name, value) != null) {
+                throw new ApiError(
+                        400,
+                        "The parameter " + SafeText.quoted(name) + " is unknown or repeated. This operation takes "
+                                + (operation.query().isEmpty() ? "none" : String.join(", ", operation.query())) + ".");
+            }
+        });
+        parameters.putAll(context.pathParams());
+        for (String header : List.of(ApiRequest.IF_MATCH, ApiRequest.IF_NONE_MATCH)) {
+            Optional.ofNullable(context.request().getHeader(header)).ifPresent(value -> parameters.put(header, value));
+        }
+        return parameters;
+    }
+
+    private Future<Optional<User>> identify(RoutingContext context, Set<String> namespaces) {
+        return login.user(context, namespaces).recover(failure -> {
+            if (failure instanceof HttpException) {
+                return Future.failedFuture(failure);
+            }
+            LOG.warn("A user could not be identified. why={}", failure.toString());
+            return Future.failedFuture(
+                    new ApiError(503, "The service that knows the users does not answer. Try again later."));
+        });
+    }
+
+    private static User known(Optional<User> found) {
+        return found.orElseThrow(() -> new ApiError(401, "Log in, or send a valid token as Authorization: Bearer."));
+    }
+
+    private Session session(Optional<User> user) {
+        return new Session(
+                login.method(),
+                user.map(User::name).orElse(null),
+                user.map(User::expires).orElse(null),
+                user.map(User::rights).orElse(Rights.NONE),
+                ProductVersion.CURRENT);
+    }
+
+    private Future<Void> stream(RoutingContext context, User user, Set<String> namespaces) {
+        operations.admit(user, false, clock.instant());
+        context.request().resume();
+        streams.open(context.response(), user, client(user, context), namespaces);
+        return Future.succeededFuture();
+    }
+
+    private Future<ApiReply> run(
+            ApiDescription.Operation operation, RoutingContext context, User user, Map<String, String> parameters) {
+        boolean asks = operation.id().equals("whatIf") || "true".equals(parameters.get("dryRun"));
+        RequestQueue queue = operation.method().equals("GET") ? reads : asks ? previews : changes;
+        operations.admit(user, queue == changes, clock.instant());
+        Context loop = vertx.getOrCreateContext();
+        return queue.run(
+                () -> queue == reads ? Future.succeededFuture(new byte[0]) : BodyReader.read(vertx, context.request()),
+                body -> operations.run(
+                        operation.id(),
+                        new ApiRequest(
+                                user,
+                                parameters,
+                                () -> body,
+                                clock.instant(),
+                                namespace -> rightsIn(namespace, context, loop))));
+    }
+
+    /** Looks up the user's rights again, with one more namespace. Called from a worker thread, which it blocks. */
+    private Rights rightsIn(String namespace, RoutingContext context, Context loop) {
+        Set<String> namespaces = new HashSet<>(model.namespaces());
+        namespaces.add(namespace);
+        Promise<Optional<User>> found = Promise.promise();
+        loop.runOnContext(now -> identify(context, namespaces).onComplete(found));
+        try {
+            return known(found.future()
+                            .toCompletionStage()
+                            .toCompletableFuture()
+                            .join())
+                    .rights();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException failure ? failure : e;
+        }
+    }
+
+    private static Future<Void> reply(RoutingContext context, ApiReply reply) {
+        Replies.send(context, reply);
+        return Future.succeededFuture();
+    }
+
+    private static String client(User user, RoutingContext context) {
+        return address(context) + " " + user.name();
+    }
+
+    private static String address(RoutingContext context) {
+        return String.valueOf(context.request().remoteAddress().hostAddress());
+    }
+}

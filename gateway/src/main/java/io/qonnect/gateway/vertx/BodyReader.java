@@ -1,0 +1,54 @@
+package io.qonnect.gateway.vertx;
+
+import io.qonnect.gateway.api.ApiError;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import java.util.Objects;
+
+/**
+ * Reads the body of a request as bytes, within the limits on size and time. The body handler of Vert.x would decode a
+ * form, which is what {@code curl --data-binary} calls a YAML file, and it has no time limit.
+ */
+final class BodyReader {
+    private BodyReader() {}
+
+    /** Reads a request that was paused when it arrived. */
+    static Future<byte[]> read(Vertx vertx, HttpServerRequest request) {
+        String length = Objects.requireNonNullElse(request.getHeader(HttpHeaders.CONTENT_LENGTH), "0");
+        if (!length.matches("[0-9]{1,9}") || Integer.parseInt(length) > Limits.BODY_BYTES) {
+            return Future.failedFuture(tooLarge());
+        }
+        if (request.isEnded()) {
+            return Future.succeededFuture(new byte[0]);
+        }
+        Promise<byte[]> read = Promise.promise();
+        Buffer body = Buffer.buffer();
+        long timer = vertx.setTimer(
+                Limits.BODY_TIMEOUT.toMillis(),
+                id -> read.tryFail(new ApiError(
+                        408, "The body did not arrive within " + Limits.BODY_TIMEOUT.toSeconds() + " s.")));
+        request.handler(chunk -> {
+                    if (body.length() + chunk.length() > Limits.BODY_BYTES) {
+                        read.tryFail(tooLarge());
+                    } else if (!read.future().isComplete()) {
+                        body.appendBuffer(chunk);
+                    }
+                })
+                .exceptionHandler(broken -> read.tryFail(new ApiError(400, "The body broke off.")))
+                .endHandler(end -> read.tryComplete(body.getBytes()))
+                .resume();
+        if ("100-continue".equalsIgnoreCase(request.getHeader(HttpHeaders.EXPECT))) {
+            request.response().writeContinue();
+        }
+        return read.future().andThen(done -> vertx.cancelTimer(timer));
+    }
+
+    private static ApiError tooLarge() {
+        return new ApiError(
+                413, "The body has more than " + Limits.BODY_BYTES + " bytes. Split the application into several.");
+    }
+}

@@ -1,0 +1,90 @@
+package io.qonnect.gateway.vertx;
+
+import io.qonnect.gateway.api.Operations;
+import io.qonnect.gateway.model.FederationModel;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.file.FileSystemOptions;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.ext.web.Router;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+
+/** The HTTP server of the API and the console. One event loop serves all connections; operations run on worker threads. */
+public final class GatewayServer implements AutoCloseable {
+    private final Vertx vertx = Vertx.vertx(new VertxOptions()
+            .setEventLoopPoolSize(1)
+            .setWorkerPoolSize(4)
+            .setInternalBlockingPoolSize(1)
+            .setFileSystemOptions(
+                    new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false)));
+    private final Login login;
+    private final InetSocketAddress address;
+    private final Limits limits;
+    private final InstantSource clock;
+
+    /** Of the event loop only. */
+    private int connections;
+
+    /** Creates a server that does not listen yet. */
+    public GatewayServer(InetSocketAddress address, Limits limits, Function<Vertx, Login> logins, InstantSource clock) {
+        this.address = address;
+        this.limits = limits;
+        this.clock = clock;
+        login = logins.apply(vertx);
+    }
+
+    /** Opens the port, and returns its number. */
+    public int listen(FederationModel model, Operations operations) throws IOException {
+        CompletableFuture<Integer> port = new CompletableFuture<>();
+        vertx.runOnContext(started -> Future.succeededFuture()
+                .compose(none -> vertx.createHttpServer(options())
+                        .connectionHandler(this::count)
+                        .requestHandler(router(model, operations))
+                        .listen(address.getPort(), address.getAddress().getHostAddress()))
+                .onComplete(server -> port.complete(server.actualPort()), port::completeExceptionally));
+        try {
+            return port.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof IOException failed ? failed : new IOException(e.getCause());
+        }
+    }
+
+    private static HttpServerOptions options() {
+        return new HttpServerOptions()
+                .setCompressionSupported(true)
+                .setCompressionLevel(1)
+                .setCompressionContentSizeThreshold(1024)
+                .setHttp2ClearTextEnabled(false)
+                .setMaxHeaderSize(Limits.HEADER_BYTES)
+                .setIdleTimeout((int) Limits.IDLE_TIMEOUT.toSeconds());
+    }
+
+    private Router router(FederationModel model, Operations operations) {
+        Router router = Router.router(vertx);
+        new ApiRoutes(vertx, model, operations, login, limits, clock).mount(router);
+        ConsoleFiles.mount(router);
+        router.route().failureHandler(Replies::fail);
+        List.of(400, 404).forEach(status -> router.errorHandler(status, context -> Replies.unrouted(context, status)));
+        return router;
+    }
+
+    private void count(HttpConnection connection) {
+        connection.closeHandler(closed -> connections--);
+        if (++connections > limits.connections()) {
+            connection.close();
+        }
+    }
+
+    @Override
+    public void close() {
+        vertx.close().await();
+    }
+}
