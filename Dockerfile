@@ -25,6 +25,7 @@ FROM java AS control
 COPY routes/target/lib routes/target/lib
 COPY streams/target/lib streams/target/lib
 COPY signals/target/lib signals/target/lib
+COPY gateway/target/lib gateway/target/lib
 COPY cli/target/lib cli/target/lib
 COPY cli/src/main/jvm cli/src/main/jvm
 COPY cli/target/*.jar cli/target/
@@ -33,10 +34,12 @@ ENV PATH=/opt/qonnect:$PATH QONNECT_SKIP_BUILD=1
 COPY routes/src/main/jvm routes/src/main/jvm
 COPY streams/src/main/jvm streams/src/main/jvm
 COPY signals/src/main/jvm signals/src/main/jvm
+COPY gateway/src/main/jvm gateway/src/main/jvm
+COPY gateway/target/*.jar gateway/target/classes.lst gateway/target/
 COPY signals/target/*.jar signals/target/classes.lst signals/target/
 COPY routes/target/*.jar routes/target/classes.lst routes/target/
 COPY streams/target/*.jar streams/target/classes.lst streams/target/
-RUN for module in routes streams signals; do cd "/opt/qonnect/$module/target" && java -Xshare:dump -XX:+UseG1GC -XX:TieredStopAtLevel=1 -Xmx256m \
+RUN for module in routes streams signals gateway; do cd "/opt/qonnect/$module/target" && java -Xshare:dump -XX:+UseG1GC -XX:TieredStopAtLevel=1 -Xmx256m \
     -XX:SharedClassListFile=classes.lst -XX:SharedArchiveFile=classes.jsa -cp "$(ls "$PWD"/*.jar)" || exit; done
 USER 10001
 ENTRYPOINT []

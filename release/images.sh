@@ -17,7 +17,7 @@ add_layer() {
 }
 
 build_images() {
-  local -A modules=([agent]=agent-sidecar [control]="routes streams signals cli") command=([agent]=qonnect-agent [control]=qonnect-lead)
+  local -A modules=([agent]=agent-sidecar [control]="routes streams signals gateway cli") command=([agent]=qonnect-agent [control]=qonnect-lead)
   local -A bases=()
   local architecture image name
   for architecture in "${architectures[@]}"; do

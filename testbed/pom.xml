@@ -20,6 +20,9 @@
     <!-- `up` checks the file of sources before it starts anything -->
     <dependency><groupId>io.qonnect</groupId><artifactId>signals</artifactId>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <!-- `up` starts the gateway, so a build of this module builds it too -->
+    <dependency><groupId>io.qonnect</groupId><artifactId>gateway</artifactId>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <!-- the simulation is built with the fixtures of the tests -->
     <dependency><groupId>io.qonnect</groupId><artifactId>kb-topics</artifactId><type>test-jar</type></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>

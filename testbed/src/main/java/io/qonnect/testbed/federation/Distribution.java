@@ -47,6 +47,10 @@ public record Distribution(Path home) {
         return launcher("signals");
     }
 
+    public List<String> gateway() {
+        return launcher("gateway");
+    }
+
     public List<String> agent() {
         return launcher("agent");
     }

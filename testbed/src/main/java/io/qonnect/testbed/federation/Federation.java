@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -49,6 +50,7 @@ public final class Federation implements AutoCloseable {
     private @Nullable SimProcess simulated;
     private @Nullable ProductLauncher launcher;
     private @Nullable RealMembers real;
+    private @Nullable LocalGateway gateway;
 
     private Federation(FederationOptions options, Map<String, String> otherKafka) {
         this.options = options;
@@ -339,6 +341,20 @@ public final class Federation implements AutoCloseable {
         add(new ProductLauncher(distribution, options, kafka(), etcdEndpoints()).signals(sources));
         product("signals").awaitReady();
         return product("signals");
+    }
+
+    /** Starts the gateway on this machine, beside real nodes too; returns when it is ready. */
+    public LocalGateway startGateway(Distribution distribution) {
+        LocalGateway local = LocalGateway.prepare(options.folder().resolve("gateway"));
+        add(new ProductLauncher(distribution, options, kafka(), etcdEndpoints()).gateway(local));
+        product("gateway").awaitReady();
+        gateway = local;
+        return local;
+    }
+
+    /** Returns the gateway, if it was started. */
+    public Optional<LocalGateway> gateway() {
+        return Optional.ofNullable(gateway);
     }
 
     /** Returns the agent of a cluster. */

@@ -84,6 +84,10 @@ record ProductLauncher(Distribution distribution, Path folder, Map<String, Strin
                 Map.of(SourceFile.VARIABLE, sources.toAbsolutePath().toString()));
     }
 
+    ProductProcess gateway(LocalGateway gateway) {
+        return start("gateway", distribution.gateway(), gateway.environment());
+    }
+
     /** Starts one watchdog for several clusters. */
     ProductProcess watchdog(List<Path> kubeconfigs) {
         String all = kubeconfigs.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));

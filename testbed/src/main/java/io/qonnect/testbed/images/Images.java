@@ -124,9 +124,9 @@ public final class Images {
         return product(checkout, "agent", AGENT, List.of("agent-sidecar"));
     }
 
-    /** Builds the image of leads, Streams instances and signals. */
+    /** Builds the image of leads, Streams instances, signals and gateways. */
     public ProductImage control(Path checkout) {
-        return product(checkout, "control", CONTROL, List.of("routes", "streams", "signals", "cli"));
+        return product(checkout, "control", CONTROL, List.of("routes", "streams", "signals", "gateway", "cli"));
     }
 
     private ProductImage product(Path checkout, String target, String repository, List<String> modules) {

@@ -30,11 +30,20 @@ public final class Ports {
 
     private Ports() {}
 
+    /** Returns the given port if it is free, and else any free one. */
+    public static int preferring(int port) {
+        return reserve(port) ? port : free();
+    }
+
+    private static boolean reserve(int port) {
+        return GIVEN.add(port) && isOurs(port) && isFree(port);
+    }
+
     /** Returns a port that nothing listens on and that no running JVM of this user has allocated. */
     public static int free() {
         for (int tries = 0; tries < 1000; tries++) {
             int port = ThreadLocalRandom.current().nextInt(FIRST, AFTER_LAST);
-            if (GIVEN.add(port) && isOurs(port) && isFree(port)) {
+            if (reserve(port)) {
                 return port;
             }
         }

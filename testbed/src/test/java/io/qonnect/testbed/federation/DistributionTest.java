@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests the checkout and its launchers with a fake Java that prints its arguments. */
 @DisabledOnOs(OS.WINDOWS)
 class DistributionTest {
-    private static final List<String> PROCESSES = List.of("agent", "watchdog", "lead", "streams", "signals");
+    private static final List<String> PROCESSES = List.of("agent", "watchdog", "lead", "streams", "signals", "gateway");
 
     @TempDir
     Path folder;
@@ -46,12 +46,18 @@ class DistributionTest {
     void findsCheckout() {
         Distribution found = Distribution.find();
         assertThat(found.home().resolve("routes/pom.xml")).exists();
-        assertThat(List.of(found.lead(), found.streams(), found.signals(), found.agent(), found.watchdog()))
+        assertThat(List.of(
+                        found.lead(),
+                        found.streams(),
+                        found.signals(),
+                        found.gateway(),
+                        found.agent(),
+                        found.watchdog()))
                 .allSatisfy(command -> assertThat(Path.of(command.get(0))).isExecutable());
     }
 
     @ParameterizedTest
-    @CsvSource({"lead, routes", "streams, streams", "signals, signals", "agent, agent-sidecar"})
+    @CsvSource({"lead, routes", "streams, streams", "signals, signals", "gateway, gateway", "agent, agent-sidecar"})
     void startsJarWithOptionsAndClassArchive(String process, String module) throws Exception {
         Path target = built(module);
         assertThat(run(home.resolve("bin/qonnect-" + process), 0, "more"))
@@ -65,7 +71,7 @@ class DistributionTest {
 
     /** Kafka's clients find login classes of other vendors only on the class path. */
     @ParameterizedTest
-    @CsvSource({"lead, routes", "streams, streams", "signals, signals", "agent, agent-sidecar"})
+    @CsvSource({"lead, routes", "streams, streams", "signals, signals", "gateway, gateway", "agent, agent-sidecar"})
     void appendsExternalJarsToClassPath(String process, String module) throws Exception {
         Path target = built(module);
         environment.put("QONNECT_KAFKA_JARS", folder.toString());

@@ -16,7 +16,7 @@ class ClassArchiveTest {
     Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"agent-sidecar", "routes", "streams", "signals", "cli"})
+    @ValueSource(strings = {"agent-sidecar", "routes", "streams", "signals", "gateway", "cli"})
     void ignoresInvalidArchiveSilently(String module) throws Exception {
         Path archive = Files.writeString(folder.resolve("classes.jsa"), "of another JDK");
         Path said = folder.resolve("said");

@@ -41,7 +41,9 @@ public final class DemoCommand extends LaboratoryCommand.Demo {
     @Nullable
     Path report;
 
-    @Option(names = "--keep", description = "Serve metrics, and leave the federation running until interrupted.")
+    @Option(
+            names = "--keep",
+            description = "Serve the console and metrics, and leave the federation running until interrupted.")
     boolean keep;
 
     @Mixin
@@ -64,7 +66,7 @@ public final class DemoCommand extends LaboratoryCommand.Demo {
         try (TemporaryFederation own =
                 TemporaryFederation.start("demo", flags, console, options -> options.withMetrics(keep))) {
             Federation federation = own.federation();
-            sayMetrics(console, own);
+            serveIfKept(console, own);
             federation.real().installCamelK(federation.bootstrapServers(), line -> console.say("  " + line));
             Path examples = Distribution.find().home().resolve("examples/sensors");
             try (SensorsScenario scenario = new SensorsScenario(federation, examples, console::data)) {
@@ -98,7 +100,7 @@ public final class DemoCommand extends LaboratoryCommand.Demo {
                                 : Users.NONE,
                         result -> console.data(DemoOutput.step(result)),
                         line -> console.say("           " + line))) {
-            sayMetrics(console, own);
+            serveIfKept(console, own);
             List<StepResult> results = scenario.run();
             console.data("\n" + DemoOutput.table(results));
             scenario.savings()
@@ -129,8 +131,15 @@ public final class DemoCommand extends LaboratoryCommand.Demo {
         return conditions;
     }
 
-    private void sayMetrics(Console console, TemporaryFederation own) {
+    /** Starts the gateway before the first step, so that the user can watch the demonstration in the console. */
+    private void serveIfKept(Console console, TemporaryFederation own) {
         if (keep) {
+            try {
+                console.say("Console: "
+                        + own.federation().startGateway(Distribution.find()).link());
+            } catch (TestbedException failed) {
+                throw RequestFailed.notAccepted("The gateway could not be started: " + failed.getMessage());
+            }
             console.say("Metrics for Prometheus: "
                     + String.join(" ", own.federation().metricsAddresses().values()));
         }
@@ -138,6 +147,7 @@ public final class DemoCommand extends LaboratoryCommand.Demo {
 
     private void keepIfWanted(Console console, TemporaryFederation own) throws InterruptedException {
         if (keep) {
+            own.federation().gateway().ifPresent(gateway -> console.say("Console: " + gateway.link()));
             console.say("The federation runs until you interrupt this. In another terminal:");
             console.say("  " + SuggestedCommands.PROGRAM + " get components --bootstrap-servers "
                     + own.federation().bootstrapServers());

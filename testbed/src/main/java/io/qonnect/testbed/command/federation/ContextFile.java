@@ -40,6 +40,7 @@ final class ContextFile {
         if (camelK) {
             content.put("camelK", true);
         }
+        federation.gateway().ifPresent(gateway -> content.put("gateway", gateway.contextEntry()));
         Map<String, String> metrics = federation.metricsAddresses();
         metrics.replaceAll((process, address) -> "http://" + address + "/metrics");
         content.put("metrics", metrics);

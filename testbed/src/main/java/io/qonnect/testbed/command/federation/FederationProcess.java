@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps a federation running: starts it, writes its context file, and restarts parts that die. All parts end with this
  * process. Arguments: context name, folder, members, leads, profile, cluster kind, whether to start the watchdog,
- * whether to serve metrics, the file of sources or an empty text, whether to add Camel K.
+ * whether to serve metrics, the file of sources or an empty text, whether to add Camel K, whether to start the
+ * gateway.
  */
 public final class FederationProcess {
     private final String name;
@@ -32,19 +33,21 @@ public final class FederationProcess {
     private final boolean watchdog;
     private final String sources;
     private final boolean camelK;
+    private final boolean gateway;
     private final CountDownLatch ending = new CountDownLatch(1);
 
     /** Kept in a field because a garbage-collected channel releases its lock. */
     private @Nullable FileChannel lock;
 
     private FederationProcess(
-            String name, FederationOptions options, boolean watchdog, String sources, boolean camelK) {
+            String name, FederationOptions options, boolean watchdog, String sources, boolean camelK, boolean gateway) {
         this.name = name;
         this.file = options.folder().resolve("context.json");
         this.options = options;
         this.watchdog = watchdog;
         this.sources = sources;
         this.camelK = camelK;
+        this.gateway = gateway;
     }
 
     public static void main(String[] args) throws InterruptedException {
@@ -55,7 +58,13 @@ public final class FederationProcess {
                 .withProfile(args[4])
                 .withClusterKind(ClusterKind.valueOf(args[5]))
                 .withMetrics(Boolean.parseBoolean(args[7]));
-        new FederationProcess(args[0], options, Boolean.parseBoolean(args[6]), args[8], Boolean.parseBoolean(args[9]))
+        new FederationProcess(
+                        args[0],
+                        options,
+                        Boolean.parseBoolean(args[6]),
+                        args[8],
+                        Boolean.parseBoolean(args[9]),
+                        Boolean.parseBoolean(args[10]))
                 .run();
     }
 
@@ -81,9 +90,13 @@ public final class FederationProcess {
         ended.countDown();
     }
 
-    /** Starts signals, Camel K and the watchdog, if they are wanted. If that fails, the federation is ended in order. */
+    /** Starts those of gateway, signals, Camel K and watchdog that are wanted. A failure ends the federation. */
     private void startOptionalParts(Federation federation) {
         try {
+            if (gateway) {
+                say("starting the gateway");
+                federation.startGateway(Distribution.find());
+            }
             if (!sources.isEmpty()) {
                 say("starting the sources of " + sources);
                 federation.startSignals(Distribution.find(), Path.of(sources));

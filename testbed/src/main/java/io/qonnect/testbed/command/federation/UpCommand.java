@@ -15,6 +15,7 @@ import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.federation.ClusterKind;
 import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.federation.FederationOptions;
+import io.qonnect.testbed.federation.LocalGateway;
 import io.qonnect.testbed.federation.RealImages;
 import io.qonnect.testbed.images.CamelImages;
 import io.qonnect.testbed.process.Jvm;
@@ -54,6 +55,9 @@ public final class UpCommand extends LaboratoryCommand.Up {
             description = "Do not serve metrics. Without this, `context` names their addresses.")
     boolean noMetrics;
 
+    @Option(names = "--no-gateway", description = "Do not serve the console and the HTTP API.")
+    boolean noGateway;
+
     @Option(names = "--watchdog", description = "Also start the watchdog, which exclusive components need.")
     boolean watchdog;
 
@@ -90,6 +94,7 @@ public final class UpCommand extends LaboratoryCommand.Up {
             if (earlier.keeper().isPresent()) {
                 new RunningOptions(earlier).refuseOthers(spec.commandLine().getParseResult());
                 console.say("The federation \"" + name + "\" runs already.");
+                sayConsole(earlier, console);
                 console.next("get clusters");
                 return ExitCode.OK;
             }
@@ -110,11 +115,16 @@ public final class UpCommand extends LaboratoryCommand.Up {
         awaitClusters(running, options.members(), console);
         console.data("The federation \"" + name + "\" runs (" + Texts.span(Duration.ofNanos(System.nanoTime() - begun))
                 + "): " + options.members() + " clusters, " + options.leads() + " leads. Context: " + file);
+        sayConsole(running, console);
         if (options.clusterKind() == ClusterKind.real) {
             console.say(NetworkHint.hint(running.text("network")));
         }
         console.next("publish -f " + Example.bookinfo() + " --wait");
         return ExitCode.OK;
+    }
+
+    private static void sayConsole(Context federation, Console console) {
+        LocalGateway.of(federation).ifPresent(gateway -> console.say("Console: " + gateway.link()));
     }
 
     private static void awaitClusters(Context federation, int members, Console console) {
@@ -165,7 +175,8 @@ public final class UpCommand extends LaboratoryCommand.Up {
                 Boolean.toString(watchdog),
                 Boolean.toString(!noMetrics),
                 signals == null ? "" : signals.toAbsolutePath().normalize().toString(),
-                Boolean.toString(camelK.isSet(flags))));
+                Boolean.toString(camelK.isSet(flags)),
+                Boolean.toString(!noGateway)));
         return new ProcessBuilder(command)
                 .redirectInput(new File("/dev/null"))
                 .redirectOutput(log.toFile())

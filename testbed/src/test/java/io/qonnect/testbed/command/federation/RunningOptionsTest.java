@@ -28,4 +28,13 @@ class RunningOptionsTest {
         assertThatCode(() -> up("--signals", "./a.yaml")).doesNotThrowAnyException();
         assertThatCode(this::up).doesNotThrowAnyException();
     }
+
+    @Test
+    void refusesToLeaveOutAGatewayThatRuns() {
+        assertThatCode(() -> up("--no-gateway")).doesNotThrowAnyException();
+
+        content.putObject("pids").put("gateway", 7);
+        assertThatThrownBy(() -> up("--no-gateway")).hasMessageContaining("runs without --no-gateway");
+        assertThatCode(this::up).doesNotThrowAnyException();
+    }
 }

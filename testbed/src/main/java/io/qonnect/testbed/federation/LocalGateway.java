@@ -1,0 +1,78 @@
+package io.qonnect.testbed.federation;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.client.context.Context;
+import io.qonnect.gateway.vertx.login.Logins;
+import io.qonnect.testbed.process.Folders;
+import io.qonnect.testbed.process.Ports;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The gateway of a federation on this machine. Everybody on the machine may view it, and its token allows changes.
+ *
+ * @param address such as {@code http://127.0.0.1:8480}
+ * @param tokenFile a file that only its owner can read
+ */
+public record LocalGateway(URI address, Path tokenFile) {
+    /** The port that a gateway takes if it is free, so that bookmarks work from run to run. */
+    private static final int USUAL_PORT = 8480;
+
+    /** Chooses a port, and writes a new token into a folder. */
+    static LocalGateway prepare(Path folder) {
+        byte[] token = new byte[24];
+        new SecureRandom().nextBytes(token);
+        Path file = Folders.make(folder).resolve("token");
+        try {
+            Files.deleteIfExists(file);
+            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+        Folders.write(file, HexFormat.of().formatHex(token) + "\n");
+        return new LocalGateway(URI.create("http://127.0.0.1:" + Ports.preferring(USUAL_PORT)), file);
+    }
+
+    /** Returns the gateway that {@code up} recorded in a context. */
+    public static Optional<LocalGateway> of(Context context) {
+        JsonNode gateway = context.content().path("gateway");
+        return gateway.isObject()
+                ? Optional.of(new LocalGateway(
+                        URI.create(gateway.path("address").asText()),
+                        Path.of(gateway.path("tokenFile").asText())))
+                : Optional.empty();
+    }
+
+    /** Returns what a context records. The token is left out, because users paste contexts into bug reports. */
+    public Map<String, String> contextEntry() {
+        return new TreeMap<>(Map.of("address", address.toString(), "tokenFile", tokenFile.toString()));
+    }
+
+    Map<String, String> environment() {
+        return Map.of(
+                "QONNECT_GATEWAY_ADDRESS",
+                address.getAuthority(),
+                Logins.LOGIN,
+                "token",
+                Logins.TOKEN_FILE,
+                tokenFile.toString());
+    }
+
+    public String token() {
+        return Folders.read(tokenFile).strip();
+    }
+
+    /** Returns the address of the console with the token as its fragment, which a browser sends to no server. */
+    public String link() {
+        return address + "/#token=" + token();
+    }
+}
