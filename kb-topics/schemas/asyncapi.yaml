@@ -16,6 +16,18 @@ channels:
       application:
         summary: An Application as YAML or JSON. A record without a value deletes the application that its key names.
         payload: {$ref: application.schema.json}
+        headers:
+          type: object
+          properties:
+            ce_author:
+              type: string
+              description: Who makes the change. It is not verified, and is cut to 128 characters.
+            ce_expectedgeneration:
+              type: string
+              pattern: "^(none|any|0|[1-9][0-9]{0,18})$"
+              description: |
+                The generation that the record replaces; none = the application must not exist, any = it must exist. Otherwise
+                the record is refused with the code GENERATION_CONFLICT, unless its content is in force already.
         bindings:
           kafka:
             key: {type: string, description: "Needed only to delete: NAME or NAMESPACE/NAME."}

@@ -8,10 +8,11 @@ import io.qonnect.client.kafka.Follower;
 import io.qonnect.client.kafka.Listeners;
 import io.qonnect.client.kafka.Sender;
 import io.qonnect.client.publish.Inbox;
+import io.qonnect.client.text.Texts;
+import io.qonnect.client.versions.VersionFold;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.client.view.View;
 import io.qonnect.kb.access.kafka.KafkaAccess;
-import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Author;
 import io.qonnect.kb.record.ProductVersion;
@@ -206,12 +207,11 @@ public final class Connection {
     }
 
     /**
-     * Returns the newest spec that was published for an application, accepted or not; empty when there is none or it
-     * was deleted.
+     * Returns the newest version that was published for an application, accepted or not.
      *
      * @param view contains the accepted wishes
      */
-    Optional<ApplicationSpec> newest(View view, AppKey application) {
+    Inbox.Newest newest(View view, AppKey application) {
         List<TopicRecord> inbox = new ArrayList<>();
         Set<String> topics = Set.of(Topics.SPECS, Topics.deadLetters(Topics.SPECS));
         Consumer<TopicRecord> sink = entry -> {
@@ -226,6 +226,23 @@ public final class Connection {
             toEnd(follower);
         }
         return Inbox.newest(view, application, inbox);
+    }
+
+    /**
+     * Reads the kept versions of an application.
+     *
+     * @param view receives the accepted wishes of all applications, from the same read
+     */
+    VersionFold versions(AppKey application, View view) {
+        VersionFold fold = new VersionFold(application);
+        Consumer<TopicRecord> sink = fold::accept;
+        try (Follower follower = new Follower(kafka(), VersionFold::reads, sink.andThen(view::accept))) {
+            toEnd(follower);
+        }
+        if (fold.of(application).isEmpty()) {
+            throw RequestFailed.notAccepted(Arguments.noApplication(Texts.app(application)));
+        }
+        return fold;
     }
 
     /** Reads to the end of the topics and shows a spinner meanwhile. */

@@ -5,9 +5,11 @@ import io.qonnect.client.text.Texts;
 import io.qonnect.client.view.Progress;
 import io.qonnect.client.view.View;
 import io.qonnect.client.view.WishRemarks;
+import io.qonnect.kb.application.WishHash;
 import io.qonnect.kb.application.reading.DeleteOptions;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.record.ExpectedGeneration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +64,9 @@ final class DeleteCommand extends BaseCommand {
     boolean orphan;
 
     @Mixin
+    GenerationOption generation = new GenerationOption();
+
+    @Mixin
     WaitOptions waiting = new WaitOptions();
 
     @Mixin
@@ -71,14 +76,19 @@ final class DeleteCommand extends BaseCommand {
     public Integer call() {
         List<AppKey> keys = new What.Converter()
                 .someNames(what, more).stream().map(namespace::app).distinct().toList();
+        ExpectedGeneration expected = generation.expected();
+        if (expected != null && keys.size() > 1) {
+            throw RequestFailed.usage("--if-generation goes with one application.");
+        }
         Optional<View> view = connection.viewIfAllowed(
                 Connection.Part.Applications, Connection.Part.Decisions, Connection.Part.Profiles);
         view.ifPresentOrElse(known -> check(known, keys), this::checkUnseen);
+        view.ifPresent(known -> generation.check(connection, known, keys.get(0), WishHash.DELETED));
         Map<AppKey, List<String>> staysOpen = new LinkedHashMap<>();
         keys.forEach(key -> staysOpen.put(
                 key, view.map(known -> Progress.staysOpen(known, key)).orElse(List.of())));
         return new SpecPublisher(connection, console(), waiting, output == Output.name)
-                .delete(staysOpen, orphan ? DeleteOptions.orphan() : null);
+                .delete(staysOpen, orphan ? DeleteOptions.orphan() : null, expected);
     }
 
     private void checkUnseen() {
@@ -93,7 +103,7 @@ final class DeleteCommand extends BaseCommand {
     private void check(View view, List<AppKey> keys) {
         List<String> missing = keys.stream()
                 .filter(key -> view.fold().decision(key).isEmpty()
-                        && connection.newest(view, key).isEmpty())
+                        && connection.newest(view, key).spec().isEmpty())
                 .map(key -> Arguments.noApplication(Texts.app(key)))
                 .toList();
         if (!missing.isEmpty()) {

@@ -3,7 +3,6 @@ package io.qonnect.cli.command;
 import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.page.ExplanationPage;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.dryrun.ServerDryRun;
 import io.qonnect.client.publish.SpecFile.Published;
 import io.qonnect.client.text.Texts;
 import io.qonnect.client.view.Names;
@@ -11,8 +10,8 @@ import io.qonnect.client.view.View;
 import io.qonnect.client.view.WishRemarks;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.Conversion;
-import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.application.WishHash;
+import io.qonnect.kb.record.ExpectedGeneration;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.planner.connectivity.CallRemarks;
 import java.io.IOException;
@@ -59,6 +58,9 @@ final class PublishCommand extends BaseCommand {
     PublishInput input = new PublishInput();
 
     @Mixin
+    GenerationOption generation = new GenerationOption();
+
+    @Mixin
     WaitOptions waiting = new WaitOptions();
 
     @Option(
@@ -84,6 +86,7 @@ final class PublishCommand extends BaseCommand {
     @Override
     public Integer call() throws IOException {
         output.check(dryRun != null);
+        ExpectedGeneration expected = generation.expected();
         Published published = input.read(console(), dryRun == DryRun.client ? null : connection);
         published.remarks().forEach(console()::say);
         WishRemarks.ofDocument(published.application().spec()).forEach(console()::say);
@@ -101,12 +104,20 @@ final class PublishCommand extends BaseCommand {
             return ExitCode.OK;
         }
         if (dryRun == DryRun.server) {
+            if (expected != null) {
+                Application application = published.application();
+                generation.check(
+                        connection,
+                        connection.view(Connection.Part.Applications),
+                        application.key(),
+                        WishHash.of(application.spec()));
+            }
             ask(published);
             return ExitCode.OK;
         }
         warn(published.application());
         return new SpecPublisher(connection, console(), waiting, output == Output.name)
-                .publish(published.application(), published.bytes());
+                .publish(published.application(), published.bytes(), expected);
     }
 
     /** Says what the version ends and what cannot be linked, before anything is sent. */
@@ -116,19 +127,12 @@ final class PublishCommand extends BaseCommand {
             console().say("This Kafka user may not read, so nothing is known of what this version deletes.");
             return;
         }
-        Map<AppKey, Wish> wishes = view.get().wishes();
-        WishRemarks.ofChange(application.key(), application.spec(), wishes).forEach(console()::say);
-        CallRemarks.unlinked(application.key(), application.spec(), wishes).forEach(console()::say);
+        generation.check(connection, view.get(), application.key(), WishHash.of(application.spec()));
+        ChangePreview.warn(console(), application, view.get());
     }
 
     private void ask(Published published) {
-        AppKey key = published.application().key();
-        ServerDryRun.Answer answer =
-                DryRuns.ask(connection, key, published.application().spec());
-        DryRuns.show(console(), output, answer.outlook());
-        answer.replacements().forEach(console()::say);
-        answer.unlinked().forEach(console()::say);
-        ServerDryRun.unknown(published.application().spec()).ifPresent(console()::say);
+        ChangePreview.show(connection, console(), output, published.application());
         notPublished("Nothing was published.");
     }
 

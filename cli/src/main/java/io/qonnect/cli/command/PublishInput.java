@@ -164,7 +164,7 @@ final class PublishInput {
         throw RequestFailed.refused(sentences);
     }
 
-    private boolean hasOptions() {
+    boolean hasOptions() {
         return name != null
                 || hooks != null
                 || entry != null

@@ -3,6 +3,7 @@ package io.qonnect.cli.command;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.cli.ExitCode;
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.publish.Inbox;
 import io.qonnect.client.publish.WishToApplication;
 import io.qonnect.client.view.View;
 import io.qonnect.kb.application.Application;
@@ -82,9 +83,9 @@ final class SetQosCommand extends BaseCommand {
         AppKey key = Arguments.app(name);
         Map<Objective, Double> wanted = weights(weights);
         View view = connection.view(Connection.Part.Applications);
-        ApplicationSpec newest = connection
-                .newest(view, key)
-                .orElseThrow(() -> RequestFailed.notAccepted(Arguments.noApplication(name)));
+        Inbox.Newest base = connection.newest(view, key);
+        ApplicationSpec newest =
+                base.spec().orElseThrow(() -> RequestFailed.notAccepted(Arguments.noApplication(name)));
         ObjectNode document = WishToApplication.document(key, newest, wanted);
         byte[] bytes = Json.bytes(document);
         ReadResult<Application> read = ApplicationReader.read(bytes);
@@ -100,7 +101,7 @@ final class SetQosCommand extends BaseCommand {
             return ExitCode.OK;
         }
         return new SpecPublisher(connection, console(), waiting, output == PublishCommand.Output.name)
-                .publish(read.orElseThrow(), bytes);
+                .publish(read.orElseThrow(), bytes, base.expected());
     }
 
     static Map<Objective, Double> weights(Map<String, String> given) {

@@ -10,6 +10,8 @@ import io.qonnect.client.view.Progress;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.WishHash;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.record.ChangeHeaders;
+import io.qonnect.kb.record.ExpectedGeneration;
 import io.qonnect.kb.topic.Topics;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -36,11 +38,12 @@ final class SpecPublisher {
         this.nameOnly = nameOnly;
     }
 
-    int publish(Application application, byte[] bytes) {
+    /** @param expected the generation that the application must have; null = any, or none */
+    int publish(Application application, byte[] bytes, @Nullable ExpectedGeneration expected) {
         AppKey key = application.key();
         Duration timeout = waiting.timeout();
         refuseWaitingWithoutRights();
-        RecordMetadata at = send(key, bytes);
+        RecordMetadata at = send(key, bytes, expected);
         sent(
                 key,
                 Texts.app(key) + " published: " + at.topic() + " partition " + at.partition() + " offset " + at.offset()
@@ -73,13 +76,14 @@ final class SpecPublisher {
      *
      * @param staysOpen by application, what cannot be removed now; printed only when the command does not wait
      * @param options the value of each record; null = a plain delete
+     * @param expected the generation that each application must have; null = any
      */
-    int delete(Map<AppKey, List<String>> staysOpen, byte @Nullable [] options) {
+    int delete(Map<AppKey, List<String>> staysOpen, byte @Nullable [] options, @Nullable ExpectedGeneration expected) {
         Duration timeout = waiting.timeout();
         refuseWaitingWithoutRights();
         Map<AppKey, Long> sent = new LinkedHashMap<>();
         staysOpen.forEach((key, open) -> {
-            RecordMetadata at = send(key, options);
+            RecordMetadata at = send(key, options, expected);
             sent.put(key, at.offset());
             sent(
                     key,
@@ -131,9 +135,14 @@ final class SpecPublisher {
         }
     }
 
-    private RecordMetadata send(AppKey key, byte @Nullable [] bytes) {
+    private RecordMetadata send(AppKey key, byte @Nullable [] bytes, @Nullable ExpectedGeneration expected) {
         try (Sender sender = connection.sender()) {
-            return sender.send(Topics.SPECS, Sender.SPEC, key.toString(), bytes);
+            return sender.send(
+                    Topics.SPECS,
+                    Sender.SPEC,
+                    key.toString(),
+                    bytes,
+                    ChangeHeaders.by(Connection.author()).expecting(expected));
         }
     }
 }

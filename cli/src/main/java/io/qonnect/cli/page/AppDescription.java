@@ -14,7 +14,9 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.decision.Choice;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.record.Author;
 import io.qonnect.kb.report.CopyCondition;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +49,7 @@ public final class AppDescription {
         AppDescription description = new AppDescription(view, key);
         List<String> waits = WaitReasons.lines(view, key, commands);
         return new Page(description.head())
-                .section("Wish", description.spec.map(WishText::lines).orElse(List.of("Deleted.")))
+                .section("Wish", description.wish())
                 .section("Places", description.places())
                 .section("Calls", CallTable.lines(view, key))
                 .section("Noted", description.noted())
@@ -70,6 +72,22 @@ public final class AppDescription {
                 + status.state() + ", " + status.serving() + " of " + status.components()
                 + " components serve" + (poorly == 0 ? "" : ", " + poorly + " with fewer pods than wanted")
                 + ". Generation " + status.generation() + ".";
+    }
+
+    private List<String> wish() {
+        Wish wish = view.wishes().get(key);
+        Instant at = wish == null ? null : wish.at();
+        String origin = wish == null || at == null
+                ? ""
+                : Author.by(Author.of(wish.author())) + " at " + at.truncatedTo(ChronoUnit.SECONDS);
+        if (spec.isEmpty()) {
+            return List.of("Deleted" + origin + ".");
+        }
+        List<String> lines = new ArrayList<>(WishText.lines(spec.get()));
+        if (!origin.isEmpty()) {
+            lines.add("Published" + origin + ".");
+        }
+        return lines;
     }
 
     private List<String> places() {

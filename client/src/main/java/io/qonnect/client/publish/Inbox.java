@@ -2,13 +2,19 @@ package io.qonnect.client.publish;
 
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.client.view.View;
-import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.application.WishHash;
 import io.qonnect.kb.application.reading.ApplicationReader;
+import io.qonnect.kb.application.reading.DeleteOptions;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.reader.InspectedDocument;
+import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.record.ExpectedGeneration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the newest spec of an application in the inbox topic, accepted or not. Streams may lag or be down, and Intake
@@ -35,27 +41,74 @@ public final class Inbox {
     }
 
     /**
-     * Returns the newest spec of the application; empty when there is none or it was deleted.
+     * What is in force once Intake has read the inbox to its end.
+     *
+     * @param wish null = the application has none
+     */
+    public record Newest(@Nullable Wish wish) {
+        /** Returns the spec; empty when there is none or it was deleted. */
+        public Optional<ApplicationSpec> spec() {
+            return Optional.ofNullable(wish).flatMap(Wish::wanted);
+        }
+
+        /** Returns the condition for a change that starts from this version. */
+        public ExpectedGeneration expected() {
+            return wish == null ? ExpectedGeneration.NONE : ExpectedGeneration.of(wish.generation());
+        }
+    }
+
+    /**
+     * Returns the newest version of the application.
      *
      * @param view contains the accepted wishes and the refused records
      * @param records records of the inbox from {@link #open} on, oldest first
      */
-    public static Optional<ApplicationSpec> newest(View view, AppKey key, List<TopicRecord> records) {
-        for (int i = records.size() - 1; i >= 0; i--) {
-            TopicRecord entry = records.get(i);
-            byte[] value = entry.value();
-            if (view.refusedSpec(entry.offset()).isPresent() || !mayBeOf(key, entry)) {
+    public static Newest newest(View view, AppKey key, List<TopicRecord> records) {
+        Wish newest = view.wishes().get(key);
+        long answered = answered(view);
+        byte[] last = {};
+        for (TopicRecord entry : records) {
+            boolean open = entry.offset() > answered
+                    && view.refusedSpec(entry.offset()).isEmpty();
+            if (!open || !mayBeOf(key, entry) || Arrays.equals(entry.value(), last)) {
                 continue;
             }
-            if (value == null) {
-                return Optional.empty();
-            }
-            Optional<Application> read = ApplicationReader.read(value).value();
-            if (read.isPresent() && read.get().key().equals(key)) {
-                return read.map(Application::spec);
+            last = entry.value();
+            Wish wish = wish(key, entry).orElse(null);
+            // as in Intake, a record that changes nothing begins no generation
+            if (wish != null && !wish.hash().equals(newest == null ? WishHash.DELETED : newest.hash())) {
+                newest = wish;
             }
         }
-        return Optional.ofNullable(view.wishes().get(key)).flatMap(Wish::wanted);
+        return new Newest(newest);
+    }
+
+    /**
+     * Returns an offset up to which Intake has read the inbox. A record before it that is not in force was refused, even
+     * if its dead letter is gone. Only wishes with a time count: their Intake checks conditions, so a view that lags for
+     * one application leads to a refusal, and not to a lost change.
+     */
+    private static long answered(View view) {
+        return view.wishes().values().stream()
+                .filter(wish -> wish.at() != null)
+                .mapToLong(Wish::generation)
+                .max()
+                .orElse(-1);
+    }
+
+    /** Returns the wish of a record; empty = the record is invalid, or of another application. */
+    private static Optional<Wish> wish(AppKey key, TopicRecord entry) {
+        byte[] value = entry.value();
+        InspectedDocument document = value == null ? null : StrictReader.inspect(value);
+        if (document == null || DeleteOptions.isOrphan(document)) {
+            return Optional.ofNullable(entry.key())
+                    .filter(text -> !text.isEmpty())
+                    .map(text -> new Wish(key, entry.offset(), WishHash.DELETED, true, null));
+        }
+        return ApplicationReader.read(document)
+                .value()
+                .filter(application -> application.key().equals(key))
+                .map(application -> application.wish(entry.offset()));
     }
 
     /** Whether a record may belong to the application. One without a key may belong to any. */

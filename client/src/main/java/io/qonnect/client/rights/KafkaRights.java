@@ -125,6 +125,7 @@ public final class KafkaRights {
                 Topics.EVENTS,
                 Topics.SERVICE_LEVELS,
                 Topics.HISTORY,
+                Topics.VERSIONS,
                 Topics.deadLetters(Topics.SPECS),
                 Topics.deadLetters(Topics.CLUSTERS))) {
             rights.add(topic("What it finds.", topic, "Write"));

@@ -66,6 +66,14 @@ public final class KeptVersions {
         return fold.spec(application, version.generation());
     }
 
+    /** Returns the content of a version, and fails for a deletion. */
+    public ApplicationSpec content(Version version) {
+        return spec(version)
+                .orElseThrow(
+                        () -> RequestFailed.notAccepted("Generation " + version.generation() + " is the deletion of "
+                                + Texts.app(application) + ", and has no content. Choose another one."));
+    }
+
     public SpecDiff.Side side(Version version) {
         return SpecDiff.Side.of(version.generation(), spec(version).orElse(null));
     }

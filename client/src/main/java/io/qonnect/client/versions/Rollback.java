@@ -2,9 +2,7 @@ package io.qonnect.client.versions;
 
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.publish.WishToApplication;
-import io.qonnect.client.text.Texts;
 import io.qonnect.kb.application.Application;
-import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.ReadResult;
@@ -32,10 +30,7 @@ public record Rollback(Version from, Version to, Application application, byte[]
     public static Rollback of(VersionFold fold, AppKey key, @Nullable Long generation) {
         KeptVersions versions = KeptVersions.of(fold, key);
         Version to = generation == null ? versions.previous() : versions.at(generation);
-        ApplicationSpec spec = versions.spec(to)
-                .orElseThrow(() -> RequestFailed.notAccepted("Generation " + to.generation() + " is the deletion of "
-                        + Texts.app(key) + ". Choose another one, or delete the application."));
-        byte[] bytes = Json.bytes(WishToApplication.document(key, spec));
+        byte[] bytes = Json.bytes(WishToApplication.document(key, versions.content(to)));
         ReadResult<Application> read = ApplicationReader.read(bytes);
         if (!read.isOk()) {
             throw RequestFailed.refused(read.sentences());

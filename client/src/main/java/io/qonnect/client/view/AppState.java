@@ -1,5 +1,7 @@
 package io.qonnect.client.view;
 
+import io.qonnect.planner.status.ComponentStanding;
+
 /** The state of an application or a component. */
 public enum AppState {
     /** Every component serves the newest wish, and no change is in progress. */
@@ -25,5 +27,21 @@ public enum AppState {
     /** The application is deleted, and copies of it remain. */
     Deleting,
     /** The application is deleted, and no copy remains. */
-    Deleted
+    Deleted;
+
+    /** Returns the name of a component's standing. */
+    static AppState of(ComponentStanding standing) {
+        return switch (standing.phase()) {
+            case Serving -> Serving;
+            case Retiring -> Retiring;
+            case Replacing, RollingOut, Draining -> standing.stalled() ? Stalled : Moving;
+            case Down -> NotAvailable;
+            case Starting -> Placing;
+            case Absent -> standing.decided() ? Moving : Accepted;
+            case FailingOver -> FailingOver;
+            case Pending -> Pending;
+            case Deleting -> Deleting;
+            case Deleted -> Deleted;
+        };
+    }
 }

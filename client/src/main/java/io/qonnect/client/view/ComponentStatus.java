@@ -1,5 +1,6 @@
 package io.qonnect.client.view;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.client.text.Texts;
 import io.qonnect.kb.application.ComponentSpec;
@@ -9,8 +10,11 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.Pending;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.planner.status.ComponentStanding;
+import io.qonnect.planner.status.ReportedCopy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -57,6 +61,8 @@ public record ComponentStatus(
      * @param missing number of pods that are not ready and keep the copy from being Available; completed Jobs do not
      *     count
      * @param idle whether its autoscaler has put it to sleep
+     * @param hasReadyPods whether it has ready pods, as far as is known
+     * @param stalls whether it should serve, and a fault keeps it from becoming Available
      */
     public record CopyStatus(
             String cluster,
@@ -70,20 +76,17 @@ public record ComponentStatus(
             @Nullable String code,
             @Nullable String message,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) int missing,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean idle) {
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean idle,
+            @JsonIgnore boolean hasReadyPods,
+            @JsonIgnore boolean stalls) {
         /** Whether the agent reports that the copy cannot become available by itself. */
         public boolean failed() {
-            return isFailed(seen);
+            return ReportedCopy.isFailure(seen);
         }
 
         /** Returns the ready pods for a table: {@code 1/1}, or {@code idle}. */
         public String pods() {
             return idle ? "idle" : ready;
-        }
-
-        /** Whether the copy has ready pods, as far as is known. */
-        boolean hasReadyPods() {
-            return !failed() && (missing == 0 || !ready.startsWith("0/"));
         }
 
         /** Whether a finalizer blocks the removal of an object, which does not end without help. */
@@ -169,12 +172,12 @@ public record ComponentStatus(
         long generation = wish.map(Wish::generation)
                 .orElse(decision.map(Decision::generation).orElse(0L));
         return order.stream()
-                .map(name -> of(view, application, name, wanted.contains(name), generation, decision))
+                .map(name -> of(view, application, name, generation, decision))
                 .toList();
     }
 
     private static ComponentStatus of(
-            View view, AppKey application, String name, boolean wanted, long generation, Optional<Decision> decision) {
+            View view, AppKey application, String name, long generation, Optional<Decision> decision) {
         List<Copy> copies = decision.map(Decision::copies).orElse(List.of()).stream()
                 .filter(c -> c.component().equals(name))
                 .toList();
@@ -190,68 +193,13 @@ public record ComponentStatus(
                 .map(Copy::cluster)
                 .findFirst()
                 .orElse(null);
-        boolean done = decision.map(Decision::choices).orElse(List.of()).stream()
-                .anyMatch(c -> c.component().equals(name) && c.done() != null);
-        // a finished component needs no copy; a Stranded one is not replaced
-        boolean over =
-                wanted && done && copies.stream().noneMatch(c -> c.state().runs() && c.state() != CopyState.Stranded);
-        AppState finished = has(seen, CopyState.Retired) ? AppState.Retiring : AppState.Serving;
-        boolean decided = decision.filter(d -> d.generation() >= generation).isPresent();
-        // an old entry passes calls on for minutes after its move is over
-        List<CopyStatus> working = copies.stream()
-                .filter(c -> c.state() != CopyState.Draining || !c.unannounced())
-                .map(c -> copy(view, application, c))
-                .toList();
-        AppState state = over ? finished : state(wanted, generation, wanted ? working : seen, pending);
-        if (state == AppState.Serving && working.size() < seen.size()) {
-            state = AppState.Retiring;
-        }
-        if (state == AppState.Accepted && decided) {
-            state = AppState.Moving; // exclusive: it stops in the old cluster before it starts in the new one
-        }
-        return new ComponentStatus(application, name, state, cluster, generation, seen, pending);
-    }
-
-    private static AppState state(boolean wanted, long generation, List<CopyStatus> copies, @Nullable String pending) {
-        if (!wanted) {
-            return copies.isEmpty() ? AppState.Deleted : AppState.Deleting;
-        }
-        if (has(copies, CopyState.Stranded)) {
-            return pending == null ? AppState.FailingOver : AppState.Pending;
-        }
-        if (pending != null) {
-            return AppState.Pending;
-        }
-        if (!has(copies, CopyState.Serving)) {
-            return copies.stream().anyMatch(c -> c.state().runs()) ? AppState.Placing : AppState.Accepted;
-        }
-        List<CopyStatus> serving =
-                copies.stream().filter(c -> c.state() == CopyState.Serving).toList();
-        // a broken copy whose successor starts well is on its way
-        CopyState newest = has(copies, CopyState.Preparing) ? CopyState.Preparing : CopyState.Serving;
-        AppState changing = copies.stream().anyMatch(c -> c.state() == newest && Obstacles.stalls(c))
-                ? AppState.Stalled
-                : AppState.Moving;
-        if (has(copies, CopyState.Preparing)
-                || has(copies, CopyState.Draining)
-                || serving.stream().anyMatch(c -> c.generation() < generation)) {
-            return changing;
-        }
-        if (serving.stream().anyMatch(c -> !c.hasReadyPods())) {
-            return AppState.NotAvailable;
-        }
-        if (serving.stream().anyMatch(c -> c.seen() != CopyCondition.Available)) {
-            return changing;
-        }
-        return has(copies, CopyState.Retired) ? AppState.Retiring : AppState.Serving;
-    }
-
-    private static boolean has(List<CopyStatus> copies, CopyState state) {
-        return copies.stream().anyMatch(c -> c.state() == state);
-    }
-
-    private static boolean isFailed(@Nullable CopyCondition seen) {
-        return seen == CopyCondition.Failed || seen == CopyCondition.Blocked;
+        ComponentKey key = application.component(name);
+        ComponentStanding standing = ComponentStanding.of(
+                view.wishes().get(application),
+                decision.orElse(null),
+                name,
+                where -> view.report(where, key).orElse(null));
+        return new ComponentStatus(application, name, AppState.of(standing), cluster, generation, seen, pending);
     }
 
     private static boolean isBlank(@Nullable String text) {
@@ -260,11 +208,14 @@ public record ComponentStatus(
 
     /** Returns the status of a copy. */
     static CopyStatus copy(View view, AppKey application, Copy copy) {
-        Optional<ComponentReport> report = view.report(copy.cluster(), application.component(copy.component()))
-                .filter(r -> !r.stamp().isBelow(copy.stamp()));
+        ReportedCopy reported = new ReportedCopy(
+                copy,
+                view.report(copy.cluster(), application.component(copy.component()))
+                        .orElse(null));
+        Optional<ComponentReport> report = Optional.ofNullable(reported.report());
         CopyCondition seen = report.map(ComponentReport::condition).orElse(null);
         // for a failed copy, the reason of the decision would be misleading
-        boolean alone = copy.reason().isBlank() || isFailed(seen);
+        boolean alone = copy.reason().isBlank() || ReportedCopy.isFailure(seen);
         String message = report.map(r -> isBlank(r.message()) ? r.reason() : r.message())
                 .filter(m -> !m.isBlank())
                 .or(() -> report.flatMap(r -> awaitedJobs(copy, r)))
@@ -283,10 +234,10 @@ public record ComponentStatus(
                 reason,
                 report.map(ComponentReport::reason).orElse(null),
                 message,
-                report.filter(r -> r.condition() != CopyCondition.Available)
-                        .map(r -> Math.max(0, r.wantedReplicas() - r.readyReplicas()))
-                        .orElse(0),
-                report.filter(ComponentReport::idle).isPresent());
+                reported.missingPods(),
+                report.filter(ComponentReport::idle).isPresent(),
+                reported.hasReadyPods(),
+                reported.stalls());
     }
 
     /** Returns the Jobs for which an old copy stays. */

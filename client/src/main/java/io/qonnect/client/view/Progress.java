@@ -8,6 +8,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.DeadLetter;
+import io.qonnect.kb.record.ExpectedGeneration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -140,7 +141,12 @@ public record Progress(
 
     /** Returns the progress of a delete at an offset of the inbox. */
     public static Progress ofDelete(View view, AppKey key, long offset) {
-        if (view.refusedSpec(offset).isPresent()) {
+        Optional<DeadLetter> refused = view.refusedSpec(offset);
+        if (refused.filter(letter -> letter.code().equals(ExpectedGeneration.CONFLICT))
+                .isPresent()) {
+            return new Progress(Outcome.Refused, refused.get().problems());
+        }
+        if (refused.isPresent()) {
             return of(
                     Outcome.Refused,
                     "The deletion was refused, because Streams does not know --orphan. Upgrade Streams first.");

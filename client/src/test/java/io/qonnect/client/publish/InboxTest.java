@@ -6,12 +6,17 @@ import io.qonnect.client.view.TopicRecord;
 import io.qonnect.client.view.View;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.application.WishHash;
 import io.qonnect.kb.application.reading.ApplicationReader;
+import io.qonnect.kb.application.reading.DeleteOptions;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.DeadLetter;
+import io.qonnect.kb.record.ExpectedGeneration;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -74,12 +79,33 @@ class InboxTest {
         assertThat(Inbox.open(new View(), SHOP)).isZero();
     }
 
+    @Test
+    void expectsTheGenerationThatIntakeWillHave() {
+        publish("shop", "web:1");
+        assertThat(Inbox.newest(view, SHOP, inbox).expected()).isEqualTo(ExpectedGeneration.of(7));
+        publish("shop", "web:2");
+        publish("shop", "web:2");
+        assertThat(Inbox.newest(view, SHOP, inbox).expected()).isEqualTo(ExpectedGeneration.of(9));
+        inbox.add(new TopicRecord(Topics.SPECS, 0, 11, 0, "shop", DeleteOptions.orphan()));
+        assertThat(Inbox.newest(view, SHOP, inbox).expected()).isEqualTo(ExpectedGeneration.of(11));
+        assertThat(newest()).isEmpty();
+        assertThat(Inbox.newest(view, AppKey.parse("bank"), inbox).expected()).isEqualTo(ExpectedGeneration.NONE);
+    }
+
+    @Test
+    void ignoresRecordThatIntakeHasPassedEvenWithoutItsDeadLetter() {
+        publish("shop", "web:2");
+        Wish later = new Wish(AppKey.parse("bank"), 9, WishHash.DELETED, true, null).published(null, Instant.EPOCH);
+        view.accept(new TopicRecord(Topics.APPLICATIONS, 1, 0, 0, "bank/bank", Json.bytes(later)));
+        assertThat(newest()).contains("web:1");
+    }
+
     private void publish(@Nullable String key, String image) {
         inbox.add(new TopicRecord(Topics.SPECS, 0, 8 + inbox.size(), 0, key, document(image)));
     }
 
     private Optional<String> newest() {
-        return Inbox.newest(view, SHOP, inbox).map(InboxTest::image);
+        return Inbox.newest(view, SHOP, inbox).spec().map(InboxTest::image);
     }
 
     private static String image(ApplicationSpec spec) {

@@ -284,6 +284,61 @@ class CommandLineIT {
     }
 
     @Test
+    void comparesAndRestoresVersions() throws Exception {
+        long first = keep(0);
+        long second = keep(1);
+
+        assertThat(run("history", "diary")).isZero();
+        assertThat(out.toString()).containsPattern(second + " +1970-01-01T00:00:00Z +ci +in force +changed web");
+        assertThat(run("diff", "diary")).isEqualTo(1);
+        assertThat(run("diff", "-f", diary(1))).isZero();
+        assertThat(run("diff", "diary", "" + first, "-f", diary(1))).isEqualTo(1);
+        assertThat(run("diff", "-f", "pom.xml")).isEqualTo(3);
+        assertThat(run("diff")).isEqualTo(2);
+        assertThat(run("history", "diary", "" + first)).isZero();
+        assertThat(out.toString()).contains("*** (before)").doesNotContain("hunter");
+        assertThat(run("publish", "-f", diary(2), "--if-generation", "" + first))
+                .isEqualTo(3);
+        assertThat(run("delete", "app", "diary", "--if-generation", "none")).isEqualTo(3);
+
+        assertThat(run("rollback", "diary")).isZero();
+        ConsumerRecord<String, String> sent = last(Topics.SPECS);
+        assertThat(sent.value()).contains("hunter0");
+        assertThat(header(sent, "ce_expectedgeneration")).isEqualTo("" + second);
+        assertThat(run("rollback", "diary"))
+                .as("the first one is not accepted yet")
+                .isEqualTo(3);
+        assertThat(run("set", "qos", "diary", "cost=1")).isZero();
+        assertThat(header(last(Topics.SPECS), "ce_expectedgeneration")).isEqualTo("" + sent.offset());
+    }
+
+    /** Publishes a version, writes what Intake would, and returns its generation. */
+    private long keep(int version) throws Exception {
+        assertThat(run("publish", "-f", diary(version))).isZero();
+        ConsumerRecord<String, String> published = last(Topics.SPECS);
+        Wish wish = ApplicationReader.read(published.value().getBytes(StandardCharsets.UTF_8))
+                .orElseThrow()
+                .wish(published.offset())
+                .published("ci", Instant.EPOCH);
+        send(Topics.VERSIONS, "diary/diary/" + version, wish);
+        send(Topics.APPLICATIONS, "diary/diary", wish);
+        return published.offset();
+    }
+
+    private static String diary(int version) throws Exception {
+        return Files.writeString(folder.resolve("diary.yaml"), """
+                apiVersion: qonnect.io/v1alpha1
+                kind: Application
+                metadata: {name: diary}
+                spec:
+                  components:
+                  - name: web
+                    manifests: [{apiVersion: v1, kind: Secret, metadata: {name: db}, stringData: {key: hunter%d}}]
+                """.formatted(version))
+                .toString();
+    }
+
+    @Test
     void listsLeadsFromLog() throws Exception {
         send(Topics.DECISIONS, "", Decision.barrier(new Stamp(5, 0), "t", "s", Instant.EPOCH, "lead-1"));
         send(Topics.DECISIONS, "", Decision.barrier(new Stamp(9, 0), "u", "s", Instant.EPOCH, "lead-2"));

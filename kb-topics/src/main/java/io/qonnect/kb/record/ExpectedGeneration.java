@@ -1,5 +1,6 @@
 package io.qonnect.kb.record;
 
+import io.qonnect.kb.name.AppKey;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -36,5 +37,15 @@ public record ExpectedGeneration(String text) {
      */
     public boolean isMetBy(@Nullable Long generation, boolean exists) {
         return equals(exists ? ANY : NONE) || (generation != null && equals(of(generation)));
+    }
+
+    /** Says what is expected and what is found, as a sentence without its subject. See {@link #isMetBy}. */
+    public String conflict(AppKey application, @Nullable Long generation, boolean exists) {
+        String wanted =
+                equals(NONE) ? "a new application" : equals(ANY) ? "an existing application" : "generation " + text;
+        String found = generation == null
+                ? "does not exist"
+                : (exists ? "is at" : "was deleted as") + " generation " + generation;
+        return "expects " + wanted + ", but " + application + " " + found;
     }
 }

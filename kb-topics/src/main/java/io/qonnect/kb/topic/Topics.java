@@ -140,6 +140,7 @@ public final class Topics {
                 1,
                 deleted(Duration.ofHours(1), MIB)));
         all.add(new TopicSpec(HISTORY, "anything", "moves and totals", "Score", 1, deleted(Duration.ofDays(35), MIB)));
+        all.add(new TopicSpec(VERSIONS, "<ns>/<name>/<slot>", "Wish", "Intake", 1, compacted(4 * MIB)));
         all.add(deadLetterSpec(SPECS));
         all.add(deadLetterSpec(CLUSTERS));
         return all;

@@ -10,6 +10,7 @@ import io.qonnect.kb.decision.Trial;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.record.Author;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -165,5 +166,20 @@ final class DecisionEvents {
                 component,
                 cluster,
                 message);
+    }
+
+    /**
+     * Returns the event that records who ordered a resume; none for an order without an author.
+     *
+     * @param application null = the mass-failure stop was ended
+     */
+    List<Event> resumed(Instant at, @Nullable AppKey application, @Nullable String author) {
+        if (author == null) {
+            return List.of();
+        }
+        String key = application == null ? null : application.toString();
+        String what = key == null ? "The mass-failure stop is ended" : key + " is resumed";
+        return List.of(new Event(
+                at, Event.Severity.Normal, "Resumed", source, key, null, null, what + Author.by(author) + ".", author));
     }
 }

@@ -120,9 +120,16 @@ public sealed interface Input {
      * application, its repeatedly failed components are retried, and its missed service levels are forgotten.
      *
      * @param seen stamp of the decision that the operator saw; null exactly when application is null
+     * @param author who ordered it, for the event; null = not said
      */
     record ResumeRequested(
-            @Nullable AppKey application, @Nullable Stamp seen) implements Input {}
+            @Nullable AppKey application,
+            @Nullable Stamp seen,
+            @Nullable String author) implements Input {
+        public ResumeRequested(@Nullable AppKey application, @Nullable Stamp seen) {
+            this(application, seen, null);
+        }
+    }
 
     /**
      * All available inputs were delivered, and {@link LeadCore} may decide. Sent after each batch, and without new

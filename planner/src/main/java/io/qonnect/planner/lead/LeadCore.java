@@ -170,6 +170,9 @@ public final class LeadCore {
     private void resume(Arrival arrival, Input.ResumeRequested read) {
         AppKey key = read.application();
         if (key == null) {
+            if (clusters.liveness().massFailure().isPresent()) {
+                emit(decisionEvents.resumed(arrival.at(), null, read.author()));
+            }
             emit(clusterInputs.resume(arrival));
             return;
         }
@@ -182,6 +185,7 @@ public final class LeadCore {
         if (state != null && meant) {
             state.failures = Map.of();
             state.resumed = true;
+            emit(decisionEvents.resumed(arrival.at(), key, read.author()));
             touch(state, arrival);
         }
     }

@@ -1,14 +1,11 @@
 package io.qonnect.planner.lead;
 
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.decision.Choice;
-import io.qonnect.kb.decision.Copy;
-import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.report.ComponentReport;
-import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.planner.liveness.ClusterState;
+import io.qonnect.planner.status.ComponentStanding;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -21,7 +18,7 @@ public final class LeadView {
     private final Applications applications;
     private final ClusterStore clusters;
 
-    /** The state of a component, compared with its newest wish. */
+    /** The label of a {@link ComponentStanding} in the metrics. */
     public enum ComponentState {
         /** The chosen copy runs the newest wish, serves and is Available, or the component has done its work. */
         AsWished,
@@ -32,7 +29,19 @@ public final class LeadView {
         /** The chosen copy does not serve yet, or its cluster is lost. */
         NotServing,
         /** The chosen copy serves, but is not Available with the newest wish. */
-        NotAvailable
+        NotAvailable;
+
+        static ComponentState of(ComponentStanding standing) {
+            if (!standing.decided()) {
+                return Undecided;
+            }
+            return switch (standing.phase()) {
+                case Serving, Retiring, Draining, Deleting, Deleted -> AsWished;
+                case Pending -> Pending;
+                case Absent, Starting, Replacing, FailingOver -> NotServing;
+                case RollingOut, Down -> NotAvailable;
+            };
+        }
     }
 
     LeadView(Applications applications, ClusterStore clusters) {
@@ -75,26 +84,8 @@ public final class LeadView {
     }
 
     private ComponentState state(Wish wish, @Nullable Decision decision, String component) {
-        if (decision == null || decision.generation() < wish.generation()) {
-            return ComponentState.Undecided;
-        }
-        Choice choice = decision.choice(component);
-        if (choice == null || decision.pending(component) != null) {
-            return ComponentState.Pending;
-        }
-        if (choice.done() != null) {
-            return ComponentState.AsWished;
-        }
-        Copy copy = decision.copy(component, choice.cluster());
-        if (copy == null || copy.state() != CopyState.Serving) {
-            return ComponentState.NotServing;
-        }
-        ComponentReport report =
-                clusters.reported(copy.cluster(), wish.application().component(component));
-        boolean available = copy.generation() >= wish.generation()
-                && report != null
-                && !report.stamp().isBelow(copy.stamp())
-                && report.condition() == CopyCondition.Available;
-        return available ? ComponentState.AsWished : ComponentState.NotAvailable;
+        ComponentKey key = wish.application().component(component);
+        return ComponentState.of(
+                ComponentStanding.of(wish, decision, component, cluster -> clusters.reported(cluster, key)));
     }
 }

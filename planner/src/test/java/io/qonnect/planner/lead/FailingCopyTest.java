@@ -269,6 +269,22 @@ class FailingCopyTest {
     }
 
     @Test
+    void recordsWhoResumed() {
+        leftAlone();
+        stage.give(new Input.ResumeRequested(LeadFixture.APP, new Stamp(1, 1), "too late"));
+        stage.give(new Input.ResumeRequested(null, null, "no stop holds"));
+        stage.give(new Input.ResumeRequested(LeadFixture.APP, stage.decision().stamp(), "ops"));
+
+        assertThat(stage.events)
+                .filteredOn(event -> event.reason().equals("Resumed"))
+                .singleElement()
+                .satisfies(event -> {
+                    assertThat(event.author()).isEqualTo("ops");
+                    assertThat(event.message()).isEqualTo("shop/shop is resumed by ops.");
+                });
+    }
+
+    @Test
     void ignoresResumeForOutdatedDecision() {
         leftAlone();
         int decisions = stage.log.size();

@@ -363,9 +363,10 @@ class FailoverTest {
         assertThat(stage.states()).containsExactly("back@a:Serving", "front@a:Serving");
         assertThat(stage.eventCodes()).contains("MassFailure");
 
-        stage.give(new Input.ResumeRequested(null, null));
+        stage.give(new Input.ResumeRequested(null, null, "ops"));
         stage.drain();
 
+        assertThat(stage.eventCodes()).contains("Resumed");
         assertThat(stage.state("back", "a")).isEqualTo(CopyState.Stranded);
     }
 

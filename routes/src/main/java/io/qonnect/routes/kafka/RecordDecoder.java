@@ -95,7 +95,10 @@ final class RecordDecoder {
             case Topics.APPLICATIONS -> new Input.WishRead(record.partition(), Json.read(value, Wish.class));
             case Topics.CLUSTERS -> registration(key(record), value);
             case Topics.CLUSTER_PROFILES -> new Input.ProfileRead(Json.read(value, ClusterProfile.class));
-            case Topics.ORDERS -> order(Json.read(value, Order.class));
+            case Topics.ORDERS ->
+                order(
+                        Json.read(value, Order.class),
+                        RecordHeaders.change(record.headers()).author());
             case Topics.SCORE_SHEETS -> new Input.SheetRead(Json.read(value, ScoreSheet.class));
             case Topics.SERVICE_LEVELS -> new Input.ServiceRead(Json.read(value, ServiceReading.class));
             default -> report(record, value, old);
@@ -113,8 +116,10 @@ final class RecordDecoder {
                 .orElseGet(() -> new Input.RegistrationRefused(cluster));
     }
 
-    private static @Nullable Input order(Order order) {
-        return order.kind() == Order.Kind.Resume ? new Input.ResumeRequested(order.application(), order.seen()) : null;
+    private static @Nullable Input order(Order order, @Nullable String author) {
+        return order.kind() == Order.Kind.Resume
+                ? new Input.ResumeRequested(order.application(), order.seen(), author)
+                : null;
     }
 
     private static @Nullable Input report(ConsumerRecord<byte[], byte[]> record, byte[] value, boolean old)

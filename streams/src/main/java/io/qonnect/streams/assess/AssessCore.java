@@ -136,7 +136,15 @@ public final class AssessCore {
 
     private List<Effect> register(
             IncomingRecord record, String cluster, @Nullable ClusterRegistration registration, long now) {
-        List<Effect> effects = new ArrayList<>(List.of(remembered.read(cluster, record.offset())));
+        List<Effect> effects = new ArrayList<>();
+        if (remembered.isNew(record.offset())) {
+            effects.addAll(RegistrationEvents.of(
+                    cluster,
+                    state(cluster).registration(),
+                    registration,
+                    record.change().author()));
+        }
+        effects.add(remembered.read(cluster, record.offset()));
         effects.addAll(register(cluster, registration, now));
         return effects;
     }

@@ -15,12 +15,21 @@ final class RestoredMembers {
     private final Set<String> names = new TreeSet<>();
     private long read = -1;
 
+    /** The offset that was read last before the start. */
+    private long restored = -1;
+
     void restore(String cluster) {
         names.add(cluster);
     }
 
     void restoreRead(long offset) {
         read = offset;
+        restored = offset;
+    }
+
+    /** Whether a record was not read before the start. Those since the last commit are read again. */
+    boolean isNew(long offset) {
+        return offset > restored;
     }
 
     /** Records that a registration was read: its cluster needs no comparison any more. */

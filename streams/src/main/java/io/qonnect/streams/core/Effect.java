@@ -1,5 +1,6 @@
 package io.qonnect.streams.core;
 
+import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.record.DeadLetter;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,22 @@ public sealed interface Effect {
     /** Writes a tombstone to the core's output topic. */
     record Unpublish(String key) implements Effect {}
 
+    /**
+     * Writes a wish to {@code versions}.
+     *
+     * @param key the key of its slot
+     * @param wish null = a tombstone
+     */
+    record Archive(String key, @Nullable Wish wish) implements Effect {}
+
+    /**
+     * Writes a stored wish to {@code versions}, so that a core need not hold it.
+     *
+     * @param key the key of its slot
+     * @param kept its state key
+     */
+    record ArchiveKept(String key, String kept) implements Effect {}
+
     /** Writes a dead letter to the dead letter topic of the record's source topic. */
     record Refuse(DeadLetter letter) implements Effect {}
 
@@ -36,11 +53,23 @@ public sealed interface Effect {
      * @param application {@code namespace/name}; null = the event concerns no application
      * @param cluster cluster name; null = the event concerns no cluster
      * @param message one sentence with names and values
+     * @param author who made the change that the event is about; null = nobody is named
      */
     record Tell(
             Severity severity,
             String reason,
             @Nullable String application,
             @Nullable String cluster,
-            String message) implements Effect {}
+            String message,
+            @Nullable String author)
+            implements Effect {
+        public Tell(
+                Severity severity,
+                String reason,
+                @Nullable String application,
+                @Nullable String cluster,
+                String message) {
+            this(severity, reason, application, cluster, message, null);
+        }
+    }
 }

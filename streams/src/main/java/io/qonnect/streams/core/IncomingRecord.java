@@ -1,6 +1,8 @@
 package io.qonnect.streams.core;
 
+import io.qonnect.kb.record.ChangeHeaders;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** A raw Kafka record with its position. Key and value are not validated. */
@@ -12,8 +14,24 @@ public final class IncomingRecord {
     private final long offset;
     private final byte @Nullable [] key;
     private final byte @Nullable [] value;
+    private final ChangeHeaders change;
+    private final @Nullable Instant at;
 
+    /** Creates a record without headers and time. */
     public IncomingRecord(String topic, int partition, long offset, byte @Nullable [] key, byte @Nullable [] value) {
+        this(topic, partition, offset, key, value, ChangeHeaders.NONE, null);
+    }
+
+    public IncomingRecord(
+            String topic,
+            int partition,
+            long offset,
+            byte @Nullable [] key,
+            byte @Nullable [] value,
+            ChangeHeaders change,
+            @Nullable Instant at) {
+        this.change = change;
+        this.at = at;
         this.topic = topic;
         this.partition = partition;
         this.offset = offset;
@@ -40,6 +58,15 @@ public final class IncomingRecord {
     /** Returns the value; null = a tombstone. */
     public byte @Nullable [] value() {
         return value;
+    }
+
+    public ChangeHeaders change() {
+        return change;
+    }
+
+    /** Returns the record's timestamp, as its source node extracts it; null = not known. */
+    public @Nullable Instant at() {
+        return at;
     }
 
     /** Returns the key as text; null when it is missing, empty or longer than any valid key. */

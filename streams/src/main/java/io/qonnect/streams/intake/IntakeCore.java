@@ -13,16 +13,19 @@ import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.record.Author;
 import io.qonnect.kb.record.DeadLetters;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecord;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.streams.core.Effect;
 import io.qonnect.streams.core.IncomingRecord;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -44,12 +47,10 @@ public final class IntakeCore {
      */
     public static final String WISH = "wish/";
 
-    /** Generation and hash of the accepted wish, and its state key. */
-    private record Accepted(long generation, String hash, String kept) {}
-
-    private final Map<AppKey, Accepted> accepted = new HashMap<>();
+    private final Map<AppKey, AcceptedWish> accepted = new HashMap<>();
     private final ObjectOwners ownership = new ObjectOwners();
     private final RecentRefusals refusals = new RecentRefusals();
+    private final VersionArchive versions = new VersionArchive();
     private final List<String> superseded = new ArrayList<>();
     private long newest = -1;
 
@@ -58,17 +59,20 @@ public final class IntakeCore {
         if (key.startsWith(RecentRefusals.KEY)) {
             refusals.restore(key, Json.read(value, AppKey.class));
         }
+        if (key.startsWith(VersionArchive.KEY)) {
+            versions.restore(key, Json.read(value, VersionArchive.Slots.class));
+        }
         if (!key.startsWith(WISH)) {
             return;
         }
         Wish wish = Json.read(value, Wish.class);
-        Accepted other = accepted.get(wish.application());
-        if (other != null && other.generation > wish.generation()) {
+        AcceptedWish other = accepted.get(wish.application());
+        if (other != null && other.generation() > wish.generation()) {
             superseded.add(key);
             return;
         }
         if (other != null) {
-            superseded.add(other.kept);
+            superseded.add(other.kept());
         }
         hold(wish, key);
     }
@@ -108,7 +112,8 @@ public final class IntakeCore {
             problems.add(keyMismatch(record, said));
         }
         if (key != null && isSuperseded(key, record.offset())) {
-            return List.of(); // read again after a restart: the owners of its objects may have changed since
+            // read again after a restart: the owners of its objects may have changed since
+            return versions.again(published(record, read.orElseThrow().wish(record.offset())));
         }
         List<Effect> effects = new ArrayList<>();
         if (key != null) {
@@ -123,7 +128,7 @@ public final class IntakeCore {
         if (key != null && refusals.has(key, record.offset())) {
             return List.of(); // read again after a restart: it was refused then, as its objects had another owner
         }
-        return accept(record, read.orElseThrow().wish(record.offset()));
+        return accept(record, published(record, read.orElseThrow().wish(record.offset())));
     }
 
     private List<Effect> delete(IncomingRecord record, boolean orphan) {
@@ -146,36 +151,56 @@ public final class IntakeCore {
                     "Write the application's name, or namespace/name, as the key");
             return refuse(record, null, List.of(problem));
         }
+        Wish wish = published(record, new Wish(key, record.offset(), WishHash.DELETED, true, null, orphan));
         if (isSuperseded(key, record.offset())) {
-            return List.of();
+            return versions.again(wish);
         }
         if (!accepted.containsKey(key)) {
             return List.of(tell(
                     Severity.Warning, "SpecUnchanged", key, key + " is not there, so there is nothing to delete."));
         }
-        return accept(record, new Wish(key, record.offset(), WishHash.DELETED, true, null, orphan));
+        return accept(record, wish);
+    }
+
+    private static Wish published(IncomingRecord record, Wish wish) {
+        return wish.published(record.change().author(), record.at());
     }
 
     private List<Effect> accept(IncomingRecord record, Wish wish) {
         AppKey key = wish.application();
-        Accepted before = accepted.get(key);
-        if (before != null && record.offset() == before.generation) {
-            return List.of(new Effect.Publish(key.toString(), wish));
+        AcceptedWish before = accepted.get(key);
+        if (before != null && record.offset() == before.generation()) {
+            List<Effect> again = new ArrayList<>(List.of(new Effect.Publish(key.toString(), wish)));
+            again.addAll(versions.again(wish));
+            return again;
         }
-        if (before != null && before.hash.equals(wish.hash())) {
+        if (before != null && before.hash().equals(wish.hash())) {
             String what = wish.deleted() ? " is deleted already." : " is unchanged.";
             return List.of(tell(Severity.Normal, "SpecUnchanged", key, key + what));
+        }
+        // checked last, so that a conditional record that is sent twice is unchanged, and no conflict
+        Optional<Problem> unmet = GenerationCheck.problem(record.change().expected(), key, before);
+        if (unmet.isPresent()) {
+            return refuse(record, key, List.of(unmet.get()));
         }
         String kept = WISH + key + "/" + wish.generation();
         hold(wish, kept);
         List<Effect> effects = new ArrayList<>();
         effects.add(new Effect.Publish(key.toString(), wish));
+        effects.addAll(versions.add(wish, before));
         effects.add(new Effect.Keep(kept, wish));
         if (before != null) {
-            effects.add(new Effect.Keep(before.kept, null));
+            effects.add(new Effect.Keep(before.kept(), null));
         }
-        effects.add(tell(Severity.Normal, "SpecAccepted", key, accepted(wish)));
+        effects.add(
+                new Effect.Tell(Severity.Normal, "SpecAccepted", key.toString(), null, accepted(wish), wish.author()));
         return effects;
+    }
+
+    /** Removes the versions of applications that were deleted long ago. Called periodically. */
+    public List<Effect> expireVersions(Instant now) {
+        return versions.expire(
+                now, key -> !accepted.containsKey(key) || accepted.get(key).deleted());
     }
 
     /** Returns the highest accepted generation; -1 = none. */
@@ -205,12 +230,13 @@ public final class IntakeCore {
         String what = spec == null
                 ? "to be deleted" + (wish.orphan() ? ", with its objects left running" : "")
                 : spec.components().size() + " components";
-        return wish.application() + " is accepted as generation " + wish.generation() + ": " + what + ".";
+        return wish.application() + " is accepted as generation " + wish.generation() + ": " + what
+                + (wish.author() == null ? "" : "," + Author.by(wish.author())) + ".";
     }
 
     private void hold(Wish wish, String kept) {
         AppKey key = wish.application();
-        accepted.put(key, new Accepted(wish.generation(), wish.hash(), kept));
+        accepted.put(key, new AcceptedWish(wish.generation(), wish.hash(), kept));
         newest = Math.max(newest, wish.generation());
         ApplicationSpec spec = wish.spec();
         if (spec == null) {
@@ -221,8 +247,8 @@ public final class IntakeCore {
     }
 
     private boolean isSuperseded(AppKey key, long offset) {
-        Accepted now = accepted.get(key);
-        return now != null && offset < now.generation;
+        AcceptedWish now = accepted.get(key);
+        return now != null && offset < now.generation();
     }
 
     private static boolean isKeyOf(IncomingRecord record, AppKey application) {
@@ -278,11 +304,13 @@ public final class IntakeCore {
         return List.of(
                 new Effect.Refuse(DeadLetters.of(
                         record.topic(), record.partition(), record.offset(), record.key(), record.value(), problems)),
-                tell(
+                new Effect.Tell(
                         Severity.Warning,
                         "SpecRefused",
-                        application,
-                        what + " in " + record.place() + " is refused with " + count + ": " + sentences(problems)));
+                        application == null ? null : application.toString(),
+                        null,
+                        what + " in " + record.place() + " is refused with " + count + ": " + sentences(problems),
+                        record.change().author()));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.qonnect.streams.kafka;
 
+import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.record.Json;
@@ -93,7 +94,9 @@ public final class EffectRunner {
                 metadata.map(RecordMetadata::partition).orElse(-1),
                 metadata.map(RecordMetadata::offset).orElse(-1L),
                 record.key(),
-                record.value());
+                record.value(),
+                RecordHeaders.change(record.headers()),
+                Instant.ofEpochMilli(record.timestamp()));
     }
 
     /** Executes the effects of a record. An exception in the core skips only this record and writes an event. */
@@ -141,6 +144,11 @@ public final class EffectRunner {
             forward(outputs.publish(), publish.key(), Json.bytes(publish.value()), outputs.type(), trace);
         } else if (effect instanceof Effect.Unpublish unpublish) {
             forward(outputs.publish(), unpublish.key(), null, outputs.type(), trace);
+        } else if (effect instanceof Effect.Archive archive) {
+            Wish wish = archive.wish();
+            forward(OutputNodes.VERSIONS, archive.key(), wish == null ? null : Json.bytes(wish), outputs.type(), trace);
+        } else if (effect instanceof Effect.ArchiveKept archive) {
+            forward(OutputNodes.VERSIONS, archive.key(), store.get(archive.kept()), outputs.type(), trace);
         } else if (effect instanceof Effect.Refuse refuse) {
             String key = refuse.letter().key();
             forward(
@@ -159,8 +167,16 @@ public final class EffectRunner {
     private void tell(Effect.Tell tell, @Nullable String trace) {
         String application = tell.application();
         String cluster = tell.cluster();
-        Event event =
-                new Event(now(), tell.severity(), tell.reason(), source, application, null, cluster, tell.message());
+        Event event = new Event(
+                now(),
+                tell.severity(),
+                tell.reason(),
+                source,
+                application,
+                null,
+                cluster,
+                tell.message(),
+                tell.author());
         String key = application == null ? cluster == null ? "" : cluster : application;
         forward(outputs.events(), key, Json.bytes(event), "io.qonnect.event.v1", trace);
     }

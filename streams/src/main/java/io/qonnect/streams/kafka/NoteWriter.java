@@ -1,9 +1,11 @@
 package io.qonnect.streams.kafka;
 
 import io.qonnect.kb.topic.Topics;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -17,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes notes, which are events and dead letters, without blocking the stream thread. A producer blocks up to a minute
+ * Writes notes, such as events, dead letters and versions, without blocking the stream thread. A producer blocks up to a minute
  * for a missing topic, and all clusters would wait, as one thread assesses them. A separate thread therefore creates
  * the topic and retries. Thread safe.
  */
@@ -49,6 +51,10 @@ final class NoteWriter implements AutoCloseable {
     private final String source;
     private final ScheduledExecutorService retries;
     private final Map<String, Long> refusalsReported = new HashMap<>();
+
+    /** The newest pending note of each key of {@code versions}. A retry of an older one must not overwrite it. */
+    private final Map<ByteBuffer, ProducerRecord<byte[], byte[]>> newestVersions = new ConcurrentHashMap<>();
+
     private long underWay;
     private long waitingBytes;
 
@@ -77,19 +83,23 @@ final class NoteWriter implements AutoCloseable {
         return topic.equals(Topics.EVENTS)
                 || topic.equals(Topics.SERVICE_LEVELS)
                 || topic.equals(Topics.HISTORY)
+                || topic.equals(Topics.VERSIONS)
                 || topic.endsWith(DEAD_LETTERS);
     }
 
     /** Sends a note without blocking. */
     void write(ProducerRecord<byte[], byte[]> note) {
         count(1);
+        if (isVersion(note)) {
+            newestVersions.put(ByteBuffer.wrap(note.key()), note);
+        }
         send(note, 1, System.nanoTime());
     }
 
     private void send(ProducerRecord<byte[], byte[]> note, int tries, long since) {
         var unused = producer.send(note, (written, failure) -> {
             if (failure == null) {
-                count(-1);
+                finish(note);
             } else if (failure instanceof TimeoutException
                     && System.nanoTime() - since < GIVEN_UP_AFTER.toNanos()
                     && takeRoom(note)) {
@@ -115,7 +125,11 @@ final class NoteWriter implements AutoCloseable {
             if (tries == TRIES_BEFORE_MAKING) {
                 maker.accept(note.topic());
             }
-            send(note, tries, since);
+            if (isVersion(note) && !note.equals(newestVersions.get(ByteBuffer.wrap(note.key())))) {
+                finish(note);
+            } else {
+                send(note, tries, since);
+            }
         } catch (RuntimeException refused) {
             lose(note, refused);
         }
@@ -128,7 +142,18 @@ final class NoteWriter implements AutoCloseable {
                 write(WriteFailureHandler.notWritten(source, note, why));
             }
         }
+        finish(note);
+    }
+
+    private void finish(ProducerRecord<byte[], byte[]> note) {
+        if (isVersion(note)) {
+            newestVersions.remove(ByteBuffer.wrap(note.key()), note);
+        }
         count(-1);
+    }
+
+    private static boolean isVersion(ProducerRecord<byte[], byte[]> note) {
+        return note.topic().equals(Topics.VERSIONS);
     }
 
     /** A missing right loses every record of a topic until somebody grants it, so it is reported only now and then. */

@@ -9,4 +9,7 @@ package io.qonnect.streams.kafka;
  * @param events name of the sink node of {@code events}
  * @param deadLetters name of the sink node of dead letters
  */
-public record OutputNodes(String store, String publish, String type, String events, String deadLetters) {}
+public record OutputNodes(String store, String publish, String type, String events, String deadLetters) {
+    /** Name of the sink node of {@code versions}, which only Intake has. */
+    public static final String VERSIONS = "intake-versions";
+}

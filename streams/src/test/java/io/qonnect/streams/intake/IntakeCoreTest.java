@@ -65,10 +65,11 @@ class IntakeCoreTest {
 
     @Test
     void dropsOlderAndRepeatsEqualOffset() {
-        put(5, null, spec("shop", "web", 1));
+        Wish five = published(put(5, null, spec("shop", "web", 1)));
         Wish six = published(put(6, null, spec("shop", "web", 2)));
-        assertThat(put(5, null, spec("shop", "web", 1))).isEmpty();
-        assertThat(put(6, null, spec("shop", "web", 2))).containsExactly(new Effect.Publish("shop/shop", six));
+        assertThat(put(5, null, spec("shop", "web", 1))).containsExactly(new Effect.Archive("shop/shop/0", five));
+        assertThat(put(6, null, spec("shop", "web", 2)))
+                .containsExactly(new Effect.Publish("shop/shop", six), new Effect.Archive("shop/shop/1", six));
     }
 
     @Test
@@ -190,7 +191,7 @@ class IntakeCoreTest {
         put(1, null, spec("shop", "web", 1));
         put(2, null, spec("shop", "front", 1));
         put(3, null, spec("copy", "web", 1).replace("name: copy}", "name: copy, namespace: shop}"));
-        assertThat(put(1, null, spec("shop", "web", 1))).isEmpty();
+        assertThat(put(1, null, spec("shop", "web", 1))).hasOnlyElementsOfType(Effect.Archive.class);
     }
 
     @Test
@@ -210,7 +211,7 @@ class IntakeCoreTest {
         List<Effect> late = put(10, null, spec("shop", "web", 2));
         keep(kept, late);
         Wish newest = published(keep(kept, put(11, null, spec("shop", "front", 2))));
-        assertThat(kept).containsOnlyKeys("wish/shop/shop/11");
+        assertThat(kept).containsOnlyKeys("versions/shop/shop", "wish/shop/shop/11");
         keep(kept, late);
 
         IntakeCore restarted = new IntakeCore();
@@ -249,7 +250,7 @@ class IntakeCoreTest {
         for (int offset = 2; offset < RecentRefusals.MOST + 4; offset++) {
             refused(keep(kept, put(offset, null, other)));
         }
-        assertThat(kept).hasSize(1 + RecentRefusals.MOST).doesNotContainKeys("refused/2", "refused/3");
+        assertThat(kept).hasSize(2 + RecentRefusals.MOST).doesNotContainKeys("refused/2", "refused/3");
     }
 
     private static List<Effect> keep(Map<String, Object> kept, List<Effect> effects) {

@@ -2,9 +2,12 @@ package io.qonnect.streams.kafka;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.Json;
+import io.qonnect.kb.record.RecordHeaders;
 import io.qonnect.kb.record.UnreadableRecord;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +42,14 @@ public final class Driver implements AutoCloseable {
 
     public void pipe(String topic, String key, Object value) {
         pipe(topic, key, Json.bytes(value));
+    }
+
+    /** Pipes a record with the headers of a change, which Kafka appended at a time. */
+    public void pipe(String topic, String key, byte @Nullable [] value, ChangeHeaders change, Instant at) {
+        TestRecord<byte[], byte[]> record = new TestRecord<>(key.getBytes(UTF_8), value, at);
+        RecordHeaders.addTo(record.headers(), change.byName());
+        driver.createInputTopic(topic, new ByteArraySerializer(), new ByteArraySerializer())
+                .pipeInput(record);
     }
 
     /** All that was written to a topic since this was last asked. */

@@ -94,6 +94,28 @@ class NoteWriterTest {
         }
     }
 
+    @Test
+    void doesNotLetARetriedVersionOverwriteANewerOne() throws InterruptedException {
+        CountDownLatch waiting = new CountDownLatch(1);
+        CountDownLatch overtaken = new CountDownLatch(1);
+        byte[] slot = {'s'};
+        try (NoteWriter notes = new NoteWriter(
+                brokers,
+                topic -> {
+                    waiting.countDown();
+                    await(overtaken);
+                },
+                "streams-7")) {
+            notes.write(new ProducerRecord<>(Topics.VERSIONS, slot, new byte[] {1}));
+            await(waiting);
+            brokers.topics.add(Topics.VERSIONS);
+            notes.write(new ProducerRecord<>(Topics.VERSIONS, slot, new byte[] {2}));
+            overtaken.countDown();
+            notes.settle();
+            assertThat(brokers.written).extracting(ProducerRecord::value).containsExactly(new byte[] {2});
+        }
+    }
+
     private static ProducerRecord<byte[], byte[]> letter(String topic) {
         return new ProducerRecord<>(topic, new byte[3]);
     }

@@ -7,6 +7,7 @@ import io.qonnect.streams.kafka.EffectRunner;
 import io.qonnect.streams.kafka.OutputNodes;
 import io.qonnect.streams.kafka.StartupTask;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.apache.kafka.streams.processor.PunctuationType;
@@ -67,6 +68,7 @@ final class IntakeProcessor extends ContextualProcessor<byte[], byte[], byte[], 
 
     private void begin() {
         runner.runTimed(core::forgetSuperseded);
+        runner.runTimed(() -> core.expireVersions(Instant.ofEpochMilli(context().currentSystemTimeMs())));
         inbox.ask();
         again = "";
         republishNext();

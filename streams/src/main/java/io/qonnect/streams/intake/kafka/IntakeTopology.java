@@ -6,9 +6,10 @@ import io.qonnect.streams.kafka.OutputNodes;
 import io.qonnect.streams.kafka.Stores;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.streams.Topology;
 
-/** Adds Intake to a topology: reads {@code specs}, writes {@code applications} and dead letters. */
+/** Adds Intake to a topology: reads {@code specs}, writes {@code applications}, {@code versions} and dead letters. */
 public final class IntakeTopology {
     private static final OutputNodes OUTPUTS = new OutputNodes(
             "intake-state", "intake-applications", "io.qonnect.wish.v1", "intake-events", "intake-dead-letters");
@@ -22,11 +23,17 @@ public final class IntakeTopology {
      * @param inboxEnd queries the end offset of {@code specs}
      */
     public static void addTo(Topology topology, String source, Supplier<CompletableFuture<Long>> inboxEnd) {
-        topology.addSource("intake-specs", Topics.SPECS)
+        topology.addSource(IntakeTopology::appendedAt, "intake-specs", Topics.SPECS)
                 .addProcessor("intake", () -> new IntakeProcessor(OUTPUTS, source, inboxEnd), "intake-specs")
                 .addStateStore(Stores.store(OUTPUTS.store()), "intake")
                 .addSink(OUTPUTS.publish(), Topics.APPLICATIONS, "intake")
+                .addSink(OutputNodes.VERSIONS, Topics.VERSIONS, "intake")
                 .addSink(OUTPUTS.events(), Topics.EVENTS, "intake")
                 .addSink(OUTPUTS.deadLetters(), new DeadLetterTopic(), "intake");
+    }
+
+    /** Returns when Kafka appended a record, so that a wish has the same time whenever it is read. */
+    private static long appendedAt(ConsumerRecord<Object, Object> record, long partitionTime) {
+        return record.timestamp() >= 0 ? record.timestamp() : System.currentTimeMillis();
     }
 }

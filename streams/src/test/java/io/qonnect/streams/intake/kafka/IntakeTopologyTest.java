@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.event.Event;
+import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.DeadLetter;
+import io.qonnect.kb.record.ExpectedGeneration;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.streams.kafka.Driver;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -129,6 +132,44 @@ class IntakeTopologyTest {
         assertThat(driver.values(Topics.EVENTS, Event.class))
                 .extracting(Event::reason)
                 .containsExactly("SpecAccepted", "InboxBehind");
+    }
+
+    @Test
+    void takesAuthorConditionAndTimeFromTheRecord() {
+        Instant at = Instant.parse("2026-03-02T09:14:07Z");
+        ChangeHeaders create = ChangeHeaders.by("ci").expecting(ExpectedGeneration.NONE);
+        driver.pipe(Topics.SPECS, "shop", SPEC.getBytes(UTF_8), create, at);
+        driver.pipe(Topics.SPECS, "shop", SPEC.replace("web:1", "web:2").getBytes(UTF_8), create, at);
+        assertThat(driver.values(Topics.APPLICATIONS, Wish.class))
+                .singleElement()
+                .satisfies(wish -> {
+                    assertThat(wish.author()).isEqualTo("ci");
+                    assertThat(wish.at()).isEqualTo(at);
+                });
+        assertThat(driver.values(Topics.deadLetters(Topics.SPECS), DeadLetter.class))
+                .extracting(DeadLetter::code)
+                .containsExactly(ExpectedGeneration.CONFLICT);
+        assertThat(driver.values(Topics.EVENTS, Event.class))
+                .extracting(Event::author)
+                .containsExactly("ci", "ci");
+    }
+
+    @Test
+    void writesVersionsAndClearsThemLongAfterTheDeletion() {
+        driver.pass(Duration.ofMillis(10));
+        driver.pipe(Topics.SPECS, "shop", SPEC.getBytes(UTF_8));
+        driver.pipe(Topics.SPECS, "shop", (byte[]) null);
+        assertThat(driver.values(Topics.VERSIONS, Wish.class))
+                .extracting(Wish::generation)
+                .containsExactly(0L, 0L, 1L);
+        driver.pass(Duration.ofDays(13));
+        assertThat(driver.records(Topics.VERSIONS)).isEmpty();
+        driver.pass(Duration.ofMillis(100));
+        driver.pass(Duration.ofDays(2));
+        assertThat(driver.records(Topics.VERSIONS))
+                .allMatch(record -> record.value() == null)
+                .extracting(record -> new String(record.key(), UTF_8))
+                .containsExactly("shop/shop/0", "shop/shop/1");
     }
 
     /** The inbox always ends after its first record. */

@@ -1,0 +1,91 @@
+package io.qonnect.client.versions;
+
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A version with what it changed.
+ *
+ * @param generation its offset in {@code specs}
+ * @param at when it was published; null = not known
+ * @param author who published it; null = not said
+ * @param inForce whether it is the newest one
+ * @param deleted whether it is a deletion
+ * @param change a few words on how it differs from the version before; null = that one is not kept
+ */
+public record HistoryEntry(
+        long generation,
+        @Nullable Instant at,
+        @Nullable String author,
+        boolean inForce,
+        boolean deleted,
+        @Nullable String change) {
+
+    /** Returns the entries of an application, oldest first. */
+    public static List<HistoryEntry> of(KeptVersions versions) {
+        List<Version> all = versions.all();
+        List<HistoryEntry> entries = new ArrayList<>();
+        for (int i = all.size() - 1; i >= 0; i--) {
+            Version version = all.get(i);
+            String change = change(versions, version, all.subList(i + 1, all.size()));
+            entries.add(new HistoryEntry(
+                    version.generation(), version.at(), version.author(), i == 0, version.deleted(), change));
+        }
+        return entries;
+    }
+
+    /** @param earlier the versions before it, newest first */
+    private static @Nullable String change(KeptVersions versions, Version version, List<Version> earlier) {
+        if (version.deleted()) {
+            return "deleted";
+        }
+        if (earlier.isEmpty()) {
+            return null;
+        }
+        for (Version other : earlier) {
+            if (other.hash().equals(version.hash())) {
+                return "back to " + other.generation();
+            }
+        }
+        return versions.spec(earlier.get(0))
+                .map(before -> change(before, versions.content(version)))
+                .orElse("published anew");
+    }
+
+    private static String change(ApplicationSpec before, ApplicationSpec after) {
+        List<String> parts = new ArrayList<>();
+        addNames(
+                parts,
+                "added",
+                after.components().stream()
+                        .filter(c -> before.component(c.name()).isEmpty()));
+        addNames(
+                parts,
+                "changed",
+                after.components().stream()
+                        .filter(c -> before.component(c.name())
+                                .filter(old -> !old.equals(c))
+                                .isPresent()));
+        addNames(
+                parts,
+                "removed",
+                before.components().stream()
+                        .filter(c -> after.component(c.name()).isEmpty()));
+        if (!before.qos().equals(after.qos())) {
+            parts.add("changed qos");
+        }
+        return parts.isEmpty() ? "changed settings" : String.join("; ", parts);
+    }
+
+    private static void addNames(List<String> parts, String verb, Stream<ComponentSpec> components) {
+        List<String> names = components.map(ComponentSpec::name).toList();
+        if (!names.isEmpty()) {
+            parts.add(verb + " " + (names.size() > 3 ? names.size() + " components" : String.join(", ", names)));
+        }
+    }
+}

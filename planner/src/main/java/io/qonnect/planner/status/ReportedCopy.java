@@ -1,0 +1,68 @@
+package io.qonnect.planner.status;
+
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyCondition;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A copy with what its agent says of it.
+ *
+ * @param copy the copy as the lead decided it
+ * @param report the agent's last report; null = there is none for the copy's stamp or a higher one
+ */
+public record ReportedCopy(Copy copy, @Nullable ComponentReport report) {
+    /** Reasons that a healthy start or roll-out does not have. */
+    private static final Set<String> FAULTS = Set.of(
+            "CrashLoopBackOff",
+            "OOMKilled",
+            "StartError",
+            "ErrImagePull",
+            "ImagePullBackOff",
+            "ErrImageNeverPull",
+            "InvalidImageName",
+            "CreateContainerConfigError",
+            "FailedCreate",
+            "ReplicaSetCreateError",
+            "DeploymentPaused");
+
+    /** Drops a report that is older than the copy. */
+    public ReportedCopy {
+        if (report != null && report.stamp().isBelow(copy.stamp())) {
+            report = null;
+        }
+    }
+
+    boolean is(CopyState state) {
+        return copy.state() == state;
+    }
+
+    boolean isAvailable() {
+        return report != null && report.condition() == CopyCondition.Available;
+    }
+
+    /** Whether a condition says that a copy cannot become available by itself. */
+    public static boolean isFailure(@Nullable CopyCondition condition) {
+        return condition == CopyCondition.Failed || condition == CopyCondition.Blocked;
+    }
+
+    /** Returns the number of pods that are not ready and keep the copy from being Available. */
+    public int missingPods() {
+        return report == null || isAvailable() ? 0 : Math.max(0, report.wantedReplicas() - report.readyReplicas());
+    }
+
+    /** Whether the copy has ready pods, as far as is known. */
+    public boolean hasReadyPods() {
+        return report == null || (!isFailure(report.condition()) && (missingPods() == 0 || report.readyReplicas() > 0));
+    }
+
+    /** Whether the copy should serve, and a fault keeps it from becoming Available. */
+    public boolean stalls() {
+        if (report == null || isAvailable() || !(is(CopyState.Preparing) || is(CopyState.Serving))) {
+            return false;
+        }
+        return isFailure(report.condition()) || (report.reason() != null && FAULTS.contains(report.reason()));
+    }
+}

@@ -1,0 +1,51 @@
+package io.qonnect.streams.intake;
+
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.reader.Checks;
+import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.record.ChangeHeaders;
+import io.qonnect.kb.record.ExpectedGeneration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the generation that a record expects. The result depends only on the last wish that was accepted before the
+ * record, so it is the same when the record is read again after a restart.
+ */
+final class GenerationCheck {
+    private GenerationCheck() {}
+
+    /**
+     * Returns why a record must not replace the wish in force; empty = it may.
+     *
+     * @param expected null = the record has no condition
+     * @param inForce null = the application has no wish
+     */
+    static Optional<Problem> problem(
+            @Nullable ExpectedGeneration expected, AppKey application, @Nullable AcceptedWish inForce) {
+        Long generation = inForce == null ? null : inForce.generation();
+        boolean exists = inForce != null && !inForce.deleted();
+        if (expected == null || expected.isMetBy(generation, exists)) {
+            return Optional.empty();
+        }
+        if (!expected.isValid()) {
+            return Optional.of(new Problem(
+                    Checks.VALUE,
+                    ChangeHeaders.EXPECTED_GENERATION,
+                    0,
+                    0,
+                    "is " + SafeText.quoted(expected.text()),
+                    "the header must be a generation, none or any",
+                    "Write the generation that the record replaces, or leave the header out"));
+        }
+        return Optional.of(new Problem(
+                ExpectedGeneration.CONFLICT,
+                "",
+                0,
+                0,
+                expected.conflict(application, generation, exists),
+                "a change must not replace a version that its author has not seen",
+                "Look at what is in force, and make the change again"));
+    }
+}
