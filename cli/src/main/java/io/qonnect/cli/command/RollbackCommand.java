@@ -1,7 +1,6 @@
 package io.qonnect.cli.command;
 
 import io.qonnect.cli.ExitCode;
-import io.qonnect.client.text.Texts;
 import io.qonnect.client.versions.KeptVersions;
 import io.qonnect.client.versions.Rollback;
 import io.qonnect.client.versions.SpecDiff;

@@ -5,10 +5,8 @@ import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.Metric;
-import io.qonnect.kb.quantity.Amount;
-import io.qonnect.kb.quantity.MetricText;
+import io.qonnect.kb.cluster.reading.Facts;
 import io.qonnect.kb.quantity.MetricValue;
-import io.qonnect.kb.quantity.ParsedQuantity;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Reading;
 import java.math.BigDecimal;
@@ -28,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * fact is Unknown, and names the node, when a node's value is invalid or only some nodes report one.
  */
 final class FactFold {
-    static final String DECLARED = "declared";
     static final String MEASURED = "measured";
     private static final String LABEL = "label";
 
@@ -52,7 +49,7 @@ final class FactFold {
         if (registration != null) {
             registration.facts().forEach((metric, text) -> {
                 if (Metric.isId(metric)) {
-                    facts.put(metric, declared(metric, text));
+                    facts.put(metric, Facts.declared(metric, text));
                 }
             });
         }
@@ -67,16 +64,6 @@ final class FactFold {
     /** Metrics for which at least one node reports no value. Filled by {@link #facts()}. */
     Set<String> unsaid() {
         return unsaid;
-    }
-
-    private static Fact declared(String metric, String text) {
-        ParsedQuantity<Amount> parsed = MetricText.parse(metric, text);
-        return parsed.value()
-                .map(amount -> new Fact(amount.value(), amount.unit(), FactState.Fresh, DECLARED, null, null))
-                .orElseGet(() -> Fact.unknown(
-                        Metric.byId(metric).map(Metric::unit).orElse(""),
-                        DECLARED,
-                        "declared " + metric + " " + parsed.problem()));
     }
 
     private @Nullable Fact fact(Metric metric) {

@@ -6,8 +6,10 @@ import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.cluster.reading.Facts;
 import io.qonnect.kb.cluster.reading.NodeLimitsReader;
 import io.qonnect.kb.report.Heartbeat;
+import io.qonnect.kb.report.NodeCapacity;
 import io.qonnect.kb.report.NodeReport;
 import java.time.Duration;
 import java.util.List;
@@ -32,9 +34,9 @@ final class ProfileFold {
 
     static ClusterProfile of(ClusterState state, AssessSettings settings, long now) {
         ClusterRegistration registration = state.registration();
-        List<NodeReport> counted = CapacityFold.counted(state.nodes());
+        List<NodeReport> counted = NodeCapacity.counted(state.nodes());
         Capacity capacity =
-                CapacityFold.of(counted, NodeLimitsReader.most(registration).orElse(null));
+                NodeCapacity.of(counted, NodeLimitsReader.most(registration).orElse(null));
         FactFold fold = new FactFold(registration, counted, capacity, state.measuredAreStale());
         ClusterProfile sent = state.sent();
         // without a counted node keep the last known values: the cluster takes nothing new anyway, and missing values
@@ -103,7 +105,7 @@ final class ProfileFold {
         Map<String, Fact> known = new TreeMap<>(sent.facts());
         known.values()
                 .removeIf(fact -> fact.isReading()
-                        || fact.source().equals(FactFold.DECLARED)
+                        || fact.source().equals(Facts.DECLARED)
                         || (measuredAreStale
                                 && fact.observedAt() != null
                                 && fact.source().equals(FactFold.MEASURED)));
@@ -120,7 +122,7 @@ final class ProfileFold {
         last.values()
                 .removeIf(fact -> fact.state() != FactState.Fresh
                         || fact.isReading()
-                        || fact.source().equals(FactFold.DECLARED));
+                        || fact.source().equals(Facts.DECLARED));
         return last;
     }
 

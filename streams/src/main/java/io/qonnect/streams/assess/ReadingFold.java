@@ -2,13 +2,11 @@ package io.qonnect.streams.assess;
 
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
-import io.qonnect.kb.cluster.Metric;
-import io.qonnect.kb.quantity.Money;
+import io.qonnect.kb.cluster.reading.Facts;
 import io.qonnect.qos.reading.ReadingSeries;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
@@ -36,12 +34,12 @@ final class ReadingFold {
         Map<String, Fact> facts = new TreeMap<>(profile.facts());
         facts.replaceAll((metric, fact) -> fact.hiding(null));
         best.forEach((metric, match) -> facts.merge(metric, match.fact, ReadingFold::winner));
-        convert(facts);
+        Facts.convert(facts);
         return profile.withFacts(facts);
     }
 
     private static Fact winner(Fact own, Fact reading) {
-        if (!own.source().equals(FactFold.DECLARED) && reading.value() != null) {
+        if (!own.source().equals(Facts.DECLARED) && reading.value() != null) {
             return reading;
         }
         return own.hiding(new Fact(
@@ -51,23 +49,5 @@ final class ReadingFold {
                 reading.source(),
                 reading.observedAt(),
                 reading.problem()));
-    }
-
-    /** Converts the prices by the cluster's exchange rate, also by its last known one. */
-    private static void convert(Map<String, Fact> facts) {
-        Fact rate = facts.get(Metric.EXCHANGE_RATE.id());
-        Double factor = rate == null ? null : rate.value();
-        if (rate == null || factor == null) {
-            return;
-        }
-        String to = Money.currency(rate.unit());
-        String from = rate.unit().substring(to.length() + 1);
-        for (Metric price : List.of(Metric.COST, Metric.ENERGY_PRICE)) {
-            facts.computeIfPresent(
-                    price.id(),
-                    (metric, fact) -> Money.currency(fact.unit()).equals(from)
-                            ? fact.converted(factor, to + fact.unit().substring(from.length()))
-                            : fact);
-        }
     }
 }

@@ -3,7 +3,6 @@ package io.qonnect.streams.history;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.history.Consumption;
-import io.qonnect.qos.objective.Rates;
 import io.qonnect.qos.objective.Usage;
 import java.util.HashMap;
 import java.util.Map;
@@ -25,18 +24,7 @@ final class HourlyUse {
         return known.computeIfAbsent(
                 new Place(request, cluster),
                 place -> profiles.apply(cluster)
-                        .map(profile -> in(profile, request))
+                        .map(profile -> Usage.perHour(request, profile))
                         .orElse(Consumption.NONE));
-    }
-
-    private static Consumption in(ClusterProfile profile, Resources request) {
-        double share = Usage.share(request, profile);
-        if (!Double.isFinite(share)) {
-            return Consumption.NONE;
-        }
-        Rates rates = Rates.of(profile);
-        Double money = rates.money();
-        return new Consumption(money == null ? Map.of() : Map.of(rates.currency(), money), rates.watts(), rates.grams())
-                .times(share);
     }
 }

@@ -1,21 +1,20 @@
-package io.qonnect.streams.assess;
+package io.qonnect.kb.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.cluster.Resources;
-import io.qonnect.kb.report.NodeReport;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class CapacityFoldTest {
+class NodeCapacityTest {
     private static final Resources NODE = new Resources(8_000, 8L << 30, 4L << 30, 110);
 
     private static Resources largest(Resources... requested) {
         List<NodeReport> nodes = List.of(requested).stream()
                 .map(r -> new NodeReport("n", true, true, true, NODE, r, Map.of(), Map.of()))
                 .toList();
-        return CapacityFold.of(nodes, null).largestNodeFree();
+        return NodeCapacity.of(nodes, null).largestNodeFree();
     }
 
     @Test
