@@ -68,6 +68,7 @@
       <dependency><groupId>io.qonnect</groupId><artifactId>client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.qonnect</groupId><artifactId>cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.qonnect</groupId><artifactId>gateway</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.qonnect</groupId><artifactId>gateway</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
 
       <!-- direct dependencies -->
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.version}</version></dependency>

@@ -18,6 +18,7 @@
     <dependency><groupId>io.qonnect</groupId><artifactId>kb-topics</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>agent-sidecar</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>planner</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.qonnect</groupId><artifactId>gateway</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>com.marcnuri.helm-java</groupId><artifactId>helm-java</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers-kafka</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.opentelemetry.proto</groupId><artifactId>opentelemetry-proto</artifactId><scope>test</scope></dependency>

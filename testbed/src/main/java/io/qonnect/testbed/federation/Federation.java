@@ -345,8 +345,15 @@ public final class Federation implements AutoCloseable {
 
     /** Starts the gateway on this machine, beside real nodes too; returns when it is ready. */
     public LocalGateway startGateway(Distribution distribution) {
+        return startGateway(distribution, Map.of());
+    }
+
+    /** Starts the gateway with further environment variables. */
+    public LocalGateway startGateway(Distribution distribution, Map<String, String> settings) {
         LocalGateway local = LocalGateway.prepare(options.folder().resolve("gateway"));
-        add(new ProductLauncher(distribution, options, kafka(), etcdEndpoints()).gateway(local));
+        add(new ProductLauncher(distribution, options, kafka(), etcdEndpoints())
+                .with(distribution, settings)
+                .gateway(local));
         product("gateway").awaitReady();
         gateway = local;
         return local;
