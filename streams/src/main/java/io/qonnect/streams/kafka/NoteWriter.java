@@ -10,6 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -28,7 +29,7 @@ final class NoteWriter implements AutoCloseable {
 
     private static final String DEAD_LETTERS = Topics.deadLetters("");
 
-    /** Upper limit for the bytes of notes that wait for a retry. */
+    /** Upper limit for the bytes of notes that wait for a retry, and for those of all pending versions. */
     private static final long MOST_BYTES = 16L * 1024 * 1024;
 
     private static final Duration DELAY = Duration.ofMillis(50);
@@ -54,6 +55,9 @@ final class NoteWriter implements AutoCloseable {
 
     /** The newest pending note of each key of {@code versions}. A retry of an older one must not overwrite it. */
     private final Map<ByteBuffer, ProducerRecord<byte[], byte[]>> newestVersions = new ConcurrentHashMap<>();
+
+    /** Bytes of the pending versions. The producer's buffer does not bound them, as it counts compressed bytes. */
+    private final AtomicLong pendingVersionBytes = new AtomicLong();
 
     private long underWay;
     private long waitingBytes;
@@ -92,6 +96,10 @@ final class NoteWriter implements AutoCloseable {
         count(1);
         if (isVersion(note)) {
             newestVersions.put(ByteBuffer.wrap(note.key()), note);
+            if (pendingVersionBytes.addAndGet(bytes(note)) > MOST_BYTES) {
+                lose(note, new IllegalStateException("too many versions wait for Kafka"));
+                return;
+            }
         }
         send(note, 1, System.nanoTime());
     }
@@ -147,6 +155,7 @@ final class NoteWriter implements AutoCloseable {
 
     private void finish(ProducerRecord<byte[], byte[]> note) {
         if (isVersion(note)) {
+            pendingVersionBytes.addAndGet(-bytes(note));
             newestVersions.remove(ByteBuffer.wrap(note.key()), note);
         }
         count(-1);

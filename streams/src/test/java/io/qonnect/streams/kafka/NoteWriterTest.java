@@ -13,6 +13,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.MockProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -116,6 +117,25 @@ class NoteWriterTest {
         }
     }
 
+    @Test
+    void holdsNoMoreVersionsThanItsHeapAllows() {
+        try (NoteWriter notes = new NoteWriter(brokers, brokers.topics::add, "streams-7")) {
+            brokers.topics.add(Topics.VERSIONS);
+            ProducerRecord<byte[], byte[]> large =
+                    new ProducerRecord<>(Topics.VERSIONS, new byte[1], new byte[4 << 20]);
+            IntStream.range(0, 5).forEach(i -> notes.write(large));
+            assertThat(brokers.written)
+                    .as("confirmed versions do not count")
+                    .hasSize(5)
+                    .containsOnly(large);
+
+            brokers.written.clear();
+            brokers.silent.add(Topics.VERSIONS);
+            IntStream.range(0, 5).forEach(i -> notes.write(large));
+            assertThat(brokers.written).extracting(ProducerRecord::topic).containsExactly(Topics.EVENTS);
+        }
+    }
+
     private static ProducerRecord<byte[], byte[]> letter(String topic) {
         return new ProducerRecord<>(topic, new byte[3]);
     }
@@ -131,6 +151,7 @@ class NoteWriterTest {
     /** A producer that knows of no other topics, and does not wait for them. */
     private static final class Brokers extends MockProducer<byte[], byte[]> {
         private final Set<String> topics = ConcurrentHashMap.newKeySet();
+        private final Set<String> silent = ConcurrentHashMap.newKeySet();
         private final Set<String> forbidden = ConcurrentHashMap.newKeySet();
         private final LinkedBlockingQueue<ProducerRecord<byte[], byte[]>> written = new LinkedBlockingQueue<>();
 
@@ -143,6 +164,9 @@ class NoteWriterTest {
         public synchronized Future<RecordMetadata> send(ProducerRecord<byte[], byte[]> record, Callback callback) {
             if (forbidden.contains(record.topic())) {
                 callback.onCompletion(null, new TopicAuthorizationException(Set.of(record.topic())));
+                return new CompletableFuture<>();
+            }
+            if (silent.contains(record.topic())) {
                 return new CompletableFuture<>();
             }
             boolean known = topics.contains(record.topic());
