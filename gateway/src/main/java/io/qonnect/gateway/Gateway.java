@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 public final class Gateway implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
 
-    private final Models models = Models.empty();
+    private final Models models;
     private final GatewayServer server;
     private final ModelFeeds feeds;
     private final KafkaChangeWriter writer;
@@ -40,7 +40,8 @@ public final class Gateway implements AutoCloseable {
         }
     }
 
-    private Gateway(GatewayServer server, KafkaAccess kafka) {
+    private Gateway(GatewayServer server, KafkaAccess kafka, Models models) {
+        this.models = models;
         this.server = server;
         feeds = new ModelFeeds(kafka, models);
         writer = new KafkaChangeWriter(kafka);
@@ -62,7 +63,8 @@ public final class Gateway implements AutoCloseable {
                         settings.limits(),
                         vertx -> Logins.of(vertx, environment, loopback, problems),
                         Clock.systemUTC()),
-                kafka);
+                kafka,
+                Models.empty(settings.startedByUp()));
         try {
             if (problems.isEmpty()) {
                 gateway.listen();

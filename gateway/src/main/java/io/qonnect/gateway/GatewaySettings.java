@@ -8,8 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The settings of a gateway, except those of its login. */
-record GatewaySettings(InetSocketAddress address, Limits limits) {
+/**
+ * The settings of a gateway, except those of its login.
+ *
+ * @param startedByUp whether {@code qonnect up} runs the federation on one machine, which changes the findings' advice
+ */
+record GatewaySettings(InetSocketAddress address, Limits limits, boolean startedByUp) {
+    static final String STARTED_BY = "QONNECT_GATEWAY_STARTED_BY";
     static final String ADDRESS = "QONNECT_GATEWAY_ADDRESS";
     static final String REQUESTS_PER_SECOND = "QONNECT_GATEWAY_REQUESTS_PER_SECOND";
     static final String STREAMS = "QONNECT_GATEWAY_STREAMS";
@@ -26,7 +31,8 @@ record GatewaySettings(InetSocketAddress address, Limits limits) {
                 new Limits(
                         number(environment, REQUESTS_PER_SECOND, 100, problems),
                         number(environment, STREAMS, 1_000, problems),
-                        number(environment, STREAMS_PER_USER, 50, problems)));
+                        number(environment, STREAMS_PER_USER, 50, problems)),
+                "up".equals(environment.get(STARTED_BY)));
     }
 
     private static InetSocketAddress address(String text, List<String> problems) {

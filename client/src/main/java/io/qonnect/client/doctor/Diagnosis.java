@@ -17,7 +17,7 @@ public record Diagnosis(List<Finding> findings) {
 
     /** Runs all checks. Those that need Kafka are left out when it does not answer. */
     public static Diagnosis of(Snapshot snapshot) {
-        List<Finding> findings = new ArrayList<>(KafkaChecks.of(snapshot.kafka()));
+        List<Finding> findings = new ArrayList<>(KafkaChecks.of(snapshot.kafka(), snapshot.started()));
         boolean readable = snapshot.kafka().fault() == null;
         if (readable) {
             findings.addAll(LogChecks.of(snapshot));

@@ -15,7 +15,8 @@ final class KafkaChecks {
 
     private KafkaChecks() {}
 
-    static List<Finding> of(Snapshot.Kafka kafka) {
+    /** @param oneMachine whether the federation runs on one machine, where topics cannot have replicas */
+    static List<Finding> of(Snapshot.Kafka kafka, boolean oneMachine) {
         if (kafka.refused()) {
             return List.of(Finding.problem(
                     Area.kafka,
@@ -41,7 +42,10 @@ final class KafkaChecks {
                     Runbook.KAFKA_SET_UP));
         }
         List<Finding> findings = new ArrayList<>();
-        grouped(kafka.findings()).forEach((what, where) -> findings.add(finding(what, where)));
+        List<TopicFinding> avoidable = kafka.findings().stream()
+                .filter(f -> !oneMachine || !f.setting().equals(TopicCheck.REPLICATION_FACTOR))
+                .toList();
+        grouped(avoidable).forEach((what, where) -> findings.add(finding(what, where)));
         if (kafka.findings().stream().noneMatch(f -> f.severity() == TopicFinding.Severity.Problem)) {
             findings.add(0, Finding.ok(Area.kafka, kafka.topics() + " topics at " + kafka.bootstrap() + "."));
         }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The state of a federation at one time, as input of the checks.
  *
  * @param commands formats the commands that are suggested
- * @param started whether {@code up} started the federation, so that {@code logs} can show the logs of its processes
+ * @param started whether {@code up} started the federation on one machine, where {@code logs} can show the logs of its processes
  * @param at time of the inspection, by the clock of this machine
  * @param kafka the state of brokers and topics
  * @param etcd the state of each member of etcd; empty = no endpoint is known, and etcd is not checked

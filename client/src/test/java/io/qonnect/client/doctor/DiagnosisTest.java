@@ -58,7 +58,15 @@ class DiagnosisTest {
     }
 
     @Test
+    void asksForNoReplicasOnOneMachine() {
+        fixture.topicIs(new TopicFinding(Severity.Warning, "topic a", "replication.factor", "1", "3"));
+
+        assertThat(fixture.complaints()).isEmpty();
+    }
+
+    @Test
     void groupsTopicsWithTheSameProblem() {
+        fixture.partsWereStartedByOthers();
         for (String topic : List.of("a", "b", "c", "d")) {
             fixture.topicIs(new TopicFinding(Severity.Warning, "topic " + topic, "replication.factor", "1", "3"));
         }

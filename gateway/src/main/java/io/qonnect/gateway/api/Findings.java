@@ -52,7 +52,7 @@ final class Findings {
 
     /** Returns the groups, problems first. Findings about the federation may name any application. */
     static List<FindingGroup> of(PresentState state, Checkup checkup, ApiRequest request) {
-        Snapshot snapshot = Checkup.snapshot(state.view(), request.now());
+        Snapshot snapshot = checkup.snapshot(state.view(), request.now());
         List<Found> all = new ArrayList<>();
         if (request.rights().view().all()) {
             checkup.findings().forEach(finding -> all.add(new Found(finding, null)));

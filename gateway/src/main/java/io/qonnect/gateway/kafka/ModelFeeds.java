@@ -5,7 +5,6 @@ import io.qonnect.client.doctor.Snapshot;
 import io.qonnect.client.kafka.KafkaInspector;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.client.view.View;
-import io.qonnect.gateway.model.Checkup;
 import io.qonnect.gateway.model.ClusterCurves;
 import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.gateway.model.Models;
@@ -96,7 +95,7 @@ public final class ModelFeeds implements AutoCloseable {
                 kafka, model.read(state -> List.copyOf(state.view().clusters().keySet())));
         models.checkup()
                 .renew(model.read(
-                        state -> Diagnosis.of(Checkup.snapshot(state.view(), cited, brokers, Instant.now()))));
+                        state -> Diagnosis.of(models.checkup().snapshot(state.view(), cited, brokers, Instant.now()))));
     }
 
     /** Whether all threads run. */

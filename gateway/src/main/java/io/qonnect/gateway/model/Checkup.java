@@ -16,23 +16,28 @@ import java.util.Set;
 public final class Checkup {
     private static final SuggestedCommands COMMANDS = new SuggestedCommands("qonnect", "");
 
-    /** The areas that {@code Findings} checks for each request. */
+    /** The areas that the API checks for each request. */
     private static final Set<Finding.Area> LIVE = Set.of(Finding.Area.clusters, Finding.Area.applications);
 
     private static final Snapshot.Kafka NOT_INSPECTED =
             new Snapshot.Kafka("", null, false, 0, List.of(), -1, null, List.of());
 
+    private final boolean startedByUp;
     private List<Finding> lastLook = List.of();
     private List<Finding> confirmed = List.of();
 
+    public Checkup(boolean startedByUp) {
+        this.startedByUp = startedByUp;
+    }
+
     /** Returns the input of the checks that need only records. */
-    public static Snapshot snapshot(View view, Instant now) {
+    public Snapshot snapshot(View view, Instant now) {
         return snapshot(view, view.cited(), NOT_INSPECTED, now);
     }
 
     /** Returns the input of all checks except those of etcd, to which the gateway has no access. */
-    public static Snapshot snapshot(View view, View.Cited cited, Snapshot.Kafka kafka, Instant now) {
-        return new Snapshot(COMMANDS, false, now, kafka, List.of(), view, cited);
+    public Snapshot snapshot(View view, View.Cited cited, Snapshot.Kafka kafka, Instant now) {
+        return new Snapshot(COMMANDS, startedByUp, now, kafka, List.of(), view, cited);
     }
 
     /** Takes a new diagnosis. A finding counts at its second look, since the first may have met a change in progress. */

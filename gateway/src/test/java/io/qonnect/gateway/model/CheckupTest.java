@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class CheckupTest {
-    private final Checkup checkup = new Checkup();
+    private final Checkup checkup = new Checkup(false);
 
     @Test
     void showsAFindingFromItsSecondLookUntilItIsGone() {

@@ -18,6 +18,9 @@ public final class TopicCheck {
     /** Settings that prevent the loss of confirmed records. Services that refuse them usually have them by default. */
     public static final Set<String> SAFETY = Set.of("min.insync.replicas", "unclean.leader.election.enable");
 
+    /** The setting of the finding about too few replicas. */
+    public static final String REPLICATION_FACTOR = "replication.factor";
+
     private TopicCheck() {}
 
     /**
@@ -44,7 +47,7 @@ public final class TopicCheck {
             findings.add(new TopicFinding(
                     Severity.Warning,
                     where,
-                    "replication.factor",
+                    REPLICATION_FACTOR,
                     Integer.toString(observed.replication()),
                     observed.replication() < 2
                             ? "3 (with 1, a lost disk is lost data)"

@@ -61,6 +61,8 @@ public record LocalGateway(URI address, Path tokenFile) {
         return Map.of(
                 "QONNECT_GATEWAY_ADDRESS",
                 address.getAuthority(),
+                "QONNECT_GATEWAY_STARTED_BY",
+                "up",
                 Logins.LOGIN,
                 "token",
                 Logins.TOKEN_FILE,
