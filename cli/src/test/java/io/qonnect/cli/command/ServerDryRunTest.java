@@ -1,10 +1,12 @@
 package io.qonnect.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.cli.page.DryRunPage;
 import io.qonnect.cli.page.ExplanationPage;
+import io.qonnect.client.RequestFailed;
 import io.qonnect.client.dryrun.FederationState;
 import io.qonnect.client.dryrun.ServerDryRun;
 import io.qonnect.client.view.DryRunResult;
@@ -30,6 +32,7 @@ import io.qonnect.kb.fixture.ShopObjects;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.link.Peers;
 import io.qonnect.kb.link.ServiceEndpoints;
+import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.Heartbeat;
@@ -86,6 +89,28 @@ class ServerDryRunTest {
                 """);
         assertThat(WishRemarks.ofChange(Bookinfo.KEY, renamed, Map.of(Bookinfo.KEY, wish)))
                 .containsExactly("Warning: this deletes the claim data, with the data.");
+    }
+
+    @Test
+    void refusesAnObjectOfAnotherApplicationAsIntakeWould() {
+        PaperTestbed.registrations().forEach(cluster -> take(Topics.CLUSTERS, cluster.name(), cluster));
+        PaperTestbed.profiles().forEach(this::lives);
+        ApplicationSpec wanted = details(Objective.energy).build();
+        AppKey elsewhere = new AppKey("other", "owner");
+        take(
+                Topics.APPLICATIONS,
+                elsewhere.toString(),
+                details(Objective.energy).wish(elsewhere, 6));
+        assertThat(outlook(wanted).places()).hasSize(1);
+
+        AppKey neighbour = new AppKey(Bookinfo.KEY.namespace(), "owner");
+        take(
+                Topics.APPLICATIONS,
+                neighbour.toString(),
+                details(Objective.energy).wish(neighbour, 7));
+        assertThatThrownBy(() -> ask(wanted))
+                .isInstanceOf(RequestFailed.class)
+                .hasMessageContaining("Deployment bookinfo/details-v1, which application bookinfo/owner owns");
     }
 
     @Test

@@ -6,11 +6,13 @@ import io.qonnect.client.view.WishRemarks;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.change.ObjectOwners;
 import io.qonnect.kb.change.Replacement;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.reader.Problem;
 import io.qonnect.planner.connectivity.CallRemarks;
 import io.qonnect.planner.dryrun.DryRunLead;
 import io.qonnect.planner.dryrun.Situation;
@@ -49,10 +51,11 @@ public final class ServerDryRun {
     /**
      * Returns what the wish would change if it were accepted now, including its objects.
      *
-     * @throws RequestFailed when no decision is possible
+     * @throws RequestFailed when Intake would refuse the wish, or no decision is possible
      */
     public Answer ask(AppKey application, ApplicationSpec wanted) {
         state.requireUsable();
+        requireOwnObjects(application, wanted);
         Optional<Decision> before = Optional.ofNullable(situation.decisions().get(application));
         DryRunLead.Planned after = new DryRunLead(situation, Instant.now())
                 .decide(situation.accepted(application, wanted))
@@ -65,6 +68,18 @@ public final class ServerDryRun {
                 inForce.map(spec -> result.replacing(spec, wanted)).orElse(result),
                 inForce.map(spec -> replacements(spec, wanted, meet)).orElse(List.of()),
                 CallRemarks.unlinked(application, wanted, situation.wishes()));
+    }
+
+    private void requireOwnObjects(AppKey application, ApplicationSpec wanted) {
+        ObjectOwners owners = new ObjectOwners();
+        situation.wishes().values().stream()
+                .filter(wish -> wish.application().namespace().equals(application.namespace()))
+                .forEach(wish -> wish.wanted().ifPresent(spec -> owners.own(wish.application(), spec)));
+        List<Problem> conflicts = owners.conflicts(application, wanted);
+        if (!conflicts.isEmpty()) {
+            throw RequestFailed.refused(
+                    conflicts.stream().map(Problem::sentence).toList());
+        }
     }
 
     /** Names the kinds that only some clusters may serve, which a dry run does not check; empty = there are none. */

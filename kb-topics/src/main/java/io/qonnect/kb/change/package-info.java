@@ -1,4 +1,4 @@
-/** Effects of a changed specification on existing objects. Used by agents and the command line. */
+/** Effects of a changed specification on existing objects. Used by agents, Intake and dry runs. */
 @NullMarked
 package io.qonnect.kb.change;
 

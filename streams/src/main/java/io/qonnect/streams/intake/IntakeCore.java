@@ -6,6 +6,7 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.application.WishHash;
 import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.application.reading.DeleteOptions;
+import io.qonnect.kb.change.ObjectOwners;
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.InspectedDocument;
@@ -38,7 +39,6 @@ public final class IntakeCore {
     private static final int LONGEST_EVENT = 4_000;
     public static final String KEY_MISMATCH = "KEY_MISMATCH";
     public static final String KEY_MISSING = "KEY_MISSING";
-    public static final String OBJECT_OWNED = "OBJECT_OWNED";
 
     /**
      * Prefix of the state keys of wishes, followed by application and generation. The generation is part of the key
@@ -117,7 +117,7 @@ public final class IntakeCore {
         }
         List<Effect> effects = new ArrayList<>();
         if (key != null) {
-            List<Problem> owned = ownedByOthers(key, read.orElseThrow().spec());
+            List<Problem> owned = ownership.conflicts(key, read.orElseThrow().spec());
             problems.addAll(owned);
             effects.addAll(owned.isEmpty() ? List.of() : refusals.add(key, record.offset()));
         }
@@ -281,21 +281,6 @@ public final class IntakeCore {
                                 ? "the name or namespace/name"
                                 : "namespace/name, as it is not named like its namespace"),
                 "Publish it under the key " + (bare ? application.name() : application) + " or under none");
-    }
-
-    private List<Problem> ownedByOthers(AppKey key, ApplicationSpec spec) {
-        List<Problem> problems = new ArrayList<>();
-        ownership
-                .conflicts(key, spec)
-                .forEach((object, owner) -> problems.add(new Problem(
-                        OBJECT_OWNED,
-                        "spec.components",
-                        0,
-                        0,
-                        "has " + object + ", which application " + owner + " owns",
-                        "no object may belong to two applications",
-                        "Rename it, or delete " + owner + " first")));
-        return problems;
     }
 
     private static List<Effect> refuse(IncomingRecord record, @Nullable AppKey application, List<Problem> problems) {

@@ -2,6 +2,7 @@ package io.qonnect.streams.hurt;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.qonnect.kb.change.ObjectOwners;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.fixture.BadInput;
 import io.qonnect.kb.fixture.BadInputs;
@@ -63,7 +64,7 @@ final class BadRecords {
     }
 
     private void specs() {
-        add(15, "an object of another application", Topics.SPECS, IntakeCore.OBJECT_OWNED, () -> {
+        add(15, "an object of another application", Topics.SPECS, ObjectOwners.OBJECT_OWNED, () -> {
             IntakeCore core = new IntakeCore();
             core.spec(incoming(Topics.SPECS, null, SMALL.replace("NAME", "shop")));
             return core.spec(incoming(Topics.SPECS, null, SMALL.replace("NAME", "copy")));

@@ -1,54 +1,63 @@
-package io.qonnect.streams.intake;
+package io.qonnect.kb.change;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.reader.Problem;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Tracks which application owns each Kubernetes object, by kind, namespace and name. An object has at most one owner.
  */
-final class ObjectOwners {
+public final class ObjectOwners {
+    public static final String OBJECT_OWNED = "OBJECT_OWNED";
+
     private final Map<String, AppKey> owners = new HashMap<>();
     private final Map<AppKey, Set<String>> owned = new HashMap<>();
 
-    /** Returns the objects of a spec that belong to another application, with their owners. */
-    Map<String, AppKey> conflicts(AppKey application, ApplicationSpec spec) {
-        Map<String, AppKey> conflicts = new TreeMap<>();
-        for (String object : objects(application, spec)) {
+    /** Returns a problem for each object of a spec that belongs to another application. */
+    public List<Problem> conflicts(AppKey application, ApplicationSpec spec) {
+        List<Problem> problems = new ArrayList<>();
+        for (String object : new TreeSet<>(objects(application, spec))) {
             AppKey owner = owners.get(object);
             if (owner != null && !owner.equals(application)) {
-                conflicts.put(object, owner);
+                problems.add(new Problem(
+                        OBJECT_OWNED,
+                        "spec.components",
+                        0,
+                        0,
+                        "has " + object + ", which application " + owner + " owns",
+                        "no object may belong to two applications",
+                        "Rename it, or delete " + owner + " first"));
             }
         }
-        return conflicts;
+        return problems;
     }
 
     /** Replaces the objects that an application owns by those of the spec. */
-    void own(AppKey application, ApplicationSpec spec) {
-        own(application, objects(application, spec));
-    }
-
-    void own(AppKey application, Set<String> objects) {
+    public void own(AppKey application, ApplicationSpec spec) {
+        Set<String> objects = objects(application, spec);
         release(application);
         // a restored older wish may name objects that belong to another application now
         objects.forEach(object -> owners.putIfAbsent(object, application));
         owned.put(application, Set.copyOf(objects));
     }
 
-    void release(AppKey application) {
+    public void release(AppKey application) {
         Set<String> before = owned.remove(application);
         if (before != null) {
             before.forEach(object -> owners.remove(object, application));
         }
     }
 
-    static Set<String> objects(AppKey application, ApplicationSpec spec) {
+    private static Set<String> objects(AppKey application, ApplicationSpec spec) {
         Set<String> objects = new HashSet<>();
         for (ComponentSpec component : spec.components()) {
             for (JsonNode manifest : component.manifests()) {
