@@ -142,7 +142,7 @@ final class OidcLogin implements Login {
         return found.get()
                 .map(session -> Optional.of(session)
                         .filter(valid -> valid.isValid(clock.instant()))
-                        .map(valid -> valid.user(settings.grants())))
+                        .map(valid -> valid.user(settings.grants(), clock.instant())))
                 .recover(failed -> failed instanceof LoginRefused
                         ? Future.succeededFuture(Optional.empty())
                         : Future.failedFuture(failed));

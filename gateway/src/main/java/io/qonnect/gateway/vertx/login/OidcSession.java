@@ -69,15 +69,20 @@ record OidcSession(
     }
 
     /**
-     * Whether the last quarter of the session has begun. A renewal that early may fail without harm, as it does when two
-     * replicas show the same refresh token to a provider that accepts each only once.
+     * Whether the last quarter of the session has begun. If a renewal fails that early, the browser still has a valid
+     * session, and may get the next one from another replica.
      */
     boolean isDue(Instant now) {
-        return !now.isBefore(expires.minus(Duration.between(since, expires).dividedBy(4)));
+        return !now.isBefore(beforeEnd(4));
     }
 
-    User user(Grants grants) {
-        return new User(name, grants.of(name, groups), expires);
+    /** Returns the user. Event streams end while the session is due, so that an idle tab renews it before it expires. */
+    User user(Grants grants, Instant now) {
+        return new User(name, grants.of(name, groups), refreshToken == null || isDue(now) ? expires : beforeEnd(8));
+    }
+
+    private Instant beforeEnd(int fraction) {
+        return expires.minus(Duration.between(since, expires).dividedBy(fraction));
     }
 
     @Override

@@ -2,14 +2,17 @@ package io.qonnect.gateway.vertx.login;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.gateway.access.Grants;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -261,5 +264,17 @@ class OidcLoginTest extends OidcFixture {
                         OidcSettings.CLIENT_ID,
                         OidcSettings.GRANTS_FILE,
                         OidcSettings.COOKIE_KEY_FILE);
+    }
+
+    @Test
+    void endsEventStreamsWhileTheSessionIsDueAndValid() {
+        OidcSession session =
+                new OidcSession("1", "developer", List.of(), now(), now().plus(FakeProvider.LIFETIME), "refresh");
+        Grants none = Grants.read("grants: []").orElseThrow();
+
+        Instant end = Objects.requireNonNull(session.user(none, now()).expires());
+
+        assertThat(session.isDue(end) && session.isValid(end)).isTrue();
+        assertThat(session.user(none, end).expires()).isEqualTo(session.expires());
     }
 }
