@@ -58,6 +58,53 @@ signals:
     requests: {cpu: 50m, memory: 192Mi}
     limits: {memory: 384Mi}
 
+gateway:
+  # How users of the console and the HTTP API log in: oidc or kubernetes, as docs/access.md describes them. Empty: no gateway runs.
+  login: ""
+  # The address at which browsers reach the gateway, such as https://qonnect.example.org. Required with oidc and with an Ingress.
+  url: ""
+  replicas: 2
+  # Required with kafka.secret: such a Secret for a user with the rights of `qonnect acls gateway`.
+  kafkaSecret: ""
+  oidc:
+    # Required: the address of the OpenID provider.
+    issuer: ""
+    # Required: the gateway's client there. Its redirect URI is gateway.url followed by /auth/callback.
+    clientId: ""
+    # Required: a Secret of this namespace with client-secret, and with cookie-key, 32 random characters or more.
+    secret: ""
+    # Whether the client has no secret.
+    publicClient: false
+    # Required: who may do what, such as [{groups: [shop], change: [shop]}].
+    grants: []
+    # The scopes besides openid. Empty: profile and email.
+    scopes: []
+    # The claim with the user's name. Empty: email.
+    userClaim: ""
+    # The claim with the user's groups. Empty: groups.
+    groupsClaim: ""
+    # The audience of bearer tokens. Empty: clientId.
+    audience: ""
+    # A Secret of this namespace with ca.crt, to verify the provider's certificate.
+    caSecret: ""
+  kubernetes:
+    # The audience that tokens must have. Empty: that of the API server.
+    audience: ""
+    # The ClusterRoles RELEASE-viewer, RELEASE-editor and RELEASE-operator for users, and the gateway's binding to system:auth-delegator.
+    createRoles: true
+  ingress:
+    # An Ingress for the host of gateway.url.
+    enabled: false
+    className: ""
+    # A Secret of this namespace with the certificate. Empty: the default one of the ingress controller.
+    tlsSecret: ""
+    annotations: {}
+  # Variables for these pods, which do not get those of extraEnv.
+  extraEnv: []
+  resources:
+    requests: {cpu: 100m, memory: 256Mi}
+    limits: {memory: 640Mi}
+
 metrics:
   # Serves /metrics, /livez and /readyz.
   enabled: false
@@ -86,8 +133,10 @@ networkPolicy:
   enabled: false
   # Who may read metrics, as `from` of a NetworkPolicy. Empty: everybody.
   metricsFrom: []
+  # Who may reach the gateway, such as the ingress controller. Empty: everybody.
+  gatewayFrom: []
 
-# Settings for the pods of leads, Streams and signals.
+# Settings for the pods of leads, Streams, signals and gateways.
 podSecurityContext:
   runAsNonRoot: true
   fsGroup: 10001

@@ -73,7 +73,7 @@ strimzi:
   topics: false
   # Replicas of each topic.
   replicas: 1
-  # A KafkaUser with its rights for leads and Streams, for operators, for sources, and for each agent.
+  # A KafkaUser with its rights for leads and Streams, for operators, for sources, for gateways, and for each agent.
   users: false
   # scram-sha-512 or tls, as the listener wants it.
   authentication: scram-sha-512

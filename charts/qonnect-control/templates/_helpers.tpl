@@ -29,7 +29,7 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version | replace "+" "_" }}
 {{- define "qonnect-control.pod" -}}
 {{- $selector := dict "app.kubernetes.io/component" .component "app.kubernetes.io/instance" .root.Release.Name }}
 {{- with .root.Values }}
-# the pods do not talk to Kubernetes
+# only a gateway talks to Kubernetes, with a token that it mounts itself
 automountServiceAccountToken: false
 enableServiceLinks: false
 {{- with .imagePullSecrets }}

@@ -1,4 +1,4 @@
-{{- range list "lead" "streams" }}
+{{- range list "lead" "streams" ((.Values.gateway).login | empty | ternary "" "gateway") | compact }}
 ---
 # a node drain evicts one replica at a time
 apiVersion: policy/v1

@@ -23,7 +23,9 @@ public final class KafkaRights {
         /** A user who publishes applications and reads nothing, so that the Secrets of others stay hidden. */
         submitter,
         /** A source of readings, which can do nothing else. */
-        feed
+        feed,
+        /** The gateway, which reads everything and makes the changes of its users. */
+        gateway
     }
 
     /**
@@ -61,6 +63,10 @@ public final class KafkaRights {
 
     private static final Right READINGS = topic("Prices, carbon and other readings.", Topics.READINGS, "Write");
 
+    private static final Right WISHES = topic("Wishes.", Topics.SPECS, "Write");
+    private static final Right MEMBERS = topic("Members, and what is declared of them.", Topics.CLUSTERS, "Write");
+    private static final Right ORDERS = topic("Orders to the lead.", Topics.ORDERS, "Write");
+
     private KafkaRights() {}
 
     /**
@@ -79,23 +85,29 @@ public final class KafkaRights {
                         topic("What its cluster must run.", Topics.commands(cluster), "Read"),
                         topic("What it says of its cluster.", Topics.reports(cluster), "Write"));
             case operator ->
-                List.of(
-                        topics("Everything is shown, and checked by doctor.", ALL, "Read", "DescribeConfigs"),
-                        BROKERS,
-                        group("Whether Streams works off what comes.", Topics.ASSESS_GROUP, "Describe"),
-                        group("Whether Streams works off what comes.", Topics.SCORE_GROUP, "Describe"),
+                observer(
                         topics("`join` makes the topics of a cluster, and on a new Kafka all others.", ALL, "Create"),
-                        topic("Wishes.", Topics.SPECS, "Write"),
-                        topic("Members, and what is declared of them.", Topics.CLUSTERS, "Write"),
-                        topic("Orders to the lead.", Topics.ORDERS, "Write"),
+                        WISHES,
+                        MEMBERS,
+                        ORDERS,
                         READINGS);
+            case gateway -> observer(WISHES, MEMBERS, ORDERS);
             case feed -> List.of(READINGS);
-            case publisher ->
-                List.of(
-                        topics("What becomes of an application.", ALL, "Read"),
-                        topic("Wishes.", Topics.SPECS, "Write"));
-            case submitter -> List.of(topic("Wishes.", Topics.SPECS, "Write"));
+            case publisher -> List.of(topics("What becomes of an application.", ALL, "Read"), WISHES);
+            case submitter -> List.of(WISHES);
         };
+    }
+
+    /** Returns the rights to show and check everything, followed by others. */
+    private static List<Right> observer(Right... others) {
+        return Stream.concat(
+                        Stream.of(
+                                topics("Everything is shown, and checked by doctor.", ALL, "Read", "DescribeConfigs"),
+                                BROKERS,
+                                group("Whether Streams works off what comes.", Topics.ASSESS_GROUP, "Describe"),
+                                group("Whether Streams works off what comes.", Topics.SCORE_GROUP, "Describe")),
+                        Stream.of(others))
+                .toList();
     }
 
     private static List<Right> lead() {

@@ -3,6 +3,8 @@ package io.qonnect.client.rights;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.client.rights.KafkaRights.Role;
+import io.qonnect.kb.topic.Topics;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class KafkaRightsTest {
@@ -27,5 +29,14 @@ class KafkaRightsTest {
         assertThat(KafkaRights.script(Role.submitter, "", "User:ci").lines().filter(line -> !line.startsWith("#")))
                 .containsExactly(
                         "kafka-acls.sh $KAFKA --add --allow-principal 'User:ci' --operation Write --topic qonnect.specs.v1");
+    }
+
+    @Test
+    void letGatewayWriteOnlyTheChangesOfUsers() {
+        assertThat(KafkaRights.of(Role.gateway, ""))
+                .filteredOn(
+                        right -> !Set.of("Read", "Describe", "DescribeConfigs").containsAll(right.operations()))
+                .extracting(right -> right.operations() + " " + right.name())
+                .containsExactly("[Write] " + Topics.SPECS, "[Write] " + Topics.CLUSTERS, "[Write] " + Topics.ORDERS);
     }
 }

@@ -78,6 +78,8 @@ class GeneratedFilesTest {
                                 acls(KafkaRights.Role.control),
                                 "qonnect-feed",
                                 acls(KafkaRights.Role.feed),
+                                "qonnect-gateway",
+                                acls(KafkaRights.Role.gateway),
                                 "qonnect-operator",
                                 acls(KafkaRights.Role.operator))),
                 "memberUsers", Map.of(MEMBER, acls(KafkaRights.Role.agent))));

@@ -37,7 +37,8 @@ class ImageIT {
         "agent, qonnect-watchdog",
         "control, qonnect-lead",
         "control, qonnect-streams",
-        "control, qonnect-signals"
+        "control, qonnect-signals",
+        "control, qonnect-gateway"
     })
     void containAllFilesOfTheirProcess(String target, String process) throws IOException {
         copy("java");
@@ -45,15 +46,17 @@ class ImageIT {
         try (Proc proc = Proc.start(new ProcSpec(
                 process,
                 List.of(image.resolve("bin").resolve(process).toString()),
-                Map.of("QONNECT_PROFILE", "none"),
+                Map.of("QONNECT_PROFILE", "none", "QONNECT_GATEWAY_LOGIN", "nobody"),
                 image.resolve("log"),
                 false))) {
             assertThat(proc.waitExit(Duration.ofMinutes(1))).isTrue();
             assertThat(Files.readString(proc.log()))
                     .contains(
-                            process.equals("qonnect-signals")
-                                    ? "QONNECT_SIGNALS_FILE is not set"
-                                    : "QONNECT_PROFILE is \"none\"; it must be default or fast.");
+                            switch (process) {
+                                case "qonnect-signals" -> "QONNECT_SIGNALS_FILE is not set";
+                                case "qonnect-gateway" -> "QONNECT_GATEWAY_LOGIN is 'nobody'";
+                                default -> "QONNECT_PROFILE is \"none\"; it must be default or fast.";
+                            });
             assertThat(proc.exitCode()).isEqualTo(2);
         }
     }

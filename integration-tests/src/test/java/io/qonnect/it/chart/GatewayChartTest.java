@@ -1,0 +1,184 @@
+package io.qonnect.it.chart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.gateway.kubernetes.Reviews.Permission;
+import io.qonnect.gateway.vertx.Login;
+import io.qonnect.gateway.vertx.login.Logins;
+import io.qonnect.kb.record.Json;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks the part of the control chart that runs the gateway. */
+class GatewayChartTest {
+    private static final Map<String, String> KUBERNETES = Map.of("gateway.login", "kubernetes");
+    private static final Map<String, String> OIDC = Map.of(
+            "gateway.login", "oidc",
+            "gateway.url", "https://qonnect.example.org:8443",
+            "gateway.oidc.issuer", "https://login.example.org",
+            "gateway.oidc.clientId", "qonnect",
+            "gateway.oidc.secret", "of-login",
+            "gateway.oidc.grants[0].groups[0]", "shop",
+            "gateway.oidc.grants[0].change[0]", "shop");
+
+    private static List<JsonNode> render(Map<String, String> login, String... more) {
+        Map<String, String> values = new HashMap<>(Map.of(
+                "kafka.bootstrapServers", "kafka:9093",
+                "etcd.endpoints", "http://etcd:2379",
+                "image.repository", "registry.example.org/qonnect-control"));
+        values.putAll(login);
+        Stream.of(more).map(setting -> setting.split("=", 2)).forEach(setting -> values.put(setting[0], setting[1]));
+        return Chart.CONTROL.render("q", "qonnect", values);
+    }
+
+    private static String name(JsonNode object) {
+        return object.path("kind").asText() + " " + object.at("/metadata/name").asText();
+    }
+
+    private static JsonNode object(List<JsonNode> objects, String name) {
+        return objects.stream()
+                .filter(object -> name(object).equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void isOffWithoutALoginAndRestartsNothingWhenItIsAdded() {
+        List<JsonNode> without = render(Map.of());
+        assertThat(without.toString()).doesNotContain("gateway");
+
+        assertThat(render(OIDC))
+                .containsAll(without)
+                .filteredOn(object -> !without.contains(object))
+                .extracting(GatewayChartTest::name)
+                .containsExactlyInAnyOrder(
+                        "ConfigMap q-gateway",
+                        "Deployment q-gateway",
+                        "Service q-gateway",
+                        "PodDisruptionBudget q-gateway");
+        assertThatThrownBy(() -> render(Map.of("gateway.login", "none"))).hasMessageContaining("login");
+    }
+
+    /** {@code helm upgrade --reuse-values} from an earlier version brings no defaults. */
+    @Test
+    void rendersTheSameWithoutItsDefaults() {
+        assertThat(render(Map.of("gateway", "null"))).isEqualTo(render(Map.of()));
+        assertThat(render(
+                        KUBERNETES,
+                        "gateway.replicas=null",
+                        "gateway.resources=null",
+                        "gateway.oidc=null",
+                        "gateway.kubernetes=null",
+                        "gateway.ingress=null"))
+                .isEqualTo(render(KUBERNETES));
+    }
+
+    @Test
+    void givesTheProcessSettingsThatItAccepts(@TempDir Path volumes) throws IOException {
+        List<JsonNode> objects = render(OIDC, "gateway.oidc.scopes[0]=email", "gateway.oidc.scopes[1]=groups");
+        PodSpec pod = new PodSpec(object(objects, "Deployment q-gateway").at("/spec/template/spec"));
+        Path login = Files.createDirectories(volumes.resolve("login"));
+        Files.writeString(
+                login.resolve("grants.yaml"),
+                object(objects, "ConfigMap q-gateway").at("/data/grants.yaml").asText());
+        for (JsonNode item : pod.spec().at("/volumes/1/projected/sources/1/secret/items")) {
+            Files.writeString(login.resolve(item.path("path").asText()), "x".repeat(32));
+        }
+        List<String> problems = new ArrayList<>();
+        Vertx vertx = Vertx.vertx();
+        try {
+            assertThat(Logins.of(vertx, pod.environment("pod", volumes), false, problems)
+                            .method())
+                    .isEqualTo(Login.Method.oidc);
+        } finally {
+            vertx.close().await();
+        }
+
+        assertThat(problems).isEmpty();
+        assertThat(pod.command()).isEqualTo("qonnect-gateway");
+        assertThat(pod.environment("pod", volumes)).containsEntry("QONNECT_GATEWAY_OIDC_SCOPES", "email groups");
+        assertThat(pod.spec().toString()).doesNotContain("serviceAccountName", "serviceAccountToken");
+        assertThat(render(OIDC, "gateway.oidc.publicClient=true").toString()).doesNotContain("client-secret");
+    }
+
+    @Test
+    void namesAllMissingValuesAtOnce() {
+        assertThatThrownBy(() -> render(Map.of("gateway.login", "oidc"), "kafka.secret=of-control"))
+                .hasMessageContainingAll(
+                        "gateway.url", "oidc.issuer", "oidc.clientId", "oidc.secret", "oidc.grants", "acls gateway");
+        assertThatThrownBy(() -> render(Map.of("gateway.ingress.enabled", "true")))
+                .hasMessageContainingAll("gateway.login", "gateway.url");
+    }
+
+    @Test
+    void keepsCredentialsOfGatewayAndControlApart() {
+        List<JsonNode> objects = render(OIDC, "kafka.secret=of-control", "gateway.kafkaSecret=of-gateway");
+
+        assertThat(object(objects, "Deployment q-gateway").toString())
+                .contains("of-gateway")
+                .doesNotContain("of-control");
+        assertThat(object(objects, "Deployment q-lead").toString()).doesNotContain("of-gateway", "of-login");
+    }
+
+    @Test
+    void restartsTheGatewayWhenGrantsChange() {
+        assertThat(object(render(OIDC, "gateway.oidc.grants[0].operate=true"), "Deployment q-gateway"))
+                .isNotEqualTo(object(render(OIDC), "Deployment q-gateway"));
+    }
+
+    @Test
+    void hasRolesWithThePermissionsThatTheGatewayAsksFor() {
+        List<JsonNode> objects = render(KUBERNETES);
+
+        Map.of(
+                        "viewer",
+                        List.of(Permission.VIEW),
+                        "editor",
+                        List.of(Permission.VIEW, Permission.CHANGE),
+                        "operator",
+                        List.of(Permission.OPERATE))
+                .forEach((role, permissions) -> assertThat(
+                                object(objects, "ClusterRole q-" + role).path("rules"))
+                        .containsExactly(Json.mapper()
+                                .<JsonNode>valueToTree(Map.of(
+                                        "apiGroups", List.of(Permission.GROUP),
+                                        "resources", List.of(permissions.get(0).resource()),
+                                        "verbs",
+                                                permissions.stream()
+                                                        .map(Permission::verb)
+                                                        .toList()))));
+        assertThat(render(KUBERNETES, "gateway.kubernetes.createRoles=false"))
+                .extracting(GatewayChartTest::name)
+                .noneMatch(name -> name.startsWith("ClusterRole"));
+    }
+
+    @Test
+    void opensItsPortBesideThatOfMetrics() {
+        List<JsonNode> objects = render(
+                OIDC, "gateway.ingress.enabled=true", "networkPolicy.enabled=true", "metrics.podMonitor.enabled=true");
+
+        assertThat(object(objects, "Deployment q-gateway")
+                        .at("/spec/template/spec/containers/0/ports")
+                        .findValuesAsText("name"))
+                .containsExactly("http", "metrics");
+        assertThat(object(objects, "NetworkPolicy q-gateway")
+                        .at("/spec/ingress/0/ports/0/port")
+                        .asText())
+                .isEqualTo("http");
+        assertThat(List.of("/spec/rules/0/host", "/spec/tls/0/hosts/0"))
+                .allSatisfy(path -> assertThat(
+                                object(objects, "Ingress q-gateway").at(path).asText())
+                        .isEqualTo("qonnect.example.org"));
+    }
+}
