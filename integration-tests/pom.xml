@@ -15,6 +15,7 @@
     <dependency><groupId>io.qonnect</groupId><artifactId>agent-sidecar</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>testbed</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>cli</artifactId></dependency>
+    <dependency><groupId>io.qonnect</groupId><artifactId>gateway</artifactId></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>kb-topics</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>agent-sidecar</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>planner</artifactId><type>test-jar</type><scope>test</scope></dependency>
@@ -64,7 +65,15 @@
 
   <profiles>
     <!-- Also runs the slow tests, see docs/verification.md. -->
-    <profile><id>slow</id><properties><slow.tests /></properties></profile>
+    <profile><id>slow</id><properties><slow.tests /></properties>
+      <!-- the OpenID provider of LoginIT -->
+      <build><plugins><plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
+        <executions><execution><id>lib</id><phase>none</phase></execution>
+          <execution><id>keycloak</id><phase>pre-integration-test</phase><goals><goal>unpack</goal></goals>
+            <configuration><outputDirectory>${project.build.directory}/keycloak</outputDirectory><artifactItems><artifactItem>
+              <groupId>org.keycloak</groupId><artifactId>keycloak-quarkus-dist</artifactId><version>26.5.6</version><type>tar.gz</type>
+            </artifactItem></artifactItems></configuration></execution></executions></plugin></plugins></build>
+    </profile>
     <!-- -Dit.test applies to every execution regardless of its includes, so only the first one may run tests. -->
     <profile><id>named</id><activation><property><name>it.test</name></property></activation>
       <properties><jvms>1</jvms></properties>

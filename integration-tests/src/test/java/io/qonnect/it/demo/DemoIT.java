@@ -70,7 +70,7 @@ class DemoIT {
 
     @Test
     @Tag("slow")
-    void servesMetricsWhileItIsKept() throws Exception {
+    void servesConsoleAndMetricsWhileItIsKept() throws Exception {
         Thread demo = new Thread(
                 () -> Main.run(new PrintWriter(out), new PrintWriter(err), "demo", "--clusters", "sim", "--keep"));
         demo.start();
@@ -82,6 +82,11 @@ class DemoIT {
             assertThat(addresses.find()).as(err.toString()).isTrue();
             assertThat(addresses.group(1).split(" "))
                     .anyMatch(address -> Http.answers("http://" + address + "/metrics", "qonnect_lead_leader 1"));
+            Matcher console =
+                    Pattern.compile("Console: (http://\\S+)/#token=\\w+").matcher(err.toString());
+            assertThat(console.find()).as(err.toString()).isTrue();
+            assertThat(Http.answers(console.group(1) + "/api/v1/applications", "bookinfo"))
+                    .isTrue();
         } finally {
             demo.interrupt();
             demo.join();

@@ -1,7 +1,10 @@
 package io.qonnect.it.secured;
 
+import static org.awaitility.Awaitility.await;
+
 import io.qonnect.client.rights.KafkaRights;
 import io.qonnect.client.rights.KafkaRights.Role;
+import io.qonnect.gateway.Gateway;
 import io.qonnect.kb.access.kafka.KafkaAccess;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.testbed.Progress;
@@ -55,7 +58,9 @@ final class SecuredFederation implements AutoCloseable {
         this.folder = folder;
         authority = CertificateAuthority.create("authority", folder.resolve("certificates"));
         users = new KafkaUsers(
-                folder, authority, List.of("qonnect-lead", "qonnect-streams", "operator", "submitter", CLUSTER));
+                folder,
+                authority,
+                List.of("qonnect-lead", "qonnect-streams", "qonnect-gateway", "operator", "submitter", CLUSTER));
         var simulated = CompletableFuture.supplyAsync(
                 () -> SimProcess.start(List.of(CLUSTER), folder.resolve("members"), PodBehaviour.USUAL, false));
         etcd = Etcd.start(
@@ -66,6 +71,7 @@ final class SecuredFederation implements AutoCloseable {
         broker = Broker.start("broker", folder.resolve("broker"), users);
         allow("User:qonnect-lead", Role.lead);
         allow("User:qonnect-streams", Role.streams);
+        allow("User:qonnect-gateway", Role.gateway);
         allow("User:operator", Role.operator);
         allow("User:submitter", Role.submitter);
         allow("User:" + CLUSTER, Role.agent);
@@ -123,6 +129,17 @@ final class SecuredFederation implements AutoCloseable {
                 Distribution.find().streams(),
                 clientFile,
                 Map.of("QONNECT_STATE_DIR", folder.resolve(name).toString()));
+    }
+
+    /** Starts a gateway in this JVM; returns when it has read the topics. */
+    Gateway startGateway(Map<String, String> login) {
+        Map<String, String> environment = new TreeMap<>(login);
+        environment.putIfAbsent("QONNECT_GATEWAY_ADDRESS", "127.0.0.1:0");
+        environment.put(KafkaAccess.SERVERS, broker.bootstrapServers());
+        environment.put(KafkaAccess.FILE, users.clientFile("qonnect-gateway").toString());
+        Gateway gateway = Gateway.start(environment);
+        await().atMost(PATIENCE).until(gateway::isReady);
+        return gateway;
     }
 
     /** Starts an agent for the member cluster. */

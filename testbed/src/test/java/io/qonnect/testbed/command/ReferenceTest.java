@@ -38,8 +38,16 @@ class ReferenceTest {
     @Test
     void settingsPageListsAllVariables() throws IOException {
         Set<String> read = new TreeSet<>();
-        for (String folder :
-                Set.of("kb-topics", "telemetry", "streams", "routes", "signals", "agent-sidecar", "client", "cli")) {
+        for (String folder : Set.of(
+                "kb-topics",
+                "telemetry",
+                "streams",
+                "routes",
+                "signals",
+                "agent-sidecar",
+                "client",
+                "cli",
+                "gateway")) {
             read.addAll(found("\"(QONNECT_[A-Z_]+)\"", Path.of("..", folder, "src/main/java"), text -> true));
         }
         read.addAll(found("\\$\\{(QONNECT_[A-Z_]+)", Path.of("../bin/launch"), text -> true));
