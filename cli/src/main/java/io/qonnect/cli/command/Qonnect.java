@@ -34,6 +34,7 @@ import picocli.CommandLine.Option;
             RemoveCommand.class,
             ResumeCommand.class,
             EventsCommand.class,
+            WhatIfCommand.class,
             ReportCommand.class,
             BacktestCommand.class,
             DoctorCommand.class,

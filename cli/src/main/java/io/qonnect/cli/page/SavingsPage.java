@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The text of {@code report}. */
 public final class SavingsPage {
-    private static final String UNKNOWN = "unknown";
+    static final String UNKNOWN = "unknown";
     private static final int MOST_MOVES = 20;
 
     private SavingsPage() {}
@@ -80,7 +80,7 @@ public final class SavingsPage {
                         .collect(Collectors.joining(", "));
     }
 
-    private static String amount(@Nullable Double value, String unit) {
+    static String amount(@Nullable Double value, String unit) {
         if (value == null) {
             return UNKNOWN;
         }
@@ -89,7 +89,7 @@ public final class SavingsPage {
                 : Figures.rounded(value) + " " + unit;
     }
 
-    private static String share(@Nullable Double saved, @Nullable Double baseline) {
+    static String share(@Nullable Double saved, @Nullable Double baseline) {
         return saved == null || baseline == null || saved == 0 || baseline <= 0
                 ? ""
                 : " (" + Figures.percent(saved / baseline) + ")";

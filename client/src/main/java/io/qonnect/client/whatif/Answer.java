@@ -1,6 +1,7 @@
 package io.qonnect.client.whatif;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.kb.history.Consumption;
 import io.qonnect.kb.name.AppKey;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param unplaced components that would have no cluster, or would have to leave theirs and find no other
  * @param blocked what would be left in a drained cluster
+ * @param contested clusters that more components want than fit; which of them get the room is a race
  * @param before what all components use per hour without the change
  * @param after what they would use per hour with the change
  * @param change the difference, over the components for which both amounts are known
@@ -26,12 +28,17 @@ public record Answer(
         List<Move> moves,
         List<Unplaced> unplaced,
         List<Blocked> blocked,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> contested,
         Consumption before,
         Consumption after,
         Consumption change,
         List<String> remarks,
         List<String> commands,
         @JsonIgnore @Nullable Basis basis) {
+
+    public Answer {
+        contested = contested == null ? List.of() : contested;
+    }
 
     /**
      * A component that would run elsewhere.
@@ -71,6 +78,7 @@ public record Answer(
                 all.stream().flatMap(one -> Stream.ofNullable(one.move())).toList(),
                 all.stream().flatMap(one -> Stream.ofNullable(one.unplaced())).toList(),
                 all.stream().flatMap(one -> one.blocked().stream()).toList(),
+                ComponentOutcome.contested(all),
                 sum(all, ComponentOutcome::before),
                 sum(all, ComponentOutcome::after),
                 sum(all, ComponentOutcome::change),

@@ -18,8 +18,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Compares where the components settle with a change and without it. */
@@ -30,6 +34,7 @@ final class Comparison {
     private final Settled with;
     private final Collection<String> drained;
     private final MoveReasons reasons;
+    private final Set<String> contested = new HashSet<>();
 
     Comparison(
             Situation present,
@@ -43,6 +48,11 @@ final class Comparison {
         this.without = without;
         this.with = with;
         this.drained = drained;
+        with.outrun()
+                .forEach((component, clusters) -> clusters.stream()
+                        .filter(cluster -> !cluster.equals(
+                                place(with.decisions().get(component.application()), component.component())))
+                        .forEach(contested::add));
         this.reasons = new MoveReasons(present, changed, now);
     }
 
@@ -75,11 +85,18 @@ final class Comparison {
         Answer.Unplaced unplaced = worse && blocked.isEmpty()
                 ? new Answer.Unplaced(key, name, from, whyLeft(decision, name, from + " is lost"))
                 : null;
+        Set<String> races = new TreeSet<>(with.outrun().getOrDefault(key.component(name), Set.of()));
+        races.removeAll(without.outrun().getOrDefault(key.component(name), Set.of()));
+        races.remove(Objects.requireNonNullElse(to, ""));
+        if (move != null && contested.contains(move.to())) {
+            races.add(move.to());
+        }
         return new ComponentOutcome(
                 key.component(name),
                 move,
                 unplaced,
                 blocked,
+                races,
                 use(component, from, without),
                 use(component, to == null ? from : to, with),
                 move == null && runs && today != null && !today.equals(from));

@@ -6,6 +6,7 @@ import io.qonnect.kb.name.ComponentKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param move null = it runs where it would run anyway, or nowhere
  * @param unplaced null = the change leaves it no worse off for a cluster
+ * @param contested the clusters for whose last room it competes with others
  * @param movesAnyway whether it moves without the change, and to the same cluster with the change
  */
 record ComponentOutcome(
@@ -20,6 +22,7 @@ record ComponentOutcome(
         Answer.@Nullable Move move,
         Answer.@Nullable Unplaced unplaced,
         List<Answer.Blocked> blocked,
+        Set<String> contested,
         Consumption before,
         Consumption after,
         boolean movesAnyway) {
@@ -43,9 +46,23 @@ record ComponentOutcome(
                         || (before.grams() == null) != (after.grams() == null));
     }
 
+    static List<String> contested(List<ComponentOutcome> all) {
+        return all.stream()
+                .flatMap(one -> one.contested().stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
     /** Returns what a reader must know about the lists and sums of these components. */
     static List<String> remarks(List<ComponentOutcome> all) {
         List<String> remarks = new ArrayList<>();
+        List<String> contested = contested(all);
+        if (!contested.isEmpty()) {
+            remarks.add(
+                    "More components want " + String.join(", ", contested) + " than fit there. The lead serves them as"
+                            + " their scores arrive, so others than those listed may get the last room.");
+        }
         long anyway = all.stream().filter(ComponentOutcome::movesAnyway).count();
         if (anyway > 0) {
             remarks.add("Not listed: " + Texts.count(anyway, "component") + " that would move without the change too.");

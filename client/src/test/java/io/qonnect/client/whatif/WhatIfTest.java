@@ -62,6 +62,24 @@ class WhatIfTest {
     }
 
     @Test
+    void saysWhenTheLastRoomIsARace() {
+        federation.application("first", 4, "").application("second", 4, "").settle();
+        Question dearer = Question.of(factor("cheap", "price", 2));
+        assertThat(ask(dearer).contested()).isEmpty();
+
+        federation
+                .application("resident", BY_COST, List.of(onlyIn("middle", "resident", 4000)))
+                .settle();
+        Answer answer = ask(dearer);
+
+        assertThat(moves(answer)).containsExactly("first cheap>middle");
+        assertThat(answer.contested()).containsExactly("middle");
+        assertThat(answer.remarks()).singleElement().asString().startsWith("More components want middle than fit");
+        assertThat(answer.only(key -> key.name().equals("resident")).contested())
+                .isEmpty();
+    }
+
+    @Test
     void roomThatAMoveFreesGoesToAComponentThatWaits() {
         federation.application("first", 8, "").settle();
         federation

@@ -55,7 +55,7 @@ public final class DryRunLead {
         lead.pass(Duration.ofNanos(FirstMeasurements.MAX_WAIT_NANOS));
         ScoreSheet newest = null;
         for (int i = 0; i < MAX_SHEETS; i++) {
-            for (ScoreSheet sheet : score.takeSheets()) {
+            for (ScoreSheet sheet : score.takeSheets(true)) {
                 newest = sheet;
                 lead.give(new Input.SheetRead(sheet));
                 lead.decide().stream()
@@ -80,9 +80,9 @@ public final class DryRunLead {
         ModelScore score = new ModelScore(situation, now);
         situation.wishes().values().forEach(score::wish);
         if (presentSheets == null) {
-            presentSheets = score.takeSheets();
+            presentSheets = score.takeSheets(true);
         }
-        score.skipDue();
+        presentSheets.forEach(score::adopt);
         changed.wishes().values().forEach(wish -> lead.give(new Input.WishRead(0, wish)));
         presentSheets.forEach(sheet -> lead.give(new Input.SheetRead(sheet)));
         changed.wishes().forEach((key, wish) -> {
@@ -96,7 +96,7 @@ public final class DryRunLead {
         changed.clusters().values().forEach(score::cluster);
         if (!changed.lost().isEmpty()) {
             rehearsal.runUntil(ASSESS_LAG);
-            changed.lost().forEach(cluster -> score.change(cluster, Profiles::silent));
+            changed.lost().forEach(score::silent);
         }
         rehearsal.runUntil(OfflineLead.HORIZON);
         return rehearsal.result();

@@ -16,6 +16,9 @@ final class Rehearsal {
     /** The time that an agent takes to carry out a command. */
     private static final Duration STEP = Duration.ofSeconds(1);
 
+    /** A lead with a deadline this near is in the middle of a move. */
+    private static final Duration MOVE_ENDS_WITHIN = Duration.ofSeconds(30);
+
     private static final Duration MEASURE_EVERY = Duration.ofSeconds(30);
 
     /** Limit for the turns of the lead, so that a dry run ends even if the decisions never rest. */
@@ -69,28 +72,31 @@ final class Rehearsal {
     void runUntil(Duration end) {
         Duration pause = STEP;
         while (!isCutShort()) {
-            boolean busy = decideWithNewSheets();
+            boolean busy = decideWithNewSheets(false);
             pass(STEP);
             busy |= work();
+            if (!busy
+                    && score.hasBacklog()
+                    && Collections.max(List.of(lead.until(wakeAt), pause)).compareTo(MOVE_ENDS_WITHIN) > 0) {
+                busy = decideWithNewSheets(true);
+            }
+            Duration idle = busy ? Duration.ZERO : Collections.max(List.of(lead.until(wakeAt), pause.minus(STEP)));
             // a lead that only looks again and again is woken less and less often
             pause = busy ? STEP : pause.multipliedBy(2);
-            Duration idle = busy ? Duration.ZERO : lead.until(wakeAt);
             if (lead.elapsed().plus(idle).compareTo(end) > 0) {
                 return;
             }
-            if (!busy) {
-                pass(Collections.max(List.of(idle, pause.minus(STEP).minus(STEP))));
-            }
+            pass(idle);
         }
     }
 
-    private boolean decideWithNewSheets() {
+    private boolean decideWithNewSheets(boolean all) {
         boolean any = false;
-        List<ScoreSheet> sheets = score.takeSheets();
+        List<ScoreSheet> sheets = score.takeSheets(all);
         do {
             sheets.forEach(sheet -> lead.give(new Input.SheetRead(sheet)));
             any |= decide();
-            sheets = score.takeSheets();
+            sheets = score.takeSheets(false);
         } while (!sheets.isEmpty() && !isCutShort());
         return any;
     }
@@ -102,9 +108,7 @@ final class Rehearsal {
             List<Report> reports = agent.getValue().work();
             lead.report(agent.getKey(), reports);
             if (reports.stream().anyMatch(report -> report.node() != null)) {
-                score.change(
-                        agent.getKey(),
-                        profile -> Profiles.with(profile, agent.getValue().capacity()));
+                score.capacity(agent.getKey(), agent.getValue().capacity());
             }
             any |= !reports.isEmpty();
         }
@@ -124,6 +128,6 @@ final class Rehearsal {
     }
 
     Settled result() {
-        return new Settled(lead.decisions(), score.profiles(), lead.hadMassFailure(), !isCutShort());
+        return new Settled(lead.decisions(), score.profiles(), score.outrun(), lead.hadMassFailure(), !isCutShort());
     }
 }

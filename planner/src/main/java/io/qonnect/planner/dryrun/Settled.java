@@ -3,21 +3,29 @@ package io.qonnect.planner.dryrun;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.ComponentKey;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
  * The state in which a dry run of all applications came to rest.
  *
  * @param decisions the last decision of each application
+ * @param outrun for each component, the clusters that it wanted and whose last room went to others
  * @param massFailure whether so many clusters were lost at once that an operator had to confirm it first
  * @param atRest false = the lead was still deciding when the dry run was cut short
  */
 public record Settled(
-        Map<AppKey, Decision> decisions, Map<String, ClusterProfile> profiles, boolean massFailure, boolean atRest) {
+        Map<AppKey, Decision> decisions,
+        Map<String, ClusterProfile> profiles,
+        Map<ComponentKey, Set<String>> outrun,
+        boolean massFailure,
+        boolean atRest) {
     public Settled {
         decisions = Collections.unmodifiableSortedMap(new TreeMap<>(decisions));
         profiles = Map.copyOf(profiles);
+        outrun = Map.copyOf(outrun);
     }
 }

@@ -26,7 +26,8 @@ import picocli.CommandLine.Option;
             JoinLoadCommand.class,
             UsersCommand.class,
             CallsCommand.class,
-            MovesCommand.class
+            MovesCommand.class,
+            WhatIfTrialCommand.class
         },
         footer = {
             "",

@@ -120,7 +120,8 @@ final class MeasurementRunner {
         boolean gone = none(measured, "leftCount", "Not everything was gone in time");
         boolean same = none(measured, "objectsChangedByReplay", "Commands that were given again changed objects");
         boolean harmless = none(measured, "harmed", "Moves harmed runs or requests");
-        return complete && gone && same && harmless ? ExitCode.OK : ExitCode.NOT_ACCEPTED;
+        boolean foretold = none(measured, "untrue", "Answers did not come true");
+        return complete && gone && same && harmless && foretold ? ExitCode.OK : ExitCode.NOT_ACCEPTED;
     }
 
     private boolean none(Map<String, Object> measured, String figure, String otherwise) {

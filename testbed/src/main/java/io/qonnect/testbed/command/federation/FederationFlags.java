@@ -45,6 +45,8 @@ public final class FederationFlags {
     @Nullable
     String profile;
 
+    private int streams = 2;
+
     /**
      * Returns the options of the requested federation.
      *
@@ -60,8 +62,14 @@ public final class FederationFlags {
         return FederationOptions.paper(folder)
                 .withMembers(members())
                 .withLeads(leads())
+                .withStreams(streams)
                 .withProfile(profile())
                 .withClusterKind(clusterKind);
+    }
+
+    /** Asks for a single Streams instance, for a command that injects no fault into Streams. */
+    public void takeOneStreamsInstance() {
+        streams = 1;
     }
 
     private static int maxMembers(ClusterKind clusterKind) {

@@ -1,0 +1,153 @@
+package io.qonnect.cli.page;
+
+import io.qonnect.cli.render.Table;
+import io.qonnect.client.text.Figures;
+import io.qonnect.client.text.Texts;
+import io.qonnect.client.whatif.Answer;
+import io.qonnect.kb.history.Consumption;
+import io.qonnect.kb.name.AppKey;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The text of {@code whatif}. */
+public final class WhatIfPage {
+    private static final int WIDTH = 100;
+    private static final int MOST_LISTED = 20;
+
+    /** Number of moves from which they are also counted by their way. */
+    private static final int MANY_MOVES = 6;
+
+    private WhatIfPage() {}
+
+    /** Returns the text; long lists are cut short unless all entries are asked for. */
+    public static String text(Answer answer, boolean all) {
+        int most = all ? Integer.MAX_VALUE : MOST_LISTED;
+        return Stream.of(
+                        wrapped(summary(answer), ""),
+                        list(
+                                "No place",
+                                answer.unplaced(),
+                                most,
+                                one -> entry(
+                                        one.application(),
+                                        one.component(),
+                                        one.from() == null ? "" : ", from " + one.from(),
+                                        one.why())),
+                        list(
+                                "Holds up the drain",
+                                answer.blocked(),
+                                most,
+                                one -> entry(one.application(), one.component(), ", in " + one.cluster(), one.why())),
+                        answer.moves().size() < MANY_MOVES ? "" : ways(answer.moves()),
+                        list(
+                                "Moves",
+                                answer.moves(),
+                                most,
+                                one -> entry(
+                                        one.application(),
+                                        one.component(),
+                                        ": " + from(one) + " -> " + one.to(),
+                                        one.why())),
+                        sums(answer),
+                        answer.remarks().stream()
+                                .map(remark -> wrapped(remark, ""))
+                                .collect(Collectors.joining()))
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining("\n"));
+    }
+
+    private static String summary(Answer answer) {
+        int moves = answer.moves().size();
+        return (moves == 0 ? "Nothing" : Texts.count(moves, "component")) + " would move."
+                + (answer.unplaced().isEmpty()
+                        ? ""
+                        : " " + Texts.count(answer.unplaced().size(), "component") + " would find no place.")
+                + (answer.blocked().isEmpty()
+                        ? ""
+                        : " " + Texts.count(answer.blocked().size(), "component") + " would hold up the drain.");
+    }
+
+    private static String from(Answer.Move move) {
+        return Objects.requireNonNullElse(move.from(), "(no place)");
+    }
+
+    private static String ways(List<Answer.Move> moves) {
+        Table table = new Table(List.of("FROM", "TO", "COMPONENTS"));
+        moves.stream()
+                .collect(Collectors.groupingBy(
+                        move -> List.of(from(move), move.to()), LinkedHashMap::new, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .sorted(Map.Entry.<List<String>, Long>comparingByValue().reversed())
+                .forEach(way -> table.row(List.of(
+                        way.getKey().get(0), way.getKey().get(1), way.getValue().toString())));
+        return table.text();
+    }
+
+    private static <T> String list(String title, List<T> entries, int most, Function<T, String> text) {
+        return entries.isEmpty()
+                ? ""
+                : title + "\n" + entries.stream().limit(most).map(text).collect(Collectors.joining())
+                        + (entries.size() > most
+                                ? "  and " + (entries.size() - most) + " more; --all lists them\n"
+                                : "");
+    }
+
+    private static String entry(AppKey application, String component, String where, String why) {
+        return wrapped(Texts.app(application) + " " + component + where, "  ") + wrapped(why, "    ");
+    }
+
+    private static String sums(Answer answer) {
+        if (answer.before().equals(Consumption.NONE) && answer.after().equals(Consumption.NONE)) {
+            return "";
+        }
+        Table table = new Table(List.of("PER HOUR", "WITHOUT", "WITH", "CHANGE"));
+        Set<String> currencies = new TreeSet<>(answer.before().money().keySet());
+        currencies.addAll(answer.after().money().keySet());
+        currencies.forEach(currency -> table.row(row(
+                "money",
+                answer,
+                use -> use.money().getOrDefault(currency, 0.0),
+                amount -> Figures.rounded(amount) + " " + Texts.plain(currency))));
+        if (currencies.isEmpty()) {
+            table.row(List.of("money", SavingsPage.UNKNOWN, SavingsPage.UNKNOWN, SavingsPage.UNKNOWN));
+        }
+        return table.row(row("energy", answer, Consumption::wattHours, amount -> SavingsPage.amount(amount, "Wh")))
+                .row(row("carbon", answer, Consumption::grams, amount -> SavingsPage.amount(amount, "g")))
+                .text();
+    }
+
+    private static List<String> row(
+            String name, Answer answer, Function<Consumption, @Nullable Double> part, Function<Double, String> text) {
+        Function<@Nullable Double, String> cell = amount -> amount == null ? SavingsPage.UNKNOWN : text.apply(amount);
+        Double before = part.apply(answer.before());
+        Double change = part.apply(answer.change());
+        String sign = change != null && change > 0 ? "+" : "";
+        return List.of(
+                name,
+                cell.apply(before),
+                cell.apply(part.apply(answer.after())),
+                sign + cell.apply(change) + SavingsPage.share(change, before).replace("(", "(" + sign));
+    }
+
+    private static String wrapped(String sentence, String indent) {
+        StringBuilder text = new StringBuilder();
+        StringBuilder line = new StringBuilder();
+        for (String word : Texts.plain(sentence).split(" ", -1)) {
+            if (!line.isEmpty() && indent.length() + line.length() + 1 + word.length() > WIDTH) {
+                text.append(indent).append(line).append('\n');
+                line.setLength(0);
+            }
+            line.append(line.isEmpty() ? "" : " ").append(word);
+        }
+        return text.append(indent).append(line).append('\n').toString();
+    }
+}

@@ -1,0 +1,228 @@
+package io.qonnect.planner.dryrun;
+
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.cluster.Capacity;
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.decision.Choice;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.kb.score.Rescore;
+import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.qos.explain.Gain;
+import io.qonnect.qos.filter.Feasibility;
+import io.qonnect.qos.filter.FilterInput;
+import io.qonnect.qos.filter.Filters;
+import io.qonnect.qos.filter.LargestRequest;
+import io.qonnect.qos.sheet.ScoreRequest;
+import io.qonnect.qos.sheet.Scorer;
+import io.qonnect.qos.sheet.Timing;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** An application in {@link ModelScore}: the inputs of its next sheet, and the components that must be scored again. */
+final class ScoredApplication {
+    private final Wish wish;
+    private final ApplicationSpec spec;
+    private final Map<String, LargestRequest> needs = new HashMap<>();
+    private final Map<String, Set<String>> full = new TreeMap<>();
+    private final Map<String, Duration> moveTimes = new HashMap<>();
+    private final Map<String, ComponentScores> scores = new HashMap<>();
+    private final Set<String> due = new HashSet<>();
+    private final Map<String, String> chosen = new HashMap<>();
+
+    /** Components for which another cluster was chosen during the dry run. */
+    private final Set<String> moved = new HashSet<>();
+
+    private final Map<String, Set<String>> outrun = new TreeMap<>();
+    private Map<String, Set<String>> present = Map.of();
+    private boolean pending;
+
+    /** Whether only the room in some cluster has changed since the last sheet, and nothing of the application itself. */
+    private boolean onlyRoom;
+
+    /** @param decision the newest one; null = none */
+    ScoredApplication(Wish wish, @Nullable Decision decision) {
+        this.wish = wish;
+        this.spec = wish.wanted().orElseThrow();
+        spec.components()
+                .forEach(one -> needs.put(one.name(), new LargestRequest(one.totalRequest(), one.onOneNode())));
+        due.addAll(needs.keySet());
+        if (decision != null) {
+            decided(decision);
+            decision.moves()
+                    .forEach((component, move) -> Optional.ofNullable(move.seconds())
+                            .ifPresent(seconds -> moveTimes.put(component, Duration.ofSeconds(seconds))));
+        }
+    }
+
+    /** Takes a sheet that was computed elsewhere from the same inputs. */
+    void adopt(ScoreSheet sheet) {
+        sheet.components().forEach(one -> scores.put(one.component(), one));
+        due.clear();
+    }
+
+    void decided(Decision decision) {
+        Map<String, Set<String>> next = decision.copies().stream()
+                .filter(copy -> copy.state() != CopyState.Retired)
+                .collect(Collectors.groupingBy(Copy::component, Collectors.mapping(Copy::cluster, Collectors.toSet())));
+        pending = !decision.pending().isEmpty();
+        for (Choice choice : decision.choices()) {
+            String before = chosen.put(choice.component(), choice.cluster());
+            if (before != null && !before.equals(choice.cluster())) {
+                moved.add(choice.component());
+            }
+        }
+        if (!next.equals(present)) {
+            for (String component : needs.keySet()) {
+                // the sheet of a component without a copy lists the clusters of the others
+                if (!next.containsKey(component) || !next.get(component).equals(present.get(component))) {
+                    mark(component, false);
+                }
+            }
+            present = next;
+        }
+    }
+
+    void rescore(Rescore rescore) {
+        if (wish.generation() == rescore.generation()) {
+            Stream.concat(full.keySet().stream(), rescore.full().keySet().stream())
+                    .filter(needs::containsKey)
+                    .forEach(component -> mark(component, false));
+            full.clear();
+            rescore.full().forEach((component, clusters) -> full.put(component, new TreeSet<>(clusters)));
+        }
+    }
+
+    /** Follows a change of nothing but the capacity of a cluster. */
+    void roomChanged(String cluster, Capacity before, Capacity after, boolean more) {
+        needs.forEach((component, need) -> {
+            boolean roomAgain =
+                    more && full.containsKey(component) && full.get(component).remove(cluster);
+            boolean fitted = need.fitsIn(before);
+            boolean fits = need.fitsIn(after);
+            if (roomAgain || fitted != fits) {
+                mark(component, !pending);
+            }
+            if (fitted && !fits && wants(component, cluster)) {
+                outrun.computeIfAbsent(component, none -> new TreeSet<>()).add(cluster);
+            }
+        });
+    }
+
+    /** Whether a component has no copy in a cluster that its last sheet puts before its place, and might go there. */
+    private boolean wants(String component, String cluster) {
+        Set<String> places = present.getOrDefault(component, Set.of());
+        List<Candidate> ranked = Optional.ofNullable(scores.get(component))
+                .map(ComponentScores::candidates)
+                .orElse(List.of());
+        Candidate offer = ranked.stream()
+                .filter(one -> one.cluster().equals(cluster))
+                .findFirst()
+                .orElse(null);
+        if (offer == null || places.contains(cluster)) {
+            return false;
+        }
+        if (moved.contains(component)) {
+            return ranked.stream().takeWhile(one -> !one.equals(offer)).noneMatch(one -> isChosen(component, one));
+        }
+        return ranked.stream()
+                .filter(one -> places.contains(one.cluster()))
+                .allMatch(here -> ranked.indexOf(offer) < ranked.indexOf(here)
+                        && (Candidate.RANK.compare(offer, here) != 0
+                                || offer.terms().isEmpty()
+                                || Gain.percent(offer, here) >= spec.minImprovementPercent()));
+    }
+
+    private boolean isChosen(String component, Candidate candidate) {
+        return candidate.cluster().equals(chosen.get(component));
+    }
+
+    /** Returns the clusters that got too full for a component which wanted them, by component. */
+    Map<String, Set<String>> outrun() {
+        return outrun;
+    }
+
+    /** Follows any other change of a profile. A cluster that stays rejected matters only to the reasons of what is pending. */
+    void profileChanged(@Nullable ClusterProfile before, ClusterProfile after) {
+        for (ComponentSpec component : spec.components()) {
+            if (pending || isFeasible(component, after) || (before != null && isFeasible(component, before))) {
+                mark(component.name(), false);
+            }
+        }
+    }
+
+    private boolean isFeasible(ComponentSpec component, ClusterProfile cluster) {
+        boolean here = present.getOrDefault(component.name(), Set.of()).contains(cluster.cluster());
+        return Filters.check(new FilterInput(component, spec.qos(), cluster, here))
+                .feasibility()
+                .equals(Feasibility.FEASIBLE);
+    }
+
+    private void mark(String component, boolean forRoom) {
+        onlyRoom = forRoom && (onlyRoom || due.isEmpty());
+        due.add(component);
+    }
+
+    boolean isDue() {
+        return !due.isEmpty();
+    }
+
+    boolean isDueOnlyForRoom() {
+        return onlyRoom;
+    }
+
+    /** Returns the sheet, after scoring the components that are due. */
+    ScoreSheet sheet(Collection<ClusterProfile> profiles, Instant now, Map<String, Set<String>> changedValues) {
+        ApplicationSpec some = new ApplicationSpec(
+                spec.components().stream()
+                        .filter(one -> due.contains(one.name()))
+                        .toList(),
+                spec.qos(),
+                spec.tolerationSeconds(),
+                spec.fencing(),
+                spec.minImprovementPercent(),
+                spec.cooldownSeconds(),
+                null);
+        adopt(Scorer.score(request(some, profiles, now, changedValues)));
+        return new ScoreSheet(
+                wish.application(),
+                wish.generation(),
+                0,
+                spec.qos().algorithm(),
+                false,
+                spec.components().stream().map(one -> scores.get(one.name())).toList());
+    }
+
+    ScoreRequest request(
+            ApplicationSpec of,
+            Collection<ClusterProfile> profiles,
+            Instant now,
+            Map<String, Set<String>> changedValues) {
+        return new ScoreRequest(
+                wish.application(),
+                wish.generation(),
+                of,
+                profiles,
+                0,
+                present,
+                full,
+                new Timing(now, moveTimes, changedValues));
+    }
+}

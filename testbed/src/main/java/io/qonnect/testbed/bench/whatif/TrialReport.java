@@ -1,0 +1,109 @@
+package io.qonnect.testbed.bench.whatif;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.client.text.Texts;
+import io.qonnect.client.view.View;
+import io.qonnect.client.whatif.Answer;
+import io.qonnect.client.whatif.Question;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.record.Json;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Counts the questions of a trial by their result, and keeps what is needed to find the cause of a miss. A miss counts under
+ * {@code lostRaces} if its answer had said that room is contested, and under {@code untrue} otherwise.
+ */
+final class TrialReport {
+    private final Map<String, Integer> counts = new LinkedHashMap<>();
+    private final Map<String, Integer> kinds = new TreeMap<>();
+    private final List<Map<String, Object>> misses = new ArrayList<>();
+
+    TrialReport() {
+        Stream.of(
+                        "questions",
+                        "cameTrue",
+                        "contested",
+                        "lostRaces",
+                        "untrue",
+                        "withEffects",
+                        "moves",
+                        "unplaced",
+                        "blocked",
+                        "withHiccups")
+                .forEach(figure -> counts.put(figure, 0));
+    }
+
+    /** Adds a result, and returns a line about it. */
+    String add(Question question, Answer answer, Effects seen, List<String> hiccups, List<Decision> decisions) {
+        Effects foretold = Effects.foretold(answer);
+        boolean cameTrue = foretold.matches(seen);
+        count("questions", 1);
+        boolean contested = !answer.contested().isEmpty();
+        count(cameTrue ? "cameTrue" : contested ? "lostRaces" : "untrue", 1);
+        count("contested", contested ? 1 : 0);
+        count("withEffects", seen.lines().isEmpty() ? 0 : 1);
+        count("moves", answer.moves().size());
+        count("unplaced", answer.unplaced().size());
+        count("blocked", answer.blocked().size());
+        count("withHiccups", hiccups.isEmpty() ? 0 : 1);
+        ObjectNode asked = Json.mapper().valueToTree(question);
+        asked.removeIf(JsonNode::isEmpty);
+        asked.fieldNames().forEachRemaining(kind -> kinds.merge(kind, 1, Integer::sum));
+        if (cameTrue) {
+            return asked + " came true" + (contested ? " although contested" : "") + ", with "
+                    + Texts.count(seen.lines().size(), "effect");
+        }
+        Map<String, Object> miss = new LinkedHashMap<>();
+        miss.put("question", asked);
+        miss.put("onlyForetold", foretold.without(seen));
+        miss.put("onlySeen", seen.without(foretold));
+        miss.put("contested", answer.contested());
+        miss.put("hiccups", hiccups);
+        miss.put("choices", choices(decisions));
+        misses.add(miss);
+        return "did not come true: " + new String(Json.bytes(miss), StandardCharsets.UTF_8);
+    }
+
+    /** Returns the copies that the lead started, in its order, with the milliseconds since its first decision. */
+    private static List<String> choices(List<Decision> decisions) {
+        List<String> started = new ArrayList<>();
+        for (Decision decision : decisions) {
+            long millis = Duration.between(decisions.get(0).at(), decision.at()).toMillis();
+            decision.copies().stream()
+                    .filter(copy ->
+                            copy.state() == CopyState.Preparing && copy.stamp().equals(decision.stamp()))
+                    .forEach(copy ->
+                            started.add(millis + " ms: " + Texts.app(Objects.requireNonNull(decision.application()))
+                                    + " " + copy.component() + " to " + copy.cluster()));
+        }
+        return started;
+    }
+
+    private void count(String figure, int more) {
+        counts.merge(figure, more, Integer::sum);
+    }
+
+    Map<String, Object> figures(View view) {
+        Map<String, Object> figures = new LinkedHashMap<>(counts);
+        figures.put("kinds", kinds);
+        figures.put("applications", view.wishes().size());
+        figures.put(
+                "components",
+                view.wishes().values().stream()
+                        .mapToInt(
+                                wish -> wish.wanted().orElseThrow().components().size())
+                        .sum());
+        figures.put("misses", misses);
+        return figures;
+    }
+}

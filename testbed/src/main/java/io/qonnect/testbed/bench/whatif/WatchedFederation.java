@@ -1,0 +1,230 @@
+package io.qonnect.testbed.bench.whatif;
+
+import io.qonnect.client.dryrun.FederationState;
+import io.qonnect.client.kafka.Follower;
+import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.view.View;
+import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.reading.Facts;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.event.Event;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.report.Report;
+import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.kb.topic.Topics;
+import io.qonnect.planner.dryrun.Situation;
+import io.qonnect.qos.sheet.Scorer;
+import io.qonnect.testbed.bench.observe.NotMeasured;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Follows the topics of a federation, and waits until it has settled. */
+final class WatchedFederation implements AutoCloseable {
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+    /** For how long nothing must be written once all looks settled; a lead answers its inputs well within this time. */
+    private static final Duration QUIET = Duration.ofSeconds(1);
+
+    private static final Set<String> BUSY = Set.of(Topics.DECISIONS, Topics.SCORE_SHEETS, Topics.APPLICATIONS);
+
+    /** The events after which a lead places nothing on a cluster, and those after which it does again. */
+    private static final Set<String> CLOSES = Set.of("ClusterSuspected", "ClusterLost", "ClusterReturning");
+
+    private static final Set<String> OPENS = Set.of("ClusterAppeared", "ClusterRecovered", "ClusterReturned");
+
+    private final View view = new View();
+    private final Follower follower;
+    private final Set<String> doubted = new TreeSet<>();
+    private final List<Event> hiccups = new ArrayList<>();
+    private final List<Decision> decisions = new ArrayList<>();
+    private final Map<String, Map<String, String>> nodeLabels = new TreeMap<>();
+    private long lastWritten = System.nanoTime();
+
+    WatchedFederation(String bootstrapServers) {
+        follower = new Follower(
+                KafkaAccess.open(bootstrapServers),
+                topic -> FederationState.reads(topic) || BUSY.contains(topic) || topic.equals(Topics.EVENTS),
+                this::take);
+        follower.toEnd();
+    }
+
+    private void take(TopicRecord entry) {
+        view.accept(entry);
+        byte[] value = entry.value();
+        if (value == null) {
+            return;
+        }
+        lastWritten = BUSY.contains(entry.topic()) ? System.nanoTime() : lastWritten;
+        if (entry.topic().equals(Topics.EVENTS)) {
+            Json.tryRead(value, Event.class).ifPresent(this::take);
+        } else if (entry.topic().equals(Topics.DECISIONS)) {
+            Json.tryRead(value, Decision.class).ifPresent(decisions::add);
+        } else if (String.valueOf(entry.key()).startsWith(Report.NODE_KEY)) {
+            Json.tryRead(value, Report.class)
+                    .map(Report::node)
+                    .ifPresent(node -> nodeLabels.put(
+                            Topics.clusterOfReports(entry.topic()).orElseThrow(), node.labels()));
+        }
+    }
+
+    private void take(Event event) {
+        String cluster = event.cluster();
+        if (cluster != null && CLOSES.contains(event.reason())) {
+            doubted.add(cluster);
+            hiccups.add(event);
+        } else if (cluster != null && OPENS.contains(event.reason())) {
+            doubted.remove(cluster);
+        } else if (event.reason().equals("LeaderChanged")) {
+            doubted.clear();
+            hiccups.add(event);
+        }
+    }
+
+    View view() {
+        return view;
+    }
+
+    Map<String, String> nodeLabels(String cluster) {
+        return nodeLabels.getOrDefault(cluster, Map.of());
+    }
+
+    /** Forgets the hiccups and decisions so far. */
+    void mark() {
+        hiccups.clear();
+        decisions.clear();
+    }
+
+    /** Returns what nobody asked for since the mark: a healthy cluster that seemed silent, or a new term of the lead. */
+    List<String> hiccups(Collection<String> lost) {
+        return hiccups.stream()
+                .filter(event -> event.cluster() == null || !lost.contains(event.cluster()))
+                .map(Event::message)
+                .toList();
+    }
+
+    /** Returns the decisions since the mark. */
+    List<Decision> decisions() {
+        return List.copyOf(decisions);
+    }
+
+    void await(String what, BooleanSupplier done) {
+        await(() -> done.getAsBoolean() ? Optional.empty() : Optional.of(what));
+    }
+
+    /** Waits until profiles, sheets, decisions and reports agree with each other, and nothing more is written. */
+    void awaitSettled(Collection<String> lost) {
+        lastWritten = System.nanoTime();
+        await(() -> {
+            if (System.nanoTime() - lastWritten < QUIET.toNanos()) {
+                return Optional.of("the end of decisions and score sheets");
+            }
+            follower.toEnd();
+            return System.nanoTime() - lastWritten < QUIET.toNanos()
+                    ? Optional.of("the end of decisions")
+                    : unsettled(lost);
+        });
+    }
+
+    private void await(Supplier<Optional<String>> awaited) {
+        long end = System.nanoTime() + TIMEOUT.toNanos();
+        for (Optional<String> what = awaited.get(); what.isPresent(); what = awaited.get()) {
+            if (System.nanoTime() > end) {
+                throw new NotMeasured("waited " + TIMEOUT.toSeconds() + " s in vain for " + what.get());
+            }
+            follower.more(Duration.ofMillis(200));
+        }
+    }
+
+    private Optional<String> unsettled(Collection<String> lost) {
+        Situation situation = FederationState.of(view).situation();
+        return Stream.concat(
+                        view.clusters().keySet().stream()
+                                .filter(cluster -> !isCurrent(cluster, lost.contains(cluster)))
+                                .map(cluster -> "the profile and the liveness of " + cluster),
+                        view.wishes().values().stream()
+                                .filter(wish -> !rests(wish, lost) || !isScored(wish.application(), situation))
+                                .map(wish -> "the copies and the score sheet of " + wish.application()))
+                .findFirst();
+    }
+
+    private boolean isCurrent(String cluster, boolean lost) {
+        ClusterProfile profile = view.profiles().get(cluster);
+        ClusterRegistration declared = Objects.requireNonNull(view.clusters().get(cluster));
+        long requested = view.fold().decisions().values().stream()
+                .flatMap(decision -> decision.copies().stream())
+                .filter(copy -> copy.cluster().equals(cluster))
+                .mapToLong(copy -> copy.request().cpuMillis())
+                .sum();
+        return profile != null
+                && profile.registered()
+                && profile.ready() != lost
+                && doubted.contains(cluster) == lost
+                && profile.cordoned() == declared.closed()
+                && (lost || profile.capacity().requested().cpuMillis() == requested)
+                && declared.facts().entrySet().stream()
+                        .allMatch(fact -> Objects.equals(
+                                Facts.declared(fact.getKey(), fact.getValue()).value(),
+                                profile.fact(fact.getKey()).value()));
+    }
+
+    private boolean rests(Wish wish, Collection<String> lost) {
+        Decision decision = view.fold().decision(wish.application()).orElse(null);
+        return decision != null
+                && decision.generation() == wish.generation()
+                && decision.copies().stream()
+                        .allMatch(copy -> lost.contains(copy.cluster())
+                                ? copy.state() != CopyState.Serving
+                                : serves(wish.application(), decision, copy));
+    }
+
+    private boolean serves(AppKey application, Decision decision, Copy copy) {
+        return copy.state() == CopyState.Serving
+                && decision.copiesOf(copy.component()).stream()
+                                .filter(one -> one.state() == CopyState.Serving)
+                                .count()
+                        == 1
+                && view.report(copy.cluster(), application.component(copy.component()))
+                        .filter(report -> report.condition() == CopyCondition.Available
+                                && !report.stamp().isBelow(copy.stamp()))
+                        .isPresent();
+    }
+
+    private boolean isScored(AppKey application, Situation situation) {
+        List<String> due = totals(Scorer.score(situation.scoreRequest(application, Instant.now())));
+        return view.sheet(application)
+                .map(WatchedFederation::totals)
+                .filter(due::equals)
+                .isPresent();
+    }
+
+    private static List<String> totals(ScoreSheet sheet) {
+        return sheet.components().stream()
+                .flatMap(scores ->
+                        scores.candidates().stream().map(one -> scores.component() + one.cluster() + one.total()))
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        follower.close();
+    }
+}

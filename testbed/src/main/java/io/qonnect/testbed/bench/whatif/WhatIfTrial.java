@@ -1,0 +1,269 @@
+package io.qonnect.testbed.bench.whatif;
+
+import io.qonnect.client.dryrun.FederationState;
+import io.qonnect.client.publish.ClusterChange;
+import io.qonnect.client.publish.WishToApplication;
+import io.qonnect.client.view.ClusterCopies;
+import io.qonnect.client.view.WishRemarks;
+import io.qonnect.client.whatif.Answer;
+import io.qonnect.client.whatif.Question;
+import io.qonnect.client.whatif.WhatIf;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.application.WishHash;
+import io.qonnect.kb.application.reading.ApplicationReader;
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.Fact;
+import io.qonnect.kb.cluster.Metric;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.quantity.Amount;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.topic.Topics;
+import io.qonnect.testbed.NodeSpec;
+import io.qonnect.testbed.TestbedException;
+import io.qonnect.testbed.bench.Target;
+import io.qonnect.testbed.bench.load.Producers;
+import io.qonnect.testbed.bench.load.Specs;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks random questions, makes each real, waits until the federation has settled, and compares. Changed values and weights
+ * stay; losses, drains and cordons are taken back before the next question. One cluster is left out, to be added.
+ */
+public final class WhatIfTrial implements AutoCloseable {
+    private static final List<String> KINDS = List.of(
+            "lost",
+            "drained",
+            "drained",
+            "cordoned",
+            "factor",
+            "factor",
+            "value",
+            "value",
+            "added",
+            "weights",
+            "weights");
+
+    private final Members members;
+    private final Consumer<String> say;
+    private final RandomWorkload workload;
+    private final WatchedFederation federation;
+    private final Specs specs;
+    private final KafkaProducer<byte[], byte[]> producer;
+    private final Map<String, NodeSpec> nodes;
+    private final TrialReport report = new TrialReport();
+
+    public WhatIfTrial(Target target, Members members, long seed, Consumer<String> say) {
+        this.members = members;
+        this.say = say;
+        workload = new RandomWorkload(new Random(seed));
+        nodes = new TreeMap<>(members.nodes());
+        federation = new WatchedFederation(target.bootstrapServers());
+        specs = new Specs(target.bootstrapServers());
+        producer = Producers.bytes(target.bootstrapServers());
+    }
+
+    /**
+     * Runs the trial, and returns its figures.
+     *
+     * @param fill share of the CPU of all clusters but the spare one that the applications request, in per cent
+     */
+    public Map<String, Object> run(int questions, int fill) throws InterruptedException {
+        for (String cluster : nodes.keySet()) {
+            Map<String, String> values = new TreeMap<>();
+            RandomWorkload.METRICS.forEach(metric -> values.put(metric, workload.value(metric)));
+            change(cluster, old -> ClusterChange.apply(old, values));
+        }
+        spare();
+        long cores = clusters().stream()
+                .mapToLong(name -> Long.parseLong(node(name).cpu()))
+                .sum();
+        for (Map.Entry<AppKey, byte[]> application :
+                workload.applications(cores * 10 * fill).entrySet()) {
+            publish(application.getKey(), application.getValue());
+        }
+        for (int i = 1; i <= questions; i++) {
+            Question question = question();
+            federation.awaitSettled(List.of());
+            say.accept("question " + i + ": " + attempt(question));
+            takeBack(question);
+        }
+        return report.figures(federation.view());
+    }
+
+    private String attempt(Question question) throws InterruptedException {
+        FederationState state = FederationState.of(federation.view());
+        Answer answer = WhatIf.answer(state, question, Instant.now());
+        federation.mark();
+        makeReal(question);
+        federation.awaitSettled(question.lost());
+        Effects seen = Effects.seen(state.situation().decisions(), federation.view(), question);
+        return report.add(question, answer, seen, federation.hiccups(question.lost()), federation.decisions());
+    }
+
+    private Question question() {
+        String kind = workload.one(KINDS);
+        Optional<String> spare = kind.equals("added") ? spare() : Optional.empty();
+        String cluster = workload.one(clusters());
+        String metric = workload.one(RandomWorkload.METRICS);
+        return switch (kind) {
+            case "lost" -> Question.losing(cluster);
+            case "drained" -> Question.draining(cluster);
+            case "cordoned" -> Question.cordoning(cluster);
+            case "factor" ->
+                Question.of(new Question.Value(cluster, metric, workload.one(List.of(0.5, 0.8, 1.25, 2.0)), null));
+            case "value" -> Question.of(new Question.Value(cluster, metric, null, workload.value(metric)));
+            case "added" ->
+                spare.map(name -> Question.of(new Question.Added(name, cluster)))
+                        .orElseGet(this::question);
+            default ->
+                Question.of(new Question.Weights(
+                        workload.one(federation.view().wishes().keySet()).toString(), workload.weights()));
+        };
+    }
+
+    /** Returns a cluster that is not registered. If all are, it tries to drain and remove one. */
+    private Optional<String> spare() {
+        Optional<String> spare = nodes.keySet().stream()
+                .filter(name -> !clusters().contains(name))
+                .findFirst();
+        if (spare.isPresent()) {
+            return spare;
+        }
+        String leaving = workload.one(clusters());
+        change(leaving, ClusterRegistration::asDraining);
+        federation.awaitSettled(List.of());
+        if (!ClusterCopies.of(federation.view(), leaving).isEmpty()) {
+            change(leaving, ClusterRegistration::asOpen);
+            return Optional.empty();
+        }
+        register(leaving, null);
+        federation.await(
+                "the removal of " + leaving,
+                () -> Optional.ofNullable(federation.view().profiles().get(leaving))
+                        .filter(ClusterProfile::registered)
+                        .isEmpty());
+        return Optional.of(leaving);
+    }
+
+    private void makeReal(Question question) throws InterruptedException {
+        question.lost().forEach(members::silence);
+        question.drained().forEach(cluster -> change(cluster, ClusterRegistration::asDraining));
+        question.cordoned().forEach(cluster -> change(cluster, ClusterRegistration::asCordoned));
+        question.values()
+                .forEach(value ->
+                        change(value.cluster(), old -> ClusterChange.apply(old, Map.of(value.metric(), text(value)))));
+        question.added().forEach(this::add);
+        for (Question.Weights weights : question.weights()) {
+            AppKey key = AppKey.parse(weights.application());
+            Map<Objective, Double> wanted = new TreeMap<>();
+            weights.weights().forEach((objective, weight) -> wanted.put(new Objective(objective), weight));
+            ApplicationSpec spec =
+                    WishRemarks.inForce(key, federation.view().wishes()).orElseThrow();
+            publish(key, Json.bytes(WishToApplication.document(key, spec, wanted)));
+        }
+    }
+
+    private String text(Question.Value value) {
+        if (value.value() != null) {
+            return value.value();
+        }
+        Fact fact = Objects.requireNonNull(federation.view().profiles().get(value.cluster()))
+                .fact(Metric.named(value.metric()).orElseThrow());
+        return new Amount(Objects.requireNonNull(fact.value()) * Objects.requireNonNull(value.factor()), fact.unit())
+                .text();
+    }
+
+    private void add(Question.Added added) {
+        NodeSpec node = node(added.like());
+        nodes.put(added.name(), node);
+        members.setNode(added.name(), node);
+        federation.await(
+                "the new node of " + added.name(),
+                () -> federation.nodeLabels(added.name()).equals(federation.nodeLabels(added.like())));
+        ClusterRegistration like = registration(added.like());
+        register(
+                added.name(),
+                ClusterRegistration.open(
+                        added.name(),
+                        like.tier(),
+                        like.region(),
+                        "gateway." + added.name() + ".internal",
+                        like.labels(),
+                        like.facts()));
+    }
+
+    private void takeBack(Question question) {
+        question.lost().forEach(members::revive);
+        Stream.concat(question.drained().stream(), question.cordoned().stream())
+                .forEach(cluster -> change(cluster, ClusterRegistration::asOpen));
+    }
+
+    private void publish(AppKey key, byte[] document) throws InterruptedException {
+        String hash = WishHash.of(ApplicationReader.read(document).orElseThrow().spec());
+        specs.put(key, document);
+        federation.await(
+                "the wish of " + key,
+                () -> Optional.ofNullable(federation.view().wishes().get(key))
+                        .filter(wish -> wish.hash().equals(hash))
+                        .isPresent());
+    }
+
+    private void change(String cluster, UnaryOperator<ClusterRegistration> change) {
+        register(cluster, change.apply(registration(cluster)));
+    }
+
+    private void register(String cluster, @Nullable ClusterRegistration registration) {
+        byte[] value = registration == null ? null : Json.bytes(registration);
+        Future<RecordMetadata> sent =
+                producer.send(new ProducerRecord<>(Topics.CLUSTERS, cluster.getBytes(StandardCharsets.UTF_8), value));
+        try {
+            sent.get();
+        } catch (ExecutionException failed) {
+            throw new TestbedException("the registration of " + cluster + " could not be written", failed);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new TestbedException("interrupted while " + cluster + " was registered", interrupted);
+        }
+        federation.await(
+                "the registration of " + cluster,
+                () -> Objects.equals(federation.view().clusters().get(cluster), registration));
+    }
+
+    private ClusterRegistration registration(String cluster) {
+        return Objects.requireNonNull(federation.view().clusters().get(cluster));
+    }
+
+    private NodeSpec node(String cluster) {
+        return Objects.requireNonNull(nodes.get(cluster));
+    }
+
+    private Set<String> clusters() {
+        return federation.view().clusters().keySet();
+    }
+
+    @Override
+    public void close() {
+        producer.close();
+        specs.close();
+        federation.close();
+    }
+}

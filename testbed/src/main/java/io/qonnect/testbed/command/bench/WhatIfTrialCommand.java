@@ -1,0 +1,85 @@
+package io.qonnect.testbed.command.bench;
+
+import io.qonnect.client.RequestFailed;
+import io.qonnect.testbed.NodeSpec;
+import io.qonnect.testbed.bench.whatif.Members;
+import io.qonnect.testbed.bench.whatif.WhatIfTrial;
+import io.qonnect.testbed.federation.Federation;
+import io.qonnect.testbed.federation.PaperCluster;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "whatif",
+        description = {
+            "Asks random what-if questions, makes each real, waits until all has settled, and compares.",
+            "Exit code 3 when an answer did not come true that had not warned of a race for room. Starts a federation of its own."
+        },
+        footer = {"", "Example:", "  qonnect bench whatif --clusters sim --members 5 --leads 1 --questions 200"})
+final class WhatIfTrialCommand implements Callable<Integer> {
+    /** One cluster is left out, to be added, and the others must outlast the loss of one. */
+    private static final int LEAST_MEMBERS = 4;
+
+    @Option(names = "--questions", paramLabel = "N", defaultValue = "200", description = "How many; default 200.")
+    int questions;
+
+    @Option(
+            names = "--fill",
+            paramLabel = "PERCENT",
+            defaultValue = "60",
+            description = "How much of the clusters' CPU the applications request; default 60.")
+    int fill;
+
+    @Option(
+            names = "--seed",
+            paramLabel = "N",
+            defaultValue = "1",
+            description = "Of applications and questions; default 1.")
+    long seed;
+
+    @Mixin
+    MeasurementRunner measuring = new MeasurementRunner();
+
+    @Override
+    public Integer call() throws InterruptedException {
+        if (questions < 1 || fill < 1 || fill > 100) {
+            throw RequestFailed.usage("--questions must be at least 1, and --fill from 1 to 100.");
+        }
+        if (measuring.federation.areReal()) {
+            throw RequestFailed.usage("This needs --clusters sim or kube, whose nodes it can change.");
+        }
+        measuring.federation.takeOneStreamsInstance();
+        return measuring.onOwn("whatif", LEAST_MEMBERS, 1, own -> {
+            try (WhatIfTrial trial =
+                    new WhatIfTrial(own.target(), new OwnMembers(own.running().federation()), seed, measuring::say)) {
+                return trial.run(questions, fill);
+            }
+        });
+    }
+
+    private record OwnMembers(Federation federation) implements Members {
+        @Override
+        public Map<String, NodeSpec> nodes() {
+            return federation.clusters().stream().collect(Collectors.toMap(PaperCluster::name, PaperCluster::node));
+        }
+
+        @Override
+        public void setNode(String cluster, NodeSpec node) {
+            federation.member(cluster).setNode(node);
+        }
+
+        @Override
+        public void silence(String cluster) {
+            federation.agent(cluster).pause();
+        }
+
+        @Override
+        public void revive(String cluster) {
+            federation.agent(cluster).resume();
+        }
+    }
+}
