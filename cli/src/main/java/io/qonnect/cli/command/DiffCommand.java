@@ -20,7 +20,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "diff",
         description = {
-            "Shows how two versions of an application differ, or what publishing a file would change. Values of Secrets are masked. "
+            "Shows how two versions of an application differ, or what publishing a file would change.",
+            "Values of Secrets are masked. "
                     + "As kubectl diff does, it exits with 0 for no difference, 1 for a difference, and more for an error."
         },
         modelTransformer = DiffCommand.OptionalFile.class,

@@ -16,8 +16,10 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "rollback",
-        description = "Publishes an earlier version of an application again, with its Secrets, as a new generation. "
-                + "It also brings back a deleted application, but not its data.",
+        description = {
+            "Publishes an earlier version of an application again, with its Secrets, as a new generation.",
+            "It also brings back a deleted application, but not its data."
+        },
         footer = {
             "",
             "Examples:",
