@@ -39,7 +39,7 @@ final class UserClient implements AutoCloseable {
     UserClient(KafkaAccess kafka, Application application) {
         this.application = application;
         this.kafka = kafka;
-        this.sender = new Sender(kafka);
+        this.sender = new Sender(kafka, "cli", "demo");
         this.follower = new Follower(
                 kafka, t -> TOPICS.contains(t) || Topics.clusterOfReports(t).isPresent(), view::accept);
     }
