@@ -189,6 +189,7 @@ interface Stay {
   cluster: string;
   from?: string;
   until?: string;
+  cause?: string;
   why?: string;
 }
 interface Lane {
@@ -232,6 +233,10 @@ interface Ranking {
   rejected: { cluster: string; code: string; why: string }[];
 }
 
+interface Receipt {
+  application: string;
+  generation?: number;
+}
 interface Preview {
   generation?: number;
   places: { component: string; now?: string; then?: string }[];

@@ -24,9 +24,9 @@ const COLUMNS = [
   ['Message', ({ message }) => message, 'prose'],
 ];
 
-/** @param {{query: Record<string, string>, size?: number}} props */
-export const EventTable = ({ query, size }) =>
-  html`<${PagedTable} path="/events" query=${query} size=${size} columns=${COLUMNS} empty=${html`<${Empty} icon="events" title="No events" />`} />`;
+/** @param {{query: Record<string, string>, size?: number, cursor?: string}} props */
+export const EventTable = ({ query, size, cursor }) =>
+  html`<${PagedTable} path="/events" query=${query} size=${size} cursor=${cursor} columns=${COLUMNS} empty=${html`<${Empty} icon="events" title="No events" />`} />`;
 
 export const EventsPage = () => html`
   <${PageHead} title="Events" />

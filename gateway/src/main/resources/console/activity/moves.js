@@ -1,4 +1,4 @@
-import { span } from '../lib/format.js';
+import { causeName, reasonAfter, span } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { Empty, PageHead } from '../parts/layout.js';
 import { ComponentLink, NONE, Route, Time } from '../parts/links.js';
@@ -9,8 +9,8 @@ const COLUMNS = [
   ['Time', ({ at }) => html`<span class="muted"><${Time} at=${at} /></span>`, 'short'],
   ['Component', (move) => html`<${ComponentLink} ...${move} />`, 'short'],
   ['Move', (move) => html`<${Route} ...${move} />`, 'wide'],
-  ['Why', ({ why }) => html`<span class="muted">${why}</span>`, 'prose'],
-  ['Took', ({ at, arrived }) => (arrived ? span((Date.parse(arrived) - Date.parse(at)) / 1000) : NONE), 'number'],
+  ['Why', ({ cause, why }) => html`${causeName(cause)}<p class="muted small">${reasonAfter(why, cause)}</p>`, 'prose'],
+  ['Took', ({ at, arrived }) => (arrived ? span((Date.parse(arrived) - Date.parse(at)) / 1000) : NONE), 'number minor'],
 ];
 
 export const MovesPage = () => html`

@@ -37,10 +37,10 @@ function clustersOf(status) {
 const COLUMNS = [
   ['Application', ({ application }) => html`<${ApplicationLink} application=${application} />`],
   ['State', ({ state }) => html`<${Status} state=${state} />`],
-  ['Serving', ({ serving, components }) => `${serving} of ${components}`],
-  ['Optimises', ({ weights }) => weightsText(weights)],
+  ['Serving', ({ serving, components }) => `${serving} of ${components}`, 'minor'],
+  ['Optimises', ({ weights }) => weightsText(weights), 'minor'],
   ['Clusters', clustersOf, 'wide'],
-  ['Last decision', ({ decidedAt }) => html`<span class="muted"><${Age} at=${decidedAt} /></span>`],
+  ['Last decision', ({ decidedAt }) => html`<span class="muted"><${Age} at=${decidedAt} /></span>`, 'minor'],
 ];
 
 export function ApplicationList() {

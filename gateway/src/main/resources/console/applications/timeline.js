@@ -1,5 +1,5 @@
 import { setParameters, useParameter } from '../lib/address.js';
-import { moment, span } from '../lib/format.js';
+import { causeName, moment, reasonAfter, span } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { useNow } from '../lib/resource.js';
 import { Sentence } from '../parts/code.js';
@@ -71,7 +71,7 @@ export function Timeline({ lanes }) {
   const labels = labelsOf(scale).filter(([time]) => !edge.includes(time));
   return html`
     <${Card} title="Timeline" note="Quiet times are shortened. Select a bar for the reason of that decision.">
-      <div class="timeline">
+      <div class="timeline-frame"><div class="timeline">
         ${lanes.map(
           ({ component }) => html`
             <strong>${component}</strong>
@@ -81,17 +81,18 @@ export function Timeline({ lanes }) {
             </div>`,
         )}
         <div class="axis">${labels.map(([time, left]) => html`<span style=${{ left: `${left}%` }}>${moment(time)}</span>`)}<span>now</span></div>
-      </div>
+      </div></div>
       ${selected && html`<${Reason} stay=${selected} now=${now} />`}
     <//>`;
 }
 
 /** @param {{stay: Stay & {component: string}, now: number}} props */
-const Reason = ({ stay: { component, cluster, from, until, why }, now }) => html`
+const Reason = ({ stay: { component, cluster, from, until, cause, why }, now }) => html`
   <footer role="status">
     <p>
       <strong>${component} on <${ClusterLink} name=${cluster} /></strong>
       ${from && html`<span class="muted"> from ${moment(from)}, for ${span(((until ? Date.parse(until) : now) - Date.parse(from)) / 1000)}</span>`}
+      ${cause && html` <span class="chip">${causeName(cause)}</span>`}
     </p>
-    <p><${Sentence} text=${why || 'The reason is no longer known.'} /></p>
+    <p><${Sentence} text=${reasonAfter(why ?? '', cause ?? '') || 'The reason is no longer known.'} /></p>
   </footer>`;

@@ -1,6 +1,6 @@
 // Why a component runs where it does, and why not elsewhere.
 import { setParameters, useParameter, whyPath } from '../lib/address.js';
-import { capital, percent } from '../lib/format.js';
+import { percent, reasonAfter } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { ofApplication, useResource } from '../lib/resource.js';
 import { Sentence } from '../parts/code.js';
@@ -34,8 +34,14 @@ function Reasons({ application, component }) {
       ${(/** @type {Ranking} */ ranking) => html`
         <section class="card verdict stack tight">
           <h2>${ranking.cluster ? html`${component} runs on <${ClusterLink} name=${ranking.cluster} />` : `${component} has no cluster`}</h2>
-          ${first && html`<p class="lead"><${Sentence} text=${first} /></p>`}
-          ${further.map((text) => html`<p class="muted"><${Sentence} text=${text} /></p>`)}
+          ${first && html`<p class="lead"><${Sentence} text=${reasonAfter(first, `${component} -> ${ranking.cluster}`)} /></p>`}
+          ${
+            further.length > 0 &&
+            html`<details open=${!ranking.cluster}>
+            <summary>More of what was known at this decision</summary>
+            ${further.map((text) => html`<p class="muted"><${Sentence} text=${text} /></p>`)}
+          </details>`
+          }
           <${WhyNot} ranking=${ranking} />
         </section>
         <${Scores} ranking=${ranking} />
@@ -73,7 +79,7 @@ function Scores({ ranking: { cluster, candidates, algorithm, gainNeeded } }) {
     ({ objective, weight }, index) =>
       html`<span class="swatch series-${index % 6}">${objective} ${percent(weight)}</span>`,
   );
-  const note = `Scored now by ${algorithm}; longer is better. A move needs a gain of ${percent(gainNeeded)}.`;
+  const note = `Scored now by ${algorithm}; longer is better. A move needs a gain of ${percent(gainNeeded / 100)}.`;
   return html`
     <${Card} title="Clusters that fit" note=${note} aside=${html`<div class="row small">${legend}</div>`}>
       <ol class="list">
@@ -98,7 +104,7 @@ function Scores({ ranking: { cluster, candidates, algorithm, gainNeeded } }) {
 /** @type {import('../parts/table.js').Columns<Ranking['rejected'][number]>} */
 const REJECTIONS = [
   ['Cluster', ({ cluster }) => html`<${ClusterLink} name=${cluster} />`, 'short wide'],
-  ['Why not', ({ why }) => html`<span class="muted"><${Sentence} text=${capital(why)} /></span>`, 'wide'],
+  ['Why not', ({ why }) => html`<span class="muted"><${Sentence} text=${why} /></span>`, 'wide'],
 ];
 
 /** @param {{rejected: Ranking['rejected']}} props */

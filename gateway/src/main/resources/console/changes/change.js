@@ -45,7 +45,7 @@ const close = () => setParameters({ do: null, weights: null });
  * @param {Need} props.need
  * @param {Request | null} props.request null while the form is incomplete
  * @param {boolean} [props.danger]
- * @param {(receipt: {application: string}) => void} [props.onDone]
+ * @param {(receipt: Receipt) => void} [props.onDone]
  * @param {Children} [props.children] the form
  */
 export function ChangeDialog({ title, verb, need, request, danger, onDone, children }) {
@@ -55,17 +55,23 @@ export function ChangeDialog({ title, verb, need, request, danger, onDone, child
   const [attempt, setAttempt] = useState(0);
   const [sending, setSending] = useState(false);
   const [failure, setFailure] = useState(/** @type {import('../lib/api.js').RequestError | null} */ (null));
-  const dryRun = request && allowed ? { ...request, path: withQuery(request.path, { dryRun: 'true' }) } : null;
+  const dryRun = request ? { ...request, path: withQuery(request.path, { dryRun: 'true' }) } : null;
   // The preview is made again after a time without updates, in which anything may have changed.
-  const preview = useAnswer(dryRun, [attempt, live]);
+  const preview = useAnswer(dryRun, { attempt: [attempt, live] });
   const confirm = async () => {
     if (!request) return;
     setSending(true);
     setFailure(null);
-    await api(request.path, { ...request, generation: preview.data.generation }).then(
+    const generation = need === 'operate' ? undefined : (preview.data.generation ?? null);
+    await api(request.path, { ...request, generation }).then(
       (receipt) => {
         close();
-        toast.set(`${title}: the change is recorded.`);
+        const waits = receipt.application && receipt.generation == null;
+        toast.set(
+          waits
+            ? 'The change is recorded, and not accepted yet. Events will show the verdict.'
+            : 'The change is recorded.',
+        );
         onDone?.(receipt);
       },
       (error) => {
@@ -97,7 +103,7 @@ export function ChangeDialog({ title, verb, need, request, danger, onDone, child
       <footer class="row">
         <span class="muted small grow">${live ? 'Nothing changes until you confirm.' : 'Changes are off until the page is live.'}</span>
         <button type="button" onClick=${close}>Cancel</button>
-        <button type="button" class=${danger ? 'danger' : 'primary'} disabled=${!live || sending || !preview.current || !preview.data} onClick=${confirm}>${verb}</button>
+        <button type="button" class=${danger ? 'danger' : 'primary'} disabled=${!live || !allowed || sending || !preview.current || !preview.data} onClick=${confirm}>${verb}</button>
       </footer>
     <//>`;
 }
@@ -111,5 +117,5 @@ function NotAllowed({ user }) {
     user.login === 'none'
       ? 'This gateway has no login, so it changes nothing.'
       : `${user.user} has no right to make this change.`;
-  return html`<${Notice}>${reason} “What if” shows its effect without changing anything.<//>`;
+  return html`<${Notice}>${reason}<//>`;
 }

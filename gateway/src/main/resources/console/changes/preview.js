@@ -1,8 +1,21 @@
-import { count } from '../lib/format.js';
+import { count, reasonAfter } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { Diff, Sentence } from '../parts/code.js';
 import { Notice } from '../parts/layout.js';
 import { Route } from '../parts/links.js';
+
+/** @param {Preview['places']} places */
+function summaryOf(places) {
+  const groups = {
+    move: places.filter((place) => place.now && place.then && place.now !== place.then),
+    start: places.filter((place) => !place.now && place.then),
+    'run nowhere': places.filter((place) => !place.then),
+  };
+  const parts = Object.entries(groups).flatMap(([verb, some]) =>
+    some.length ? `${count(some.length, 'component')} would ${verb}` : [],
+  );
+  return parts.join(', ') || 'nothing would move';
+}
 
 /**
  * What a new version of an application would do. What it would destroy comes first.
@@ -14,9 +27,9 @@ export function ApplicationPreview({ preview }) {
     (some) => some ?? [],
   );
   const deleted = deletions.filter(({ kept }) => !kept).map(({ object }) => object);
-  const changed = places.filter((place) => place.now !== place.then || !place.then).length;
+
   return html`
-    <h3>Preview: ${changed ? `${count(changed, 'component')} would change place` : 'nothing would move'}</h3>
+    <h3>Preview: ${summaryOf(places)}</h3>
     ${deleted.length > 0 && html`<${Notice} tone="warning"><strong>Would be deleted:</strong> ${deleted.join(', ')}<//>`}
     ${cautions.length > 0 && html`<${Notice} tone="warning">${cautions.map((text) => html`<p><${Sentence} text=${text} /></p>`)}<//>`}
     <ul class="boxed">
@@ -29,7 +42,7 @@ export function ApplicationPreview({ preview }) {
               <strong>${place.component}</strong>
               ${stays ? html`<span class="muted">stays on ${place.now}</span>` : html`<${Route} from=${place.now} to=${place.then} supposed />`}
             </p>
-            ${why && !stays && html`<p class="muted small"><${Sentence} text=${why} /></p>`}
+            ${why && !stays && html`<p class="muted small"><${Sentence} text=${reasonAfter(why, `${place.component} -> ${place.then}`)} /></p>`}
           </li>`;
       })}
     </ul>

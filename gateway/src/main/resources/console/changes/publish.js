@@ -10,12 +10,18 @@ const PLACEHOLDER =
 export const PublishButton = ({ primary }) =>
   html`<${ChangeButton} name="publish" label="Publish" icon="plus" primary=${primary}><${PublishDialog} /><//>`;
 
+/**
+ * Opens the application, unless it is not accepted yet and so may have no page.
+ * @param {Receipt} receipt
+ */
+const show = ({ application, generation }) => generation != null && go(applicationPath(application));
+
 function PublishDialog() {
   const [text, setText] = useState('');
   const request = text.trim() ? { method: 'POST', path: '/applications', body: text } : null;
   return html`
     <${ChangeDialog} title="Publish an application" verb="Publish" need="publish" request=${request}
-      onDone=${(/** @type {{application: string}} */ receipt) => go(applicationPath(receipt.application))}>
+      onDone=${show}>
       <label class="field">The application as YAML or JSON, with its manifests inside
         <textarea rows="9" autofocus spellcheck=${false} placeholder=${PLACEHOLDER} value=${text}
           onInput=${(/** @type {InputOf} */ event) => setText(event.currentTarget.value)} />

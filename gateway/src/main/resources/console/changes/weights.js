@@ -56,6 +56,7 @@ export function WeightSliders({ weights, onChange }) {
           <label>
             <span>${OBJECTIVES.includes(name) ? capital(name) : name}</span>
             <input type="range" name=${name} min="0" max=${max} step=${max / 20} value=${weights[name] ?? 0}
+              style=${{ '--filled': `${(100 * (weights[name] ?? 0)) / max}%` }}
               onInput=${(/** @type {InputOf} */ event) => onChange({ ...weights, [name]: Number(event.currentTarget.value) })} />
             <span class="muted">${Math.round((100 * (weights[name] ?? 0)) / (sum(weights) || 1))} %</span>
           </label>`,

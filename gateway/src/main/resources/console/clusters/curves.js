@@ -22,7 +22,7 @@ export function Curves({ cluster, facts }) {
     ];
     return (
       shown.length > 0 &&
-      html`<div class="columns">${shown.map((curve) => html`<${CurveCard} key=${curve.metric} ...${curve} fact=${facts[curve.metric]} />`)}</div>`
+      html`<div class="curves">${shown.map((curve) => html`<${CurveCard} key=${curve.metric} ...${curve} fact=${facts[curve.metric]} />`)}</div>`
     );
   };
   return html`<${Loaded} resource=${useResource(`/clusters/${cluster}/curves`, ofCluster(cluster))}>${show}<//>`;

@@ -24,10 +24,11 @@ const COLUMNS = [
   [
     'Tier',
     ({ tier, region }) => html`<${Tier} tier=${tier} />${region && html`<span class="muted"> · ${region}</span>`}`,
+    'wide',
   ],
   ['Components', ({ components }) => components, 'number'],
   ...MAIN_METRICS.map(valueColumn),
-  ['CPU reserved', ({ reserved }) => html`<${Meter} share=${reserved.cpu} />`],
+  ['CPU reserved', ({ reserved }) => html`<${Meter} share=${reserved.cpu} />`, 'minor'],
 ];
 
 export function ClusterList() {

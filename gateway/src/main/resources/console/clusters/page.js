@@ -1,7 +1,7 @@
 import { EventTable } from '../activity/events.js';
 import { ClusterButtons } from '../changes/cluster.js';
 import { withQuery } from '../lib/address.js';
-import { capital, metricName, quantity } from '../lib/format.js';
+import { MAIN_METRICS, metricName, quantity } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { useResource } from '../lib/resource.js';
 import { Card, Empty, Facts, Loaded, Notice, PageHead } from '../parts/layout.js';
@@ -41,14 +41,19 @@ export function ClusterPage({ name }) {
     <${Loaded} resource=${resource}>${(/** @type {ClusterDetail} */ detail) => html`<${Content} ...${detail} />`}<//>`;
 }
 
+/** @param {string} metric */
+const rank = (metric) => (MAIN_METRICS.includes(metric) ? MAIN_METRICS.indexOf(metric) : MAIN_METRICS.length);
+
 /** @param {ClusterDetail} props */
 function Content({ card: { cluster, tier, region, reason, reserved }, status }) {
   const labels = Object.entries(status.labels).map(([key, value]) => html`<span class="chip">${key}=${value}</span>`);
-  const known = Object.entries(status.facts).filter(([, fact]) => fact.value != null || fact.problem);
+  const known = Object.entries(status.facts)
+    .filter(([, fact]) => fact.value != null || fact.problem)
+    .sort(([a], [b]) => rank(a) - rank(b));
   const suppose = (/** @type {string} */ what) => withQuery(location.pathname, { if: `${what}:${cluster}` });
-  const questions = html`<span>What if it is <a href=${suppose('lost')}>lost</a> or <a href=${suppose('drained')}>drained</a>?</span>`;
+  const questions = html`<p>What if it is <a href=${suppose('lost')}>lost</a> or <a href=${suppose('drained')}>drained</a>?</p>`;
   return html`
-    ${reason && html`<${Notice} tone="warning">${capital(reason)}<//>`}
+    ${reason && html`<${Notice} tone="warning">${reason}<//>`}
     <${Facts} items=${[
       ['Tier', html`<${Tier} tier=${tier} />`],
       ['Region', region ?? NONE],
@@ -58,15 +63,17 @@ function Content({ card: { cluster, tier, region, reason, reserved }, status }) 
         html`<div class="meters"><${Meter} label="CPU" share=${reserved.cpu} /><${Meter} label="Memory" share=${reserved.memory} /></div>`,
       ],
       ['Last report', html`<${Age} at=${status.lastReport} />`],
-      ...(labels.length ? [['Labels', html`<span class="chips">${labels}</span>`]] : []),
     ]} />
     <${Curves} cluster=${cluster} facts=${status.facts} />
     <div class="columns top-aligned">
+      <div class="stack">
       <${Card} title="What runs here" aside=${questions}>
         <${PagedTable} path="/components" query=${{ cluster }} columns=${COMPONENTS} cursor="components" size=${10}
           empty=${html`<${Empty} icon="component" title="Nothing runs here" />`} />
       <//>
+      ${labels.length > 0 && html`<${Card} title="Labels"><div class="body chips">${labels}</div><//>`}
+      </div>
       <${Card} title="Values"><${Table} columns=${VALUES} rows=${known} /><//>
     </div>
-    <${Card} title="History"><${EventTable} query=${{ cluster }} size=${10} /><//>`;
+    <${Card} title="History"><${EventTable} query=${{ cluster }} cursor="events" size=${10} /><//>`;
 }

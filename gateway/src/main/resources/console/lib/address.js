@@ -32,7 +32,9 @@ export const here = (query) => withQuery(location.pathname + location.search, qu
 
 /** @param {string} path */
 export function go(path, { replace = false } = {}) {
-  const otherPage = new URL(path, location.origin).pathname !== location.pathname;
+  const next = new URL(path, location.origin);
+  const paged = !replace && next.searchParams.get('after') !== address.value.searchParams.get('after');
+  const otherPage = next.pathname !== location.pathname || paged;
   history[replace ? 'replaceState' : 'pushState'](null, '', path);
   address.set(new URL(location.href));
   if (otherPage) scrollTo(0, 0);

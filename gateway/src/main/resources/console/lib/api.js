@@ -1,7 +1,10 @@
 // Requests to the gateway.
 import { Store } from './store.js';
 
-/** @typedef {{method?: string, body?: unknown, generation?: number | null}} Options A text body is sent as YAML. */
+/**
+ * A text body is sent as YAML. The generation is the one that must be in force; null = the application must be new.
+ * @typedef {{method?: string, body?: unknown, generation?: number | null}} Options
+ */
 
 export const API = '/api/v1';
 const TIMEOUT_MILLIS = 30_000;
@@ -33,7 +36,8 @@ export async function send(url, { method = 'GET', body, generation } = {}) {
   const headers = new Headers({ 'X-Qonnect-Request': '1' });
   const isText = typeof body === 'string';
   if (body !== undefined) headers.set('Content-Type', isText ? 'application/yaml' : 'application/json');
-  if (generation != null) headers.set('If-Match', `"${generation}"`);
+  if (generation === null) headers.set('If-None-Match', '*');
+  else if (generation !== undefined) headers.set('If-Match', `"${generation}"`);
   let reply;
   let content;
   try {

@@ -59,18 +59,21 @@ const MULTIPLES = {
     [1e3, 'kWh'],
     [1, 'Wh'],
     [1e-3, 'mWh'],
+    [1e-6, 'µWh'],
   ],
   g: [
     [1e6, 't'],
     [1e3, 'kg'],
     [1, 'g'],
     [1e-3, 'mg'],
+    [1e-6, 'µg'],
   ],
 };
 
 /** @type {(value: number, unit: string) => string} */
 export function quantity(value, unit) {
-  const [factor, name] = MULTIPLES[unit]?.find(([least]) => Math.abs(value) >= least) ?? [1, unitName(unit)];
+  const multiples = Object.hasOwn(MULTIPLES, unit) ? MULTIPLES[unit] : [];
+ const [factor, name] = multiples.find(([least]) => Math.abs(value) >= least) ?? [1, unitName(unit)];
   return `${number(value / factor)} ${name}`.trim();
 }
 
@@ -105,3 +108,27 @@ export const words = (code) => capital(code.replace(/(?<=[a-z])[A-Z]/g, (letter)
 
 /** @param {string} text */
 export const capital = (text) => text.charAt(0).toUpperCase() + text.slice(1);
+
+/**
+ * Returns a reason without a start that the page shows in its own way, such as `web -> edge-1: ` or a cause.
+ * @param {string} why
+ * @param {string} start
+ */
+export function reasonAfter(why, start) {
+  const rest = why.startsWith(`${start}: `) ? why.slice(start.length + 2) : why;
+  return /^[a-z]+ decides /.test(rest) ? capital(rest) : rest;
+}
+
+/** @type {Record<string, string>} */
+const CAUSES = {
+  WishChanged: 'Application changed',
+  BetterOffer: 'A better cluster',
+  ConstraintBroken: 'A limit was broken',
+  ServiceLevel: 'Service level missed',
+  Deadline: 'A copy did not start',
+  CopyReported: 'A copy failed',
+  Unknown: 'Earlier move',
+};
+
+/** @param {string} cause the code for the cause of a decision */
+export const causeName = (cause) => CAUSES[cause] ?? words(cause);

@@ -6,6 +6,7 @@ import { Store } from './store.js';
 /** Two beats of five seconds are missed, and a second has passed. */
 const SILENCE_MILLIS = 11_000;
 const RETRY_MILLIS = 2000;
+const RENEW_MILLIS = 250;
 
 /**
  * The state is `silent` when no beat arrives, and `behind` when the gateway does not hear Kafka.
@@ -56,7 +57,12 @@ function open() {
     expectBeat();
   });
   stream.addEventListener('change', (event) => changes.set(JSON.parse(event.data)));
-  stream.addEventListener('expired', reopen);
+  // The gateway ends every stream after some minutes, to look up its user again.
+  stream.addEventListener('expired', () => {
+    close();
+    retry = setTimeout(open, RENEW_MILLIS);
+    loadSession();
+  });
   stream.addEventListener('error', reopen);
 }
 

@@ -66,12 +66,12 @@ const isPassing = ({ status }) => status === 0 || status === 401 || status === 4
 
 /**
  * Sends a request that changes nothing, such as a preview, once the user has stopped typing. `current` is false while
- * the result belongs to an earlier request.
+ * the result belongs to an earlier request. A new attempt counts as a new request, a new round does not.
  * @param {({path: string} & import('./api.js').Options) | null} request
- * @param {unknown} attempt another value sends the request again
+ * @param {{attempt?: unknown, round?: unknown}} again another value of either sends the request again
  * @returns {Resource<any> & {current: boolean}}
  */
-export function useAnswer(request, attempt = 0) {
+export function useAnswer(request, { attempt, round } = {}) {
   const key = JSON.stringify([request, attempt]);
   const [state, setState] = useState(/** @type {Resource<any> & {key?: string}} */ ({}));
   useEffect(() => {
@@ -87,7 +87,7 @@ export function useAnswer(request, attempt = 0) {
       ended = true;
       clearTimeout(timer);
     };
-  }, [key]);
+  }, [key, round]);
   return request ? { data: state.data, error: state.error, current: state.key === key } : { current: false };
 }
 

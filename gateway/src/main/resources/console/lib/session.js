@@ -13,7 +13,8 @@ let retry = 0;
 export async function loadSession() {
   clearTimeout(retry);
   try {
-    const next = await api('/session');
+    // Without the time of expiry, a renewed login is the same session, and the stream goes on.
+    const next = { ...(await api('/session')), expires: undefined };
     if (JSON.stringify(next) !== JSON.stringify(session.value)) session.set(next);
     sessionError.set(null);
   } catch (error) {

@@ -7,7 +7,7 @@ import { ofApplication, useResource } from '../lib/resource.js';
 import { useStore } from '../lib/store.js';
 import { Card, Empty } from '../parts/layout.js';
 import { Tier } from '../parts/status.js';
-import { supposed } from '../whatif/question.js';
+import { supposed, useClauses } from '../whatif/question.js';
 import { Arrows } from './arrows.js';
 import { ClusterTile } from './tile.js';
 
@@ -77,6 +77,7 @@ const Legend = ({ arrows }) =>
 /** @param {{tier: string, clusters: ClusterCard[], involved: Set<string>, guests: import('./tile.js').Guest[]}} props */
 function Band({ tier, clusters, involved, guests }) {
   const [unfolded, setUnfolded] = useState(false);
+  const suppositions = useClauses().filter(({ kind }) => ['lost', 'drained', 'cordoned'].includes(kind));
   const matters = clusters.filter(({ cluster, state }) => state !== 'Ready' || involved.has(cluster));
   const busiest = clusters.filter((one) => !matters.includes(one)).sort((a, b) => b.components - a.components);
   const folded = busiest.slice(Math.max(0, NAMED_CLUSTERS - matters.length));
@@ -88,7 +89,7 @@ function Band({ tier, clusters, involved, guests }) {
       <div class="tiles">
         ${named.map(
           (card) =>
-            html`<${ClusterTile} key=${card.cluster} card=${card} guests=${guests.filter(({ cluster }) => cluster === card.cluster)} />`,
+            html`<${ClusterTile} key=${card.cluster} card=${card} supposition=${suppositions.find(({ subject }) => subject === card.cluster)?.kind} guests=${guests.filter(({ cluster }) => cluster === card.cluster)} />`,
         )}
         ${!clusters.length && html`<p class="muted">No clusters</p>`}
         ${

@@ -24,7 +24,7 @@ export function OverviewPage() {
     <${Loaded} resource=${useResource(withQuery('/overview', { since }))}>
       ${(/** @type {Overview} */ overview) => html`
         <${Headline} overview=${overview} />
-        <${Findings} groups=${overview.findings.filter(({ level }) => level !== 'ok')} />
+        <${Findings} groups=${overview.findings} />
         <div class="overview">
           <${ClusterMap} overview=${overview} />
           <div class="aside">
@@ -36,25 +36,27 @@ export function OverviewPage() {
 }
 
 /** @param {Overview} overview */
-function sentence({ components, serving, needAttention }) {
+function sentence({ components, serving, needAttention, findings }) {
   if (!components) return 'Nothing runs yet';
   const serve = components === 1 ? 'serves' : 'serve';
   const all = serving === components && components > 1 ? 'All' : `${number(serving)} of`;
-  const need = needAttention ? `; ${number(needAttention)} ${needAttention === 1 ? 'needs' : 'need'} you` : '';
+  const problems = findings.filter(({ level }) => level === 'problem').length;
+  const needy = needAttention ? number(needAttention) : problems && count(problems, 'problem');
+  const need = needy ? `; ${needy} ${(needAttention || problems) === 1 ? 'needs' : 'need'} you` : '';
   return `${all} ${count(components, 'component')} ${serve}${need}`;
 }
 
 /** @param {{overview: Overview}} props */
 function Headline({ overview }) {
-  const levels = overview.findings.map(({ level }) => level);
-  const troubled = overview.needAttention > 0 || levels.some((level) => level !== 'ok');
+  const warnings = overview.findings.filter(({ level }) => level === 'warning').length;
+  const problem = overview.findings.some(({ level }) => level === 'problem');
   const calm = overview.serving < overview.components ? 'busy' : overview.components ? 'good' : 'neutral';
-  const tone = levels.includes('problem') ? 'bad' : troubled ? 'warning' : calm;
+  const tone = problem ? 'bad' : overview.needAttention ? 'warning' : calm;
   const ready = overview.clusters.filter(({ state }) => state === 'Ready').length;
   const facts = [
     count(overview.applications, 'application'),
     `${ready} of ${count(overview.clusters.length, 'cluster')} ready`,
-    !troubled && 'nothing needs you',
+    warnings ? count(warnings, 'warning') : !problem && !overview.needAttention && 'nothing needs you',
   ];
   return html`
     <header class="headline">
@@ -68,7 +70,7 @@ function Headline({ overview }) {
 function Saved({ sums: { used, baseline } }) {
   const known = used.wattHours != null || used.money;
   return html`
-    <${Card} title="What moving saved" note="Estimated for 24 hours, against staying put" aside=${html`<a href="/savings">Details</a>`}>
+    <${Card} title="What moving saved" note="Estimated, for the last 24 hours" aside=${html`<a href="/savings">Details</a>`}>
       ${
         known
           ? html`<div class="body"><${Comparison} amount=${used} reference=${baseline} /></div>`

@@ -1,4 +1,4 @@
-import { count, span, words } from '../lib/format.js';
+import { causeName, count, span } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { Card, Empty } from '../parts/layout.js';
 import { ComponentLink, Route, Time } from '../parts/links.js';
@@ -6,6 +6,10 @@ import { Status } from '../parts/status.js';
 
 const GROUPS = 4;
 const MOVES = 4;
+
+/** @param {MoveGroup} group */
+const causeOf = ({ cause, cluster }) =>
+  cluster ? `${cluster} ${cause === 'ClusterLost' ? 'lost' : 'drained'}` : causeName(cause);
 
 /** @param {Transfer[]} moves */
 const routes = (moves) =>
@@ -15,7 +19,7 @@ const routes = (moves) =>
 
 /** @param {MoveGroup} group */
 function outcome({ count: moved, served, longestSeconds }) {
-  if (served < moved) return `${moved} moved, ${served} known to serve`;
+  if (served < moved) return `${moved} moved; ${served} arrived`;
   return `${moved} moved${longestSeconds == null ? '' : `, ${moved > 1 ? 'all ' : ''}served after ${span(longestSeconds)}`}`;
 }
 
@@ -35,7 +39,7 @@ export const RecentMoves = ({ groups, moving, period }) => html`
           <li key=${group.at + group.cause}>
             <details class="group">
               <summary>
-                <span class="grow"><strong>${words(group.cause)}${group.cluster && `: ${group.cluster}`}</strong><br />${outcome(group)}</span>
+                <span class="grow"><strong>${causeOf(group)}</strong><br />${outcome(group)}</span>
                 <span class="small"><${Time} at=${group.at} /></span>
               </summary>
               <div class="stack tight">${routes(group.moves)}</div>

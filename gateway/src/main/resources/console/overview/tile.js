@@ -9,16 +9,17 @@ const NAMED = 4;
 
 /**
  * A cluster on the map, with the components that it runs.
- * @param {{card: ClusterCard, guests: Guest[]}} props
+ * @param {{card: ClusterCard, guests: Guest[], supposition?: string}} props
  */
-export function ClusterTile({ card, guests }) {
+export function ClusterTile({ card, guests, supposition }) {
   const named = guests.slice(0, NAMED);
+  const look = supposition ? 'troubled info' : card.state === 'Ready' ? 'well' : `troubled ${toneOf(card.state)}`;
   const others = card.components - named.length;
   return html`
-    <article class="tile ${card.state === 'Ready' ? '' : `troubled ${toneOf(card.state)}`}" data-cluster=${card.cluster}>
+    <article class="tile ${look}" data-cluster=${card.cluster}>
       <header>
         <a class="name strong" href=${clusterPath(card.cluster)}>${card.cluster}</a>
-        <span class="small" title=${card.reason}><${Status} state=${card.state} plain /></span>
+        <span class="small" title=${card.reason}>${supposition ? html`<${Status} state="If ${supposition}" tone="info" plain />` : html`<${Status} state=${card.state} plain />`}</span>
       </header>
       <dl>${MAIN_METRICS.map((metric) => html`<${Value} metric=${metric} ...${card.values[metric]} />`)}</dl>
       <div class="meters"><${Meter} label="CPU" share=${card.reserved.cpu} /><${Meter} label="Mem" share=${card.reserved.memory} /></div>
@@ -29,7 +30,7 @@ export function ClusterTile({ card, guests }) {
               title="${applicationName(application)}: why here?">${component}</a>`,
         )}
         ${others > 0 && html`<span class="chip">${named.length ? `+${others}` : count(others, 'component')}</span>`}
-        ${!card.components && !named.length && html`<span class="muted small">No components</span>`}
+        ${!card.components && !named.length && html`<span class="muted small idle">No components</span>`}
       </div>
     </article>`;
 }

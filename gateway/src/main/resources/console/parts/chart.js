@@ -43,7 +43,7 @@ export function Chart({ label, unit, series }) {
   return html`
     <figure class="chart">
       <div ref=${frame} role="img" aria-label="${label}, ${range}" />
-      <figcaption>${failed ? 'The chart did not load. Reload the page.' : pointed || legend}</figcaption>
+      <figcaption>${failed ? 'The chart did not load. Reload the page.' : pointed || (series.length > 1 && legend)}</figcaption>
     </figure>`;
 }
 

@@ -36,9 +36,9 @@ export function Difference({ amount, reference }) {
 
 /**
  * Compares money, energy and carbon with a reference.
- * @param {{amount?: Consumption, reference?: Consumption, suffix?: string}} props
+ * @param {{amount?: Consumption, reference?: Consumption}} props
  */
-export const Comparison = ({ amount, reference, suffix = '' }) => html`
+export const Comparison = ({ amount, reference }) => html`
   <dl class="comparison">
     ${measuresOf(amount, reference).map(({ name, unit, of }) => {
       const [value, other] = [of(amount), of(reference)];
@@ -46,7 +46,7 @@ export const Comparison = ({ amount, reference, suffix = '' }) => html`
       return html`
         <div>
           <dt>${name}</dt>
-          <dd><strong>${quantity(value, unit)}${suffix}</strong><span class="muted small">against ${quantity(other, unit)}${suffix}</span></dd>
+          <dd><strong>${quantity(value, unit)}</strong>${value !== other && html`<span class="muted small">instead of ${quantity(other, unit)}</span>`}</dd>
           <dd><${Difference} amount=${value} reference=${other} /></dd>
         </div>`;
     })}

@@ -11,6 +11,8 @@ export function Dialog({ title, kind = '', onClose, children }) {
   useLayoutEffect(() => {
     const dialog = element.current;
     dialog?.showModal();
+    // The browser would focus the button that closes the dialog.
+    if (!dialog?.querySelector('[autofocus]')) dialog?.focus();
     return () => dialog?.close();
   }, []);
   /** @param {Event} event */
@@ -20,7 +22,7 @@ export function Dialog({ title, kind = '', onClose, children }) {
     onClose?.();
   };
   return html`
-    <dialog ref=${element} class=${kind} aria-label=${title} onCancel=${cancel}>
+    <dialog ref=${element} class=${kind} tabindex="-1" aria-label=${title} onCancel=${cancel}>
       <header><h2>${title}</h2>${onClose && html`<${CloseButton} onClick=${onClose} />`}</header>
       ${children}
     </dialog>`;

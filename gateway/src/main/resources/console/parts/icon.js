@@ -4,7 +4,7 @@ const RING = 'M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18z';
 
 /** Outlines on a grid of 24 by 24. */
 const PATHS = {
-  overview: 'M4 4h16v4H4zM4 10h16v4H4zM4 16h16v4H4z',
+  overview: 'M12 3l9 5-9 5-9-5zM3 12.5l9 5 9-5M3 17l9 5 9-5',
   application: 'M12 3l8 4.5v9L12 21l-8-4.5v-9zM4 7.5l8 4.5 8-4.5M12 12v9',
   component: 'M6 6h12v12H6zM10 10h4v4h-4z',
   cluster: 'M4 4h16v7H4zM4 13h16v7H4zM8 7.5h.01M8 16.5h.01',

@@ -4,10 +4,21 @@ import { Icon } from './icon.js';
 
 /** The states of applications, copies, clusters, calls, events and findings by tone. Others are neutral. */
 const TONES = {
-  good: ['Serving', 'Ready', 'ok'],
+  good: ['Serving', 'Ready', 'Working', 'ok'],
   busy: ['Accepted', 'Placing', 'Moving', 'Retiring', 'Deleting', 'Preparing', 'Draining'],
-  warning: ['Stalled', 'FailingOver', 'Pending', 'Cordoned', 'Silent', 'Unregistered', 'Stale', 'Warning', 'warning'],
-  bad: ['NotAvailable', 'Disconnected', 'NotReady', 'Stranded', 'problem'],
+  warning: [
+    'Stalled',
+    'FailingOver',
+    'Pending',
+    'Cordoned',
+    'Silent',
+    'Unregistered',
+    'Stale',
+    'Obstructed',
+    'Warning',
+    'warning',
+  ],
+  bad: ['NotAvailable', 'Disconnected', 'NotReady', 'Stranded', 'Failing', 'problem'],
 };
 
 /** @param {string} state */

@@ -70,6 +70,11 @@ function Total({ measure: { name, unit, of }, total, period, periods }) {
   }
   /** @param {'used' | 'baseline'} which */
   const points = (which) => periods.map((step) => [Date.parse(step.at) / 1000, of(step[which]) ?? 0]);
+  /** @type {(label: string, amount: number, tone: string) => Children} */
+  const bar = (label, amount, tone) => html`
+    <span class="muted">${label}</span>
+    <span class="bar"><span class=${tone} style=${{ width: `${Math.max(0, (100 * amount) / (Math.max(used, baseline) || 1))}%` }} /></span>
+    <span>${quantity(amount, unit)}</span>`;
   const series = [
     { name: `Used per ${period}`, points: points('used') },
     { name: 'Without moves', points: points('baseline'), dashed: true, muted: true },
@@ -77,8 +82,8 @@ function Total({ measure: { name, unit, of }, total, period, periods }) {
   return html`
     <${Card} title=${name} aside=${html`<${Difference} amount=${used} reference=${baseline} />`}>
       <div class="body">
-        <p><span class="figure">${quantity(Math.abs(saved), unit)}</span> ${saved < 0 ? 'lost' : 'saved'}</p>
-        <p class="muted small">${quantity(used, unit)} used, against ${quantity(baseline, unit)}</p>
+        <p><span class="figure">${quantity(Math.abs(saved), unit)}</span> ${saved < 0 ? 'more' : 'saved'}</p>
+        <div class="amounts small">${bar('Used', used, 'series-0')}${bar('Without moves', baseline, 'neutral')}</div>
       </div>
       ${periods.length > 1 && html`<${Chart} label=${name} unit=${unit} series=${series} />`}
     <//>`;

@@ -8,6 +8,8 @@ import { Icon } from '../parts/icon.js';
 import { Empty, Problem } from '../parts/layout.js';
 import { SECTIONS } from './routes.js';
 
+const SHOWN = 10;
+
 /** The search of the top bar, which the key `/` opens. */
 export function Search() {
   const [open, setOpen] = useState(false);
@@ -44,10 +46,13 @@ function SearchDialog({ onClose }) {
   const [chosen, setChosen] = useState(0);
   const [entered, setEntered] = useState(false);
   const q = text.trim().toLowerCase();
-  const { data, error, current } = useAnswer(q ? { path: withQuery('/search', { q, limit: 10 }) } : null);
+  const { data, error, current } = useAnswer(q ? { path: withQuery('/search', { q }) } : null);
   const pages = SECTIONS.filter(({ name }) => name.toLowerCase().startsWith(q));
   /** @type {{icon: string, name: string, note: string, path: string}[]} */
-  const results = [...(data?.items ?? []).map(resultOf), ...pages.map((page) => ({ ...page, note: 'Page' }))];
+  const results = [
+    ...(data?.items ?? []).slice(0, SHOWN).map(resultOf),
+    ...pages.map((page) => ({ ...page, note: 'Page' })),
+  ];
   /** @param {string} path */
   const visit = (path) => {
     onClose();

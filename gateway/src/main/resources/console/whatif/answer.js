@@ -9,15 +9,15 @@ import { ComponentLink, Route } from '../parts/links.js';
 const FIRST = 6;
 
 /**
- * What would fit nowhere, what would hold up a drain, what would move, and the cost.
+ * What would fit nowhere, what would hold up a drain, the cost, and what would move.
  * @param {{answer: Answer}} props
  */
 export const WhatIfAnswer = ({ answer: { moves, unplaced, blocked, before, after, remarks } }) => html`
   <${Group} tone="bad" verdict="would fit nowhere" items=${unplaced} />
   <${Group} tone="warning" verdict="would hold up the drain" items=${blocked} />
+  <div class="stack tight"><h3>Estimated use per hour</h3><${Comparison} amount=${after} reference=${before} /></div>
   <${Group} verdict="would move" items=${moves} />
   ${!moves.length && html`<h3>Nothing would move</h3>`}
-  <div class="stack tight"><h3>Then, per hour</h3><${Comparison} amount=${after} reference=${before} /></div>
   ${remarks.map((text) => html`<p class="muted small"><${Sentence} text=${text} /></p>`)}`;
 
 /** @param {{tone?: string, verdict: string, items: Transfer[]}} props */

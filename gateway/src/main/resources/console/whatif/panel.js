@@ -1,5 +1,5 @@
 import { useEffect } from 'preact/hooks';
-import { applicationPath, clusterPath, setParameters, useAddress, withQuery } from '../lib/address.js';
+import { applicationPath, clusterPath, setParameters, withQuery } from '../lib/address.js';
 import { applicationName } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { never, useAnswer, useNow, useResource } from '../lib/resource.js';
@@ -8,7 +8,7 @@ import { Icon } from '../parts/icon.js';
 import { Empty, Loaded } from '../parts/layout.js';
 import { WhatIfAnswer } from './answer.js';
 import { ClauseForm } from './clause.js';
-import { isComplete, questionOf, readClause, supposed, writeClause } from './question.js';
+import { isComplete, questionOf, readClause, supposed, useClauses, writeClause } from './question.js';
 
 /** @typedef {import('./question.js').Clause} Clause */
 
@@ -16,14 +16,14 @@ import { isComplete, questionOf, readClause, supposed, writeClause } from './que
 const RENEW_MILLIS = 15_000;
 
 export function WhatIfPanel() {
-  const clauses = useAddress().searchParams.getAll('if').map(readClause);
+  const clauses = useClauses();
   /** @type {ClusterCard[]} */
   const clusters = useResource('/clusters?limit=500', never).data?.items ?? [];
   const question = questionOf(clauses);
   const now = useNow(RENEW_MILLIS);
   const answer = useAnswer(
     question && { method: 'POST', path: '/what-if', body: question },
-    document.hidden || Math.floor(now / RENEW_MILLIS),
+    { round: document.hidden || Math.floor(now / RENEW_MILLIS) },
   );
   useEffect(() => {
     supposed.set(answer.data ?? null);

@@ -1,6 +1,7 @@
 // A what-if question is a list of clauses. Each is a parameter `if` of the address, such as `lost:edge-1`,
 // `times:edge-1:cost.node:2` or `weights:shop/web:cost=1,energy=3`.
 import { readWeights } from '../changes/weights.js';
+import { useAddress } from '../lib/address.js';
 import { Store } from '../lib/store.js';
 
 /** @typedef {{kind: string, subject: string, detail: string, factor: string}} Clause */
@@ -23,6 +24,8 @@ export function readClause(text) {
   const [kind, subject = '', detail = '', factor = ''] = text.split(':');
   return { kind: Object.hasOwn(KINDS, kind) ? kind : 'lost', subject, detail, factor };
 }
+
+export const useClauses = () => useAddress().searchParams.getAll('if').map(readClause);
 
 /** @param {Clause} clause */
 export const writeClause = ({ kind, subject, detail, factor }) =>

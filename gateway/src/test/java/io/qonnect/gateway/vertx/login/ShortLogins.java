@@ -1,0 +1,37 @@
+package io.qonnect.gateway.vertx.login;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+
+/** An OpenID provider for tests in a browser. Its logins expire soon by the real clock, and cannot be renewed. */
+public final class ShortLogins extends OidcFixture implements AutoCloseable {
+    /** @param address where browsers reach the gateway */
+    public ShortLogins(Path folder, String address) {
+        this.folder = folder;
+        configure();
+        environment.put(Logins.URL, address);
+    }
+
+    /** Returns the gateway's settings for this provider. */
+    public Map<String, String> settings() {
+        return Map.copyOf(environment);
+    }
+
+    /** Logs in at the page that the gateway has sent a browser to, and returns the path of the callback. */
+    public String logIn(String page, Duration lifetime) {
+        provider.changeClaims =
+                claims -> claims.put("exp", Instant.now().plus(lifetime).getEpochSecond());
+        provider.changeTokens = tokens -> {
+            tokens.put("expires_in", lifetime.toSeconds());
+            provider.refreshTokens.clear();
+        };
+        return provider.logIn(page);
+    }
+
+    @Override
+    public void close() {
+        stop();
+    }
+}
