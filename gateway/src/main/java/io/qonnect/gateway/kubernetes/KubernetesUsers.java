@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +20,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jose4j.jwt.MalformedClaimException;
 import org.jose4j.jwt.NumericDate;
@@ -35,6 +38,8 @@ public final class KubernetesUsers {
     static final Duration KEPT = Duration.ofSeconds(30);
     /** Refusals are kept this long for each namespace, so that a user costs about five reviews a second at most. */
     static final Duration REFUSAL_PER_NAMESPACE = Duration.ofMillis(200);
+
+    private static final Pattern SERVICE_ACCOUNT = Pattern.compile("system:serviceaccount:([^:]+):.+");
 
     private record Question(Subject subject, Permission permission, String namespace) {}
 
@@ -99,7 +104,13 @@ public final class KubernetesUsers {
         }
     }
 
-    private CompletableFuture<Rights> rights(Subject subject, Set<String> namespaces) {
+    private CompletableFuture<Rights> rights(Subject subject, Set<String> wanted) {
+        // A team's own namespace may have no applications yet, and the team must be able to publish the first.
+        Set<String> namespaces = new HashSet<>(wanted);
+        Matcher account = SERVICE_ACCOUNT.matcher(subject.name());
+        if (account.matches()) {
+            namespaces.add(account.group(1));
+        }
         CompletableFuture<Boolean> operate = allowsEverywhere(subject, Permission.OPERATE);
         Duration refusalKept = Collections.max(List.of(KEPT, REFUSAL_PER_NAMESPACE.multipliedBy(namespaces.size())));
         return where(subject, Permission.VIEW, namespaces, refusalKept)

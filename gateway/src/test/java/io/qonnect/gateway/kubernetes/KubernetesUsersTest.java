@@ -127,4 +127,12 @@ class KubernetesUsersTest implements Reviews {
         now = expiry;
         assertThat(users.of(token, Set.of()).join()).isEmpty();
     }
+
+    @Test
+    void findsTheRightsOfAServiceAccountInItsEmptyNamespace() {
+        String account = "system:serviceaccount:shop:pipeline";
+        granted.addAll(Set.of(account + " VIEW shop", account + " CHANGE shop"));
+
+        assertThat(rights(account, Set.of()).mayChange("shop")).isTrue();
+    }
 }

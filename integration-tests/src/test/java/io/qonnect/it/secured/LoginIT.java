@@ -24,6 +24,7 @@ import io.qonnect.testbed.kubernetes.Resource;
 import io.qonnect.testbed.process.Folders;
 import io.qonnect.testbed.process.Ports;
 import io.qonnect.testbed.tools.Tools;
+import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -206,8 +207,10 @@ class LoginIT {
             try (Gateway gateway = federation.startGateway(Map.of(
                     Logins.LOGIN,
                     "kubernetes",
-                    "QONNECT_GATEWAY_KUBERNETES_URL",
-                    admin.server(),
+                    "KUBERNETES_SERVICE_HOST",
+                    "127.0.0.1",
+                    "KUBERNETES_SERVICE_PORT",
+                    Integer.toString(URI.create(admin.server()).getPort()),
                     "QONNECT_GATEWAY_KUBERNETES_CA",
                     admin.authority().toString(),
                     "QONNECT_GATEWAY_KUBERNETES_TOKEN_FILE",

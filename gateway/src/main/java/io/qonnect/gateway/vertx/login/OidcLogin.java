@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.qonnect.gateway.access.User;
 import io.qonnect.gateway.vertx.Login;
+import io.qonnect.kb.reader.SafeText;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
@@ -113,6 +114,9 @@ final class OidcLogin implements Login {
     }
 
     private static void refuse(RoutingContext request, Throwable failed) {
+        LOG.warn(
+                "A login failed cause={}",
+                SafeText.plain(String.valueOf(failed.getCause() == null ? failed : failed.getCause()), 300));
         if (failed instanceof LoginRefused) {
             request.fail(new HttpException(403, "The login failed. " + failed.getMessage()));
         } else {
