@@ -24,7 +24,7 @@ class LargeFederationTest {
     private static final int CLUSTERS = 100;
     private static final int APPLICATIONS = 1000;
     private static final int COMPONENTS = 5;
-    private static final int ROUNDS = 1;
+    private static final int ROUNDS = 2;
 
     private final Random random = new Random(1);
 

@@ -3,8 +3,10 @@ package io.qonnect.kb.cluster;
 import io.qonnect.kb.reader.DidYouMean;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** A built-in numeric property of a cluster: its id in records and constraints, its unit, and which way is better. */
 public enum Metric {
@@ -31,6 +33,9 @@ public enum Metric {
 
     /** Names of metrics are words with dots between them, which tells them from the names of objectives. */
     private static final Pattern ID = Pattern.compile("(?=.{3,63}$)[a-z][a-z0-9_-]*(\\.[a-z0-9][a-z0-9_-]*)+");
+
+    private static final Map<String, Metric> BY_ID =
+            Arrays.stream(values()).collect(Collectors.toMap(Metric::id, metric -> metric));
 
     private final String id;
     private final String unit;
@@ -104,6 +109,6 @@ public enum Metric {
     }
 
     public static Optional<Metric> byId(String id) {
-        return Arrays.stream(values()).filter(m -> m.id.equals(id)).findFirst();
+        return Optional.ofNullable(BY_ID.get(id));
     }
 }

@@ -1,7 +1,10 @@
 package io.qonnect.planner.dryrun;
 
 import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.planner.lead.Effect;
 import io.qonnect.planner.lead.FirstMeasurements;
@@ -10,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +55,7 @@ public final class DryRunLead {
         ModelScore score = new ModelScore(situation, now);
         lead.give(new Input.WishRead(0, wish));
         score.wish(wish);
+        score.wake(wish.application());
         // no agent measures for a dry run, so the lead's wait for that must be over
         lead.pass(Duration.ofNanos(FirstMeasurements.MAX_WAIT_NANOS));
         ScoreSheet newest = null;
@@ -83,22 +88,44 @@ public final class DryRunLead {
             presentSheets = score.takeSheets(true);
         }
         presentSheets.forEach(score::adopt);
-        changed.wishes().values().forEach(wish -> lead.give(new Input.WishRead(0, wish)));
-        presentSheets.forEach(sheet -> lead.give(new Input.SheetRead(sheet)));
+        presentSheets.forEach(lead::read);
+        changed.wishes().forEach((key, wish) -> {
+            if (wish.deleted()) {
+                lead.give(new Input.WishRead(0, wish));
+            }
+            if (!lead.rests(wish) || isConcerned(key, changed)) {
+                score.wake(key);
+            }
+        });
+        score.takeSheets(true).forEach(lead::read);
+        Rehearsal rehearsal = new Rehearsal(lead, score);
+        rehearsal.decide();
+        changed.clusters().values().forEach(score::cluster);
         changed.wishes().forEach((key, wish) -> {
             Wish before = situation.wishes().get(key);
             if (before == null || before.generation() != wish.generation()) {
                 score.wish(wish);
+                score.wake(key);
             }
         });
-        Rehearsal rehearsal = new Rehearsal(lead, score);
-        rehearsal.decide();
-        changed.clusters().values().forEach(score::cluster);
         if (!changed.lost().isEmpty()) {
             rehearsal.runUntil(ASSESS_LAG);
             changed.lost().forEach(score::silent);
         }
         rehearsal.runUntil(OfflineLead.HORIZON);
         return rehearsal.result();
+    }
+
+    /** Whether an application has a copy in a cluster that is lost, or whose registration changes. */
+    private boolean isConcerned(AppKey key, Situation changed) {
+        return Stream.ofNullable(situation.decisions().get(key))
+                .flatMap(decision -> decision.copies().stream())
+                .map(Copy::cluster)
+                .anyMatch(cluster -> changed.lost().contains(cluster)
+                        || !registration(situation, cluster).equals(registration(changed, cluster)));
+    }
+
+    private static Optional<ClusterRegistration> registration(Situation of, String cluster) {
+        return Optional.ofNullable(of.clusters().get(cluster)).map(ClusterRecords::registration);
     }
 }

@@ -4,6 +4,7 @@ import io.qonnect.kb.cluster.Capacity;
 import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.cluster.reading.NodeLimitsReader;
 import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
@@ -96,6 +97,16 @@ final class ModelAgent {
     /** Whether commands take effect. */
     boolean applies() {
         return heard && heartbeat != null && heartbeat.apiServerReachable();
+    }
+
+    /** Whether a copy serves, and is Available by the last report. */
+    boolean serves(ComponentKey component, Copy copy) {
+        ComponentReport last = copies.get(component);
+        return applies()
+                && copy.state() == CopyState.Serving
+                && last != null
+                && isOf(copy, last)
+                && last.condition() == CopyCondition.Available;
     }
 
     /** Notes a copy that was decided before the dry run. */

@@ -8,14 +8,17 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.score.Rescore;
 import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.qos.sheet.OfferScreen;
 import io.qonnect.qos.sheet.ScoreRequest;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Stands in for Score in a dry run: keeps the sheet of every application up to date with profiles and copies. */
 final class ModelScore {
@@ -26,10 +29,11 @@ final class ModelScore {
     private static final int AT_ONCE = 100;
 
     private final Instant now;
-    private final Map<String, ClusterProfile> profiles = new TreeMap<>();
+    private final Map<String, ClusterProfile> profiles = new LinkedHashMap<>();
     private final Map<String, Set<String>> changedValues = new HashMap<>();
     private final Map<AppKey, ScoredApplication> applications = new TreeMap<>();
     private final Map<AppKey, Decision> decisions;
+    private @Nullable OfferScreen screen;
 
     /** Starts with the profiles and copies of a situation, and no wish. */
     ModelScore(Situation situation, Instant now) {
@@ -46,6 +50,11 @@ final class ModelScore {
         if (wish.wanted().isPresent()) {
             applications.put(wish.application(), new ScoredApplication(wish, decisions.get(wish.application())));
         }
+    }
+
+    /** Gives an application a sheet even if it rests. Other applications get one only when they may move. */
+    void wake(AppKey key) {
+        application(key).ifPresent(ScoredApplication::wake);
     }
 
     /** Takes a sheet that another instance has computed from the same situation. */
@@ -65,6 +74,7 @@ final class ModelScore {
     private void profile(ClusterProfile profile) {
         ClusterProfile before = profiles.put(profile.cluster(), profile);
         if (!profile.equals(before)) {
+            screen = null;
             applications.values().forEach(held -> held.profileChanged(before, profile));
         }
     }
@@ -96,8 +106,7 @@ final class ModelScore {
      * @param all false = moves are under way, and a backlog of sheets may wait for their end
      */
     List<ScoreSheet> takeSheets(boolean all) {
-        List<ScoredApplication> due =
-                applications.values().stream().filter(ScoredApplication::isDue).toList();
+        List<ScoredApplication> due = due();
         return due.parallelStream()
                 .filter(held -> all || due.size() <= AT_ONCE || !held.isDueOnlyForRoom())
                 .map(held -> held.sheet(profiles.values(), now, changedValues))
@@ -113,7 +122,15 @@ final class ModelScore {
     }
 
     boolean hasBacklog() {
-        return applications.values().stream().anyMatch(ScoredApplication::isDue);
+        return !due().isEmpty();
+    }
+
+    private List<ScoredApplication> due() {
+        OfferScreen current = screen == null ? new OfferScreen(profiles.values()) : screen;
+        screen = current;
+        return applications.values().stream()
+                .filter(held -> held.isDue(current, profiles))
+                .toList();
     }
 
     ScoreRequest request(Wish wish) {

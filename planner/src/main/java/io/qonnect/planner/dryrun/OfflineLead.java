@@ -1,9 +1,11 @@
 package io.qonnect.planner.dryrun;
 
+import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.Report;
+import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.planner.lead.Arrival;
 import io.qonnect.planner.lead.Effect;
 import io.qonnect.planner.lead.Input;
@@ -15,6 +17,7 @@ import io.qonnect.planner.liveness.LivenessTimes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +47,7 @@ final class OfflineLead {
     private final Situation situation;
     private final Map<String, ModelAgent> agents = new TreeMap<>();
     private final List<Effect> effects = new ArrayList<>();
+    private final Set<AppKey> planned = new HashSet<>();
     private final Instant start;
     private final long startNanos;
     private final boolean massFailure;
@@ -139,6 +143,28 @@ final class OfflineLead {
                 .removeIf(
                         agent -> !agent.getValue().applies() || situation.lost().contains(agent.getKey()));
         return working;
+    }
+
+    /** Whether every copy of the newest wish serves, and no other is left. */
+    boolean rests(Wish wish) {
+        Decision decision = situation.decisions().get(wish.application());
+        return decision != null
+                && decision.generation() == wish.generation()
+                && decision.copies().stream()
+                        .allMatch(copy -> copy.generation() == wish.generation()
+                                && agent(copy.cluster())
+                                        .filter(agent ->
+                                                agent.serves(wish.application().component(copy.component()), copy))
+                                        .isPresent());
+    }
+
+    /** Gives the lead a sheet, and before the first one the wish: the lead does not plan an application without it. */
+    void read(ScoreSheet sheet) {
+        Wish wish = situation.wishes().get(sheet.application());
+        if (wish != null && planned.add(sheet.application())) {
+            give(new Input.WishRead(0, wish));
+        }
+        give(new Input.SheetRead(sheet));
     }
 
     /** Repeats the measured distances, which the lead would otherwise forget. */

@@ -5,7 +5,6 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.planner.lead.Effect;
-import io.qonnect.planner.lead.Input;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -94,7 +93,7 @@ final class Rehearsal {
         boolean any = false;
         List<ScoreSheet> sheets = score.takeSheets(all);
         do {
-            sheets.forEach(sheet -> lead.give(new Input.SheetRead(sheet)));
+            sheets.forEach(lead::read);
             any |= decide();
             sheets = score.takeSheets(false);
         } while (!sheets.isEmpty() && !isCutShort());

@@ -13,11 +13,13 @@ import io.qonnect.kb.score.Candidate;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.Rescore;
 import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.planner.joint.DistanceTable;
 import io.qonnect.qos.explain.Gain;
 import io.qonnect.qos.filter.Feasibility;
 import io.qonnect.qos.filter.FilterInput;
 import io.qonnect.qos.filter.Filters;
 import io.qonnect.qos.filter.LargestRequest;
+import io.qonnect.qos.sheet.OfferScreen;
 import io.qonnect.qos.sheet.ScoreRequest;
 import io.qonnect.qos.sheet.Scorer;
 import io.qonnect.qos.sheet.Timing;
@@ -28,6 +30,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -53,6 +56,13 @@ final class ScoredApplication {
     private final Map<String, Set<String>> outrun = new TreeMap<>();
     private Map<String, Set<String>> present = Map.of();
     private boolean pending;
+    private boolean awake;
+
+    /** Whether nothing has changed since the application was found to need no sheet. */
+    private boolean unchanged;
+
+    /** The clusters that the screen has left, by component. */
+    private final Map<String, List<String>> offers = new HashMap<>();
 
     /** Whether only the room in some cluster has changed since the last sheet, and nothing of the application itself. */
     private boolean onlyRoom;
@@ -97,6 +107,7 @@ final class ScoredApplication {
                 }
             }
             present = next;
+            offers.clear();
         }
     }
 
@@ -161,8 +172,12 @@ final class ScoredApplication {
 
     /** Follows any other change of a profile. A cluster that stays rejected matters only to the reasons of what is pending. */
     void profileChanged(@Nullable ClusterProfile before, ClusterProfile after) {
+        offers.clear();
         for (ComponentSpec component : spec.components()) {
-            if (pending || isFeasible(component, after) || (before != null && isFeasible(component, before))) {
+            if (scores.isEmpty()
+                    || pending
+                    || isFeasible(component, after)
+                    || (before != null && isFeasible(component, before))) {
                 mark(component.name(), false);
             }
         }
@@ -176,12 +191,46 @@ final class ScoredApplication {
     }
 
     private void mark(String component, boolean forRoom) {
-        onlyRoom = forRoom && (onlyRoom || due.isEmpty());
+        onlyRoom = forRoom && (onlyRoom || unchanged || due.isEmpty());
         due.add(component);
+        unchanged = false;
     }
 
-    boolean isDue() {
-        return !due.isEmpty();
+    /** Notes that the application needs a sheet, whatever other clusters may offer. */
+    void wake() {
+        awake = true;
+        unchanged = false;
+    }
+
+    /**
+     * Whether a sheet is due. It is not while the application rests and no cluster may be an offer, unless the lead has a
+     * sheet with outdated values.
+     */
+    boolean isDue(OfferScreen screen, Map<String, ClusterProfile> profiles) {
+        if (due.isEmpty() || unchanged) {
+            return false;
+        }
+        boolean needed = scores.isEmpty() ? awake : !onlyRoom || !moved.isEmpty();
+        unchanged = !needed
+                && !pending
+                && !DistanceTable.concerns(spec)
+                && spec.components().stream().noneMatch(component -> mayMove(component, screen, profiles));
+        return !unchanged;
+    }
+
+    private boolean mayMove(ComponentSpec component, OfferScreen screen, Map<String, ClusterProfile> profiles) {
+        Set<String> places = present.getOrDefault(component.name(), Set.of());
+        ClusterProfile here =
+                places.size() == 1 ? profiles.get(places.iterator().next()) : null;
+        if (here == null || !isFeasible(component, here)) {
+            return true;
+        }
+        LargestRequest need = Objects.requireNonNull(needs.get(component.name()));
+        return offers
+                .computeIfAbsent(component.name(), name -> screen.mayOffer(spec, component, here.cluster()))
+                .stream()
+                .flatMap(cluster -> Stream.ofNullable(profiles.get(cluster)))
+                .anyMatch(cluster -> need.fitsIn(cluster.capacity()) && isFeasible(component, cluster));
     }
 
     boolean isDueOnlyForRoom() {

@@ -13,6 +13,9 @@ public final class Amounts {
     /** Upper limit for additional digits. With three more, any two different 64-bit values are told apart. */
     private static final int MOST_MORE = 14;
 
+    /** Values that differ by more than this share differ in their first three digits. */
+    private static final double FAR = 0.1;
+
     private Amounts() {}
 
     /**
@@ -25,6 +28,9 @@ public final class Amounts {
 
     /** Formats a value with enough digits to tell it from another value of the same unit. */
     public static String textBeside(double value, String unit, double other) {
+        if (Math.abs(value - other) > FAR * Math.max(Math.abs(value), Math.abs(other))) {
+            return text(value, unit, 0);
+        }
         int more = 0;
         while (more < MOST_MORE && value != other && text(value, unit, more).equals(text(other, unit, more))) {
             more++;

@@ -60,9 +60,10 @@ final class ClusterRanking {
                     Normalisation.of(method.forObjective(higher, negligible), values, higher, qos.whenUnknown());
             double[] shares = Normalisation.of(
                     Normalisation.PROPORTIONAL.forObjective(higher, negligible), values, higher, qos.whenUnknown());
+            double weight = qos.weight(objective);
             for (int i = 0; i < normalized.length; i++) {
-                byValues[i] += qos.weight(objective) * shares[i];
-                parts.get(i).add(new Part(objective, model, qos.weight(objective), normalized[i], raws.get(i)));
+                byValues[i] += weight * shares[i];
+                parts.get(i).add(new Part(objective, model, weight, normalized[i], raws.get(i)));
             }
         }
         double[] totals = method.totals(

@@ -7,7 +7,7 @@ import io.qonnect.qos.filter.Codes;
 import io.qonnect.qos.sheet.FeasibilityResult.Rejected;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -120,17 +120,19 @@ final class SheetListing {
         for (ScoredCluster scored : listed) {
             left -= SheetSize.of(scored);
         }
-        Set<ScoredCluster> withTerms = new LinkedHashSet<>();
+        Set<String> withTerms = new HashSet<>();
         for (ScoredCluster scored : termsFirst(listed, present)) {
             int size = SheetSize.ofTerms(scored);
             if (size > left) {
                 break;
             }
-            if (withTerms.add(scored)) {
+            if (withTerms.add(scored.cluster())) {
                 left -= size;
             }
         }
-        return listed.stream().map(s -> s.candidate(withTerms.contains(s))).toList();
+        return listed.stream()
+                .map(s -> s.candidate(withTerms.contains(s.cluster())))
+                .toList();
     }
 
     private static List<ScoredCluster> termsFirst(List<ScoredCluster> listed, Set<String> present) {
