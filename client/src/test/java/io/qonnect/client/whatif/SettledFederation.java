@@ -117,6 +117,13 @@ final class SettledFederation {
         return this;
     }
 
+    /** Lets the agent of a component report its active CronJob. */
+    SettledFederation scheduled(String application, String component, String cronJob) {
+        Work.Schedule schedule = new Work.Schedule(cronJob, false, NOW.minusSeconds(60), NOW.minusSeconds(3600));
+        work.put(AppKey.parse(application).component(component), new Work(List.of(schedule), List.of()));
+        return this;
+    }
+
     /** Lets the lead decide, an hour before {@link #NOW}. */
     SettledFederation settle() {
         Situation situation = state().situation();

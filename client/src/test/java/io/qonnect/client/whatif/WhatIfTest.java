@@ -9,15 +9,23 @@ import io.qonnect.client.dryrun.FederationState;
 import io.qonnect.client.publish.ClusterChange;
 import io.qonnect.client.text.Texts;
 import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.Course;
+import io.qonnect.kb.cluster.Fact;
+import io.qonnect.kb.cluster.FactState;
+import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.history.Consumption;
 import io.qonnect.kb.record.Json;
 import io.qonnect.planner.dryrun.ClusterRecords;
+import io.qonnect.planner.dryrun.Situation;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class WhatIfTest {
@@ -131,6 +139,77 @@ class WhatIfTest {
 
         assertThat(moves(ask(Question.losing("cheap")))).containsExactly("ledger cheap>middle");
         assertThat(moves(ask(Question.draining("cheap")))).containsExactly("ledger cheap>middle");
+    }
+
+    @Test
+    void cronJobIsHandedOverInADrain() {
+        String cronJob =
+                "{apiVersion: batch/v1, kind: CronJob, metadata: {name: nightly}, spec: {schedule: '0 3 * * *',"
+                        + " jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: main, image: job}]}}}}}},";
+        federation
+                .application("shop", BY_COST, List.of(SettledFederation.component("shop", "web", 100, cronJob)))
+                .settle()
+                .scheduled("shop", "web", "nightly");
+
+        Answer answer = ask(Question.draining("cheap"));
+
+        assertThat(moves(answer)).containsExactly("shop cheap>middle");
+        assertThat(answer.blocked()).isEmpty();
+    }
+
+    @Test
+    void callerStaysWithinItsDistanceAndAnAddedClusterHasThoseOfItsModel() {
+        String service =
+                "{apiVersion: v1, kind: Service, metadata: {name: db}, spec: {selector: {app: shop-db}, ports: [{port: 80}]}},";
+        String db = SettledFederation.component("shop", "db", 10_000, service)
+                .replaceFirst("manifests:", "placement: {clusterAffinity: {clusterNames: [dear]}}, manifests:");
+        String web = SettledFederation.component("shop", "web", 100, "")
+                .replaceFirst(
+                        "manifests:",
+                        "connectivity: [{target: db, service: db, port: 80, maxLatency: 20 ms}], manifests:");
+        Stream.of("cheap", "middle", "dear").forEach(cluster -> federation.set(cluster, "network=one"));
+        federation.set("dear", "distance.cheap=10 ms", "distance.middle=50 ms");
+        federation.application("shop", BY_COST, List.of(web, db)).settle();
+
+        assertThat(ask(Question.draining("cheap")).blocked())
+                .extracting(Answer.Blocked::component)
+                .containsExactly("web");
+
+        Answer replaced = ask(new Question(
+                List.of(),
+                List.of("cheap"),
+                List.of(),
+                List.of(),
+                List.of(new Question.Added("next", "cheap")),
+                List.of()));
+        assertThat(moves(replaced)).containsExactly("shop cheap>next");
+        assertThat(replaced.blocked()).isEmpty();
+    }
+
+    @Test
+    void factorAlsoMultipliesTheCalendarOfAReading() {
+        Situation declared =
+                federation.application("shop", 1, "").settle().state().situation();
+        ClusterRecords cheap = Objects.requireNonNull(declared.clusters().get("cheap"));
+        Course.Range one = Course.Range.of(1);
+        Course course = new Course(
+                SettledFederation.NOW.plusSeconds(7200),
+                one,
+                one,
+                null,
+                Course.Outlook.Calendar,
+                List.of(new Course.Step(SettledFederation.NOW.plusSeconds(10), 1.1)));
+        Map<String, Fact> facts = new TreeMap<>(cheap.facts());
+        facts.put(
+                Metric.COST.id(),
+                new Fact(1.0, "EUR/h", FactState.Fresh, "market", SettledFederation.NOW, null, course, null));
+        FederationState state = new FederationState(
+                declared.with(cheap.with(Objects.requireNonNull(cheap.registration()), facts)), true);
+
+        Answer answer = WhatIf.answer(state, Question.of(factor("cheap", "price", 2)), SettledFederation.NOW);
+
+        assertThat(moves(answer)).containsExactly("shop cheap>middle");
+        assertThat(answer.remarks()).singleElement().asString().contains("comes from readings of market");
     }
 
     @Test
