@@ -86,6 +86,10 @@ final class Keycloak implements AutoCloseable {
 
     @Override
     public void close() {
+        // kc.sh runs the server as a child, which would outlive the script
+        ProcessHandle.of(process.pid()).stream()
+                .flatMap(ProcessHandle::descendants)
+                .forEach(ProcessHandle::destroyForcibly);
         process.close();
     }
 }
