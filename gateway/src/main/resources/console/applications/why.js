@@ -34,11 +34,11 @@ function Reasons({ application, component }) {
       ${(/** @type {Ranking} */ ranking) => html`
         <section class="card verdict stack tight">
           <h2>${ranking.cluster ? html`${component} runs on <${ClusterLink} name=${ranking.cluster} />` : `${component} has no cluster`}</h2>
-          ${first && html`<p class="lead"><${Sentence} text=${reasonAfter(first, `${component} -> ${ranking.cluster}`)} /></p>`}
+          ${first && html`<p class="lead"><span class="muted">At the decision: </span><${Sentence} text=${reasonAfter(first, `${component} -> ${ranking.cluster}`)} /></p>`}
           ${
             further.length > 0 &&
             html`<details open=${!ranking.cluster}>
-            <summary>More of what was known at this decision</summary>
+            <summary>More of what was known then</summary>
             ${further.map((text) => html`<p class="muted"><${Sentence} text=${text} /></p>`)}
           </details>`
           }

@@ -73,7 +73,7 @@ const MULTIPLES = {
 /** @type {(value: number, unit: string) => string} */
 export function quantity(value, unit) {
   const multiples = Object.hasOwn(MULTIPLES, unit) ? MULTIPLES[unit] : [];
- const [factor, name] = multiples.find(([least]) => Math.abs(value) >= least) ?? [1, unitName(unit)];
+  const [factor, name] = multiples.find(([least]) => Math.abs(value) >= least) ?? [1, unitName(unit)];
   return `${number(value / factor)} ${name}`.trim();
 }
 

@@ -31,14 +31,18 @@ export function ClusterMap({ overview }) {
     ofApplication(selected),
   ).data;
   const answer = useStore(supposed);
-  const shown = detail ? [detail.status] : overview.components <= NAMED_COMPONENTS ? applications : [];
-  const guests = shown.flatMap(({ application, clusters }) =>
-    Object.entries(clusters).map(([component, cluster]) => ({ application, component, cluster })),
-  );
+  const shown = overview.components <= NAMED_COMPONENTS ? applications : [];
+  const guests = detail
+    ? copiesOf(detail)
+    : shown.flatMap(({ application, clusters }) =>
+        Object.entries(clusters).map(([component, cluster]) => ({ application, component, cluster })),
+      );
+  // During a move, the calls of old and new copies would hide the move.
+  const calls = overview.moving.some(({ application }) => application === selected) ? [] : (detail?.calls ?? []);
   const arrows = answer
     ? answer.moves.map(({ from, to }) => ({ kind: 'supposed', from, to }))
     : [
-        ...(detail?.calls ?? []).map((call) => ({ kind: 'call', from: call.fromCluster, to: call.toCluster })),
+        ...calls.map((call) => ({ kind: 'call', from: call.fromCluster, to: call.toCluster })),
         ...overview.moving.map(({ from, to }) => ({ kind: 'moving', from, to })),
       ];
   const involved = new Set([...guests.map(({ cluster }) => cluster), ...arrows.flatMap(({ from, to }) => [from, to])]);
@@ -57,6 +61,12 @@ export function ClusterMap({ overview }) {
       </div>
     <//>`;
 }
+
+/** @param {AppDetail} detail */
+const copiesOf = ({ components }) =>
+  components.flatMap(({ application, component, copies }) =>
+    copies.filter(({ state }) => state !== 'Retired').map(({ cluster }) => ({ application, component, cluster })),
+  );
 
 /** @param {{keys: string[], chosen: string}} props */
 const Choice = ({ keys, chosen }) =>

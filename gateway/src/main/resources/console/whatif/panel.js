@@ -21,10 +21,9 @@ export function WhatIfPanel() {
   const clusters = useResource('/clusters?limit=500', never).data?.items ?? [];
   const question = questionOf(clauses);
   const now = useNow(RENEW_MILLIS);
-  const answer = useAnswer(
-    question && { method: 'POST', path: '/what-if', body: question },
-    { round: document.hidden || Math.floor(now / RENEW_MILLIS) },
-  );
+  const answer = useAnswer(question && { method: 'POST', path: '/what-if', body: question }, {
+    round: document.hidden || Math.floor(now / RENEW_MILLIS),
+  });
   useEffect(() => {
     supposed.set(answer.data ?? null);
     return () => supposed.set(null);
