@@ -71,8 +71,9 @@ public final class Operations {
      *
      * @param changes whether the request would write to Kafka
      */
-    public void admit(User user, boolean changes, Instant now) {
-        if (!user.rights().mayViewClusters()) {
+    public void admit(String id, User user, boolean changes, Instant now) {
+        // the rights for a namespace without applications are looked up only when the body names that namespace
+        if (!user.rights().mayViewClusters() && !id.equals("publishApplication")) {
             throw new ApiError(403, "You are logged in, but have no rights. Ask an operator for some.");
         }
         if (model.currentAt().isEmpty()) {

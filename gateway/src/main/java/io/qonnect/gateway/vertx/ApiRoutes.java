@@ -162,7 +162,7 @@ final class ApiRoutes {
     }
 
     private Future<Void> stream(RoutingContext context, User user, Set<String> namespaces) {
-        operations.admit(user, false, clock.instant());
+        operations.admit("stream", user, false, clock.instant());
         context.request().resume();
         streams.open(context.response(), user, client(user, context), namespaces);
         return Future.succeededFuture();
@@ -172,7 +172,7 @@ final class ApiRoutes {
             ApiDescription.Operation operation, RoutingContext context, User user, Map<String, String> parameters) {
         boolean asks = operation.id().equals("whatIf") || "true".equals(parameters.get("dryRun"));
         RequestQueue queue = operation.method().equals("GET") ? reads : asks ? previews : changes;
-        operations.admit(user, queue == changes, clock.instant());
+        operations.admit(operation.id(), user, queue == changes, clock.instant());
         Context loop = vertx.getOrCreateContext();
         return queue.run(
                 () -> queue == reads ? Future.succeededFuture(new byte[0]) : BodyReader.read(vertx, context.request()),

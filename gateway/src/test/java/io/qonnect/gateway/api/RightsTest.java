@@ -106,6 +106,14 @@ class RightsTest {
     }
 
     @Test
+    void letsATeamPublishItsFirstApplication() {
+        ApiClient newcomer = gateway.as("newcomer");
+
+        newcomer.send("POST", "/applications", Documents.withSecret("hello", "shop", "x")).is(403);
+        newcomer.send("POST", "/applications", Documents.withSecret(RecordedGateway.EMPTY, "shop", "x")).is(202);
+    }
+
+    @Test
     void letsAViewerChangeNothing() {
         about(FOREIGN, "ratings")
                 .forEach(request -> assertThat(
