@@ -1351,13 +1351,12 @@ components:
     Version:
       description: "An accepted wish of an application, without its content."
       type: object
-      required: [generation, deleted, hash]
+      required: [generation, deleted]
       properties:
         generation: {type: integer, description: "its offset in `specs`"}
         at: {type: string, format: date-time, description: "when it was published; absent = not known"}
         author: {type: string, description: "who published it; absent = not said"}
         deleted: {type: boolean, description: whether it is a deletion}
-        hash: {type: string, description: equal for versions of equal content}
     VersionDiff:
       description: "A unified diff of two versions, in which the values of Secrets are masked; empty = they are the same."
       type: object

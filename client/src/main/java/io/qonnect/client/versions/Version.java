@@ -1,5 +1,6 @@
 package io.qonnect.client.versions;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.record.Author;
 import java.time.Instant;
@@ -12,10 +13,15 @@ import org.jspecify.annotations.Nullable;
  * @param at when it was published; null = not known
  * @param author who published it; null = not said
  * @param deleted whether it is a deletion
- * @param hash equal for versions of equal content
+ * @param hash equal for versions of equal content. It is left out of JSON, since it would let a reader try out the values
+ *     of Secrets
  */
 public record Version(
-        long generation, @Nullable Instant at, @Nullable String author, boolean deleted, String hash) {
+        long generation,
+        @Nullable Instant at,
+        @Nullable String author,
+        boolean deleted,
+        @JsonIgnore String hash) {
 
     static Version of(Wish wish) {
         return new Version(wish.generation(), wish.at(), Author.of(wish.author()), wish.deleted(), wish.hash());

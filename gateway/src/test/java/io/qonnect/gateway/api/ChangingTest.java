@@ -7,6 +7,8 @@ import io.qonnect.gateway.fixture.ApiClient;
 import io.qonnect.gateway.fixture.Documents;
 import io.qonnect.gateway.fixture.RecordedGateway;
 import io.qonnect.gateway.fixture.RequestGenerator;
+import io.qonnect.kb.application.WishHash;
+import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.ExpectedGeneration;
@@ -120,6 +122,10 @@ class ChangingTest {
     void neverShowsTheValueOfASecret() {
         gateway.accept(Documents.withSecret("hello", "shop", "older-password"));
         gateway.accept(DOCUMENT);
+        // whoever has the rest of the document could try out passwords against its hash
+        String hash = WishHash.of(ApplicationReader.read(DOCUMENT.getBytes(StandardCharsets.UTF_8))
+                .orElseThrow()
+                .spec());
 
         for (RequestGenerator.Request request :
                 new RequestGenerator(1, AppKey.parse("hello/shop"), "web", "fog-cost").valid()) {
@@ -127,6 +133,7 @@ class ChangingTest {
                     .as(request.path())
                     .doesNotContain(
                             "-password",
+                            hash,
                             Base64.getEncoder().encodeToString("first-password".getBytes(StandardCharsets.UTF_8)));
         }
     }

@@ -109,8 +109,10 @@ class RightsTest {
     void letsATeamPublishItsFirstApplication() {
         ApiClient newcomer = gateway.as("newcomer");
 
-        newcomer.send("POST", "/applications", Documents.withSecret("hello", "shop", "x")).is(403);
-        newcomer.send("POST", "/applications", Documents.withSecret(RecordedGateway.EMPTY, "shop", "x")).is(202);
+        newcomer.send("POST", "/applications", Documents.withSecret("hello", "shop", "x"))
+                .is(403);
+        newcomer.send("POST", "/applications", Documents.withSecret(RecordedGateway.EMPTY, "shop", "x"))
+                .is(202);
     }
 
     @Test
