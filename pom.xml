@@ -30,6 +30,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <argLine />
+    <slow.tests>slow</slow.tests>
     <class-archive.skip>false</class-archive.skip>
     <kafka.version>4.3.1</kafka.version>
     <errorprone.version>2.42.0</errorprone.version>
@@ -203,12 +204,14 @@
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
         <!-- Two JVMs, because most modules wait for the one before them. Without nodelay, the JDK's HTTP server in tests delays each
              response by 40 ms. -->
-        <configuration><forkCount>2</forkCount><argLine>@{argLine} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dsun.net.httpserver.nodelay=true</argLine></configuration>
+        <configuration><forkCount>2</forkCount><excludedGroups>${slow.tests}</excludedGroups><argLine>@{argLine} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dsun.net.httpserver.nodelay=true</argLine></configuration>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <!-- also runs the tests that are tagged slow, see docs/verification.md -->
+    <profile><id>slow</id><properties><slow.tests /></properties></profile>
     <!-- a build to run, as `./qonnect` and releases make it: without tests and checks, which take most of the time -->
     <profile><id>quick</id>
       <properties><skipTests>true</skipTests><spotless.check.skip>true</spotless.check.skip></properties>

@@ -4,7 +4,7 @@
   <parent><groupId>io.qonnect</groupId><artifactId>qonnect</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>integration-tests</artifactId>
   <name>QONNECT integration tests</name>
-  <properties><slow.tests>slow</slow.tests><jvms>2</jvms></properties>
+  <properties><jvms>2</jvms></properties>
 
   <dependencies>
     <dependency><groupId>io.qonnect</groupId><artifactId>kb-topics</artifactId></dependency>
@@ -36,7 +36,6 @@
       <!-- Marked tests run concurrently, and classes run in two JVMs, because many tests mostly wait. -->
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><configuration>
         <forkCount>${jvms}</forkCount>
-        <excludedGroups>${slow.tests}</excludedGroups>
         <properties><configurationParameters>junit.jupiter.execution.parallel.enabled=true</configurationParameters></properties>
       </configuration></plugin>
       <!-- Integration tests run concurrently, too. Those of the lead have leases of two seconds, so they run only beside tests that mostly
@@ -64,8 +63,7 @@
   </build>
 
   <profiles>
-    <!-- Also runs the slow tests, see docs/verification.md. -->
-    <profile><id>slow</id><properties><slow.tests /></properties>
+    <profile><id>slow</id>
       <!-- the OpenID provider of LoginIT -->
       <build><plugins><plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
         <executions><execution><id>lib</id><phase>none</phase></execution>

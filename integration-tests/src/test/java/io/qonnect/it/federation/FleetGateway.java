@@ -1,6 +1,7 @@
 package io.qonnect.it.federation;
 
 import io.qonnect.gateway.Gateway;
+import io.qonnect.gateway.fixture.ApiClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,10 @@ final class FleetGateway implements AutoCloseable {
         Path file = Files.writeString(folder.resolve("token"), token);
         return new FleetGateway(
                 Map.of("QONNECT_GATEWAY_LOGIN", "token", "QONNECT_GATEWAY_TOKEN_FILE", file.toString()));
+    }
+
+    ApiClient api() {
+        return new ApiClient(gateway.port());
     }
 
     String address() {

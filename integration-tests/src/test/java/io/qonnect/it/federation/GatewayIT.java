@@ -4,11 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.gateway.Gateway;
 import io.qonnect.gateway.fixture.ApiClient;
 import io.qonnect.gateway.fixture.EventReader;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -31,12 +28,10 @@ class GatewayIT {
 
     @Test
     void publishesChangesRollsBackAndDeletes() throws Exception {
-        try (Gateway first = start();
-                Gateway second = start()) {
-            first.awaitReady();
-            second.awaitReady();
-            ApiClient one = new ApiClient(first.port()).bearer(TOKEN);
-            ApiClient other = new ApiClient(second.port()).bearer(TOKEN);
+        try (FleetGateway first = FleetGateway.withToken(folder, TOKEN);
+                FleetGateway second = FleetGateway.withToken(folder, TOKEN)) {
+            ApiClient one = first.api().bearer(TOKEN);
+            ApiClient other = second.api().bearer(TOKEN);
 
             try (EventReader stream = other.stream()) {
                 one.send("POST", "/applications", app("fog-energy").json()).is(202);
@@ -93,17 +88,5 @@ class GatewayIT {
                         () -> api.get(PATH).json(),
                         detail -> detail.at("/status/state").asText().equals("Serving")
                                 && detail.at("/status/clusters/web").asText().equals(cluster));
-    }
-
-    private Gateway start() throws IOException {
-        return Gateway.start(Map.of(
-                "QONNECT_BOOTSTRAP_SERVERS",
-                fleet.federation().bootstrapServers(),
-                "QONNECT_GATEWAY_ADDRESS",
-                "0",
-                "QONNECT_GATEWAY_LOGIN",
-                "token",
-                "QONNECT_GATEWAY_TOKEN_FILE",
-                Files.writeString(folder.resolve("token"), TOKEN).toString()));
     }
 }

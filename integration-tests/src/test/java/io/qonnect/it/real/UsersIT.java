@@ -21,6 +21,7 @@ import org.junit.jupiter.api.TestMethodOrder;
  * save time.
  */
 @NeedsRealNodes
+@Tag("slow")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class UsersIT {
     private static final String ENERGY = "fog-energy";
@@ -58,7 +59,6 @@ class UsersIT {
      */
     @Test
     @Order(2)
-    @Tag("slow")
     void noticeNothingWhenAgentNodeIsDrained() {
         long lost = lostClusters();
         RealCluster cluster = real.federation().real().cluster(PERFORMANCE);

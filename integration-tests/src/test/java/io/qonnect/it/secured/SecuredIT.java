@@ -8,6 +8,8 @@ import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.Main;
 import io.qonnect.client.etcd.EtcdGateway;
 import io.qonnect.client.etcd.EtcdInspector;
+import io.qonnect.gateway.Gateway;
+import io.qonnect.gateway.vertx.login.Logins;
 import io.qonnect.it.testbed.NeedsTools;
 import io.qonnect.kb.access.kafka.KafkaAccess;
 import io.qonnect.kb.topic.Topics;
@@ -24,6 +26,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -116,6 +119,24 @@ class SecuredIT {
                 .hasValueSatisfying(web ->
                         assertThat(DeploymentAvailability.isAvailable(web)).isTrue());
         assertThat(runAs("operator", "doctor")).as(() -> out.toString()).isZero();
+    }
+
+    @Test
+    void gatewayReadsAndChangesWithPrintedAcls() throws Exception {
+        String token = UUID.randomUUID().toString();
+        Path file = Files.writeString(folder.resolve("token"), token);
+        GatewayUser user = GatewayUser.withToken(token);
+
+        try (Gateway gateway =
+                guarded.startGateway(Map.of(Logins.LOGIN, "token", Logins.TOKEN_FILE, file.toString()))) {
+            assertThat(user.publish(gateway, "by-gateway")).isEqualTo(202);
+            await().atMost(PATIENCE)
+                    .until(() -> user.status(gateway, "GET", "/applications/by-gateway/hello/spec") == 200);
+            assertThat(user.status(gateway, "POST", "/clusters/" + SecuredFederation.CLUSTER + "/uncordon"))
+                    .isEqualTo(202);
+            assertThat(user.status(gateway, "DELETE", "/applications/by-gateway/hello"))
+                    .isEqualTo(202);
+        }
     }
 
     @Test
