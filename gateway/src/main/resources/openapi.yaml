@@ -582,7 +582,7 @@ components:
     dryRun:
       name: dryRun
       in: query
-      description: "change nothing and answer with the preview, which needs only the right to view"
+      description: "change nothing and answer with the preview, which needs only the right to view unless the body has Secrets"
       schema: {type: boolean, default: false}
     orphan:
       name: orphan

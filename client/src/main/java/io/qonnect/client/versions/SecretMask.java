@@ -27,6 +27,11 @@ public final class SecretMask {
         return document;
     }
 
+    /** Returns whether an application has any value that is masked when it is shown. */
+    public static boolean hidesAnything(AppKey application, ApplicationSpec spec) {
+        return !values(unmasked(application, spec)).isEmpty();
+    }
+
     /** Returns whether an application has a masked value, which would replace the real one if it were published. */
     public static boolean isIn(AppKey application, ApplicationSpec spec) {
         return values(unmasked(application, spec)).values().stream()

@@ -33,7 +33,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
-/** The operations that change applications, or show what a change would do. A preview needs only the right to view. */
+/** The operations that change applications, or show what a change would do. */
 final class ApplicationChanges {
     /** How long a reply waits for Intake's verdict. Kafka keeps the change whether or not the verdict comes. */
     private static final Duration VERDICT_TIMEOUT = Duration.ofSeconds(2);
@@ -60,7 +60,7 @@ final class ApplicationChanges {
         byte[] bytes = request.body().bytes();
         Application application = read(bytes);
         Rights rights = request.rightsIn().apply(application.key().namespace());
-        return publish(request, rights, application, bytes, request.expected());
+        return publishDocument(request, rights, application, bytes);
     }
 
     ApiReply replace(ApiRequest request) {
@@ -73,7 +73,22 @@ final class ApplicationChanges {
                     List.of("The document is that of " + application.key() + ", but the path names " + key
                             + ". Change one of them."));
         }
-        return publish(request, request.rights(), application, bytes, request.expected());
+        return publishDocument(request, request.rights(), application, bytes);
+    }
+
+    /** Publishes a document of the user. Its preview says whether Secrets differ, so a viewer could try out their values. */
+    private ApiReply publishDocument(ApiRequest request, Rights rights, Application application, byte[] bytes) {
+        AppKey key = application.key();
+        if (SecretMask.hidesAnything(key, application.spec())) {
+            requireChange(rights, key);
+        }
+        if (SecretMask.isIn(key, application.spec())) {
+            throw ApiError.refused(
+                    null,
+                    List.of("A Secret has " + SecretMask.HIDDEN
+                            + " as a value, which only stands for a hidden one. Write the real value."));
+        }
+        return publish(request, rights, application, bytes, request.expected());
     }
 
     ApiReply setWeights(ApiRequest request) {
@@ -152,12 +167,6 @@ final class ApplicationChanges {
         boolean preview = request.flag("dryRun");
         if (!preview || !rights.mayView(key.namespace())) {
             requireChange(rights, key);
-        }
-        if (SecretMask.isIn(key, application.spec())) {
-            throw ApiError.refused(
-                    null,
-                    List.of("A Secret has " + SecretMask.HIDDEN
-                            + " as a value, which only stands for a hidden one. Write the real value."));
         }
         return preview
                 ? ApiReply.json(Preview.ofVersion(model, application, rights))

@@ -139,6 +139,17 @@ class ChangingTest {
     }
 
     @Test
+    void letsNoViewerTryOutTheValueOfASecretByPreviews() {
+        gateway.accept(DOCUMENT);
+        ApiClient viewer = gateway.as("viewer");
+
+        viewer.send("POST", "/applications?dryRun=true", DOCUMENT).is(403);
+        viewer.send("PUT", SHOP + "?dryRun=true", DOCUMENT).is(403);
+        viewer.send("PUT", SHOP + "/weights?dryRun=true", "{\"cost\": 1}").is(200);
+        viewer.send("PUT", SHOP + "?dryRun=true", DOCUMENT.replaceFirst(" *- .*kind: Secret.*\n", "")).is(200);
+    }
+
+    @Test
     void refusesADocumentThatStillHasItsMasks() {
         gateway.accept(DOCUMENT);
         String masked = api.get(SHOP + "/spec").is(200).text();
