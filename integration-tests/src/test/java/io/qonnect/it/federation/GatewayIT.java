@@ -12,11 +12,13 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Drives the federation through two replicas of the gateway. */
 @OnFleet
+@Tag("slow")
 class GatewayIT {
     private static final String TOKEN = UUID.randomUUID().toString();
     private static final String PATH = "/applications/by-api/by-api";
