@@ -19,8 +19,11 @@ public record Limits(int requestsPerSecond, int streams, int streamsPerUser) {
     /** The size of all headers, which leaves room for tokens that list many groups. */
     static final int HEADER_BYTES = 32 * 1024;
 
-    /** The time after which a connection without traffic is closed. */
-    static final Duration IDLE_TIMEOUT = Duration.ofSeconds(60);
+    /**
+     * The time after which a connection without traffic is closed. Many clients and proxies keep one for 60 s, and their
+     * request would fail if the gateway closed it at that same moment.
+     */
+    static final Duration IDLE_TIMEOUT = Duration.ofSeconds(120);
 
     /** Returns the number of open connections, which leaves room for requests beside the streams. */
     int connections() {

@@ -127,6 +127,7 @@ final class HttpLoad implements AutoCloseable {
 
     @Override
     public void close() {
+        vertx.cancelTimer(publisher);
         vertx.close().await();
     }
 }
