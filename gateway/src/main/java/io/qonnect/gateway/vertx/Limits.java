@@ -23,7 +23,7 @@ public record Limits(int requestsPerSecond, int streams, int streamsPerUser) {
      * The time after which a connection without traffic is closed. Many clients and proxies keep one for 60 s, and their
      * request would fail if the gateway closed it at that same moment.
      */
-    static final Duration IDLE_TIMEOUT = Duration.ofSeconds(120);
+    static final Duration IDLE_TIMEOUT = Duration.ofMinutes(2);
 
     /** Returns the number of open connections, which leaves room for requests beside the streams. */
     int connections() {

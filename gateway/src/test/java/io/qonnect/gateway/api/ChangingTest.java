@@ -146,7 +146,8 @@ class ChangingTest {
         viewer.send("POST", "/applications?dryRun=true", DOCUMENT).is(403);
         viewer.send("PUT", SHOP + "?dryRun=true", DOCUMENT).is(403);
         viewer.send("PUT", SHOP + "/weights?dryRun=true", "{\"cost\": 1}").is(200);
-        viewer.send("PUT", SHOP + "?dryRun=true", DOCUMENT.replaceFirst(" *- .*kind: Secret.*\n", "")).is(200);
+        viewer.send("PUT", SHOP + "?dryRun=true", DOCUMENT.replaceFirst(" *- .*kind: Secret.*\n", ""))
+                .is(200);
     }
 
     @Test

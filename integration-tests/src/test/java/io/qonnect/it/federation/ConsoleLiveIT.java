@@ -30,14 +30,14 @@ class ConsoleLiveIT {
         String token = UUID.randomUUID().toString();
         try (Browser browser = new Browser();
                 FleetGateway gateway = FleetGateway.withToken(folder, token)) {
-            PageTimes times = new PageTimes(browser, "nine clusters, through Kafka and Intake");
+            PageTimes times = new PageTimes(browser, "through Kafka and Intake");
             times.firstPage(gateway.address());
             browser.open(gateway.address() + "/applications/console-live/console-live/versions#token=" + token);
             browser.element(".avatar");
             assertThat(browser.driver().getCurrentUrl()).doesNotContain(token);
             browser.element("pre");
 
-            times.changes(i -> fleet.publish(app.wish("energy", 701 + i)), i -> "energy: " + (701 + i));
+            times.changes(i -> fleet.publish(app.image("version-" + (701 + i))), i -> "version-" + (701 + i));
 
             assertThat(browser.errors()).isEmpty();
         } finally {
