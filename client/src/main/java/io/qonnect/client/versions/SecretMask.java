@@ -8,6 +8,7 @@ import io.qonnect.kb.name.AppKey;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
@@ -17,6 +18,12 @@ public final class SecretMask {
 
     /** The annotation in which kubectl repeats the whole object. */
     private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
+
+    private static final String BEFORE = " (before)";
+    private static final String AFTER = " (after)";
+
+    /** Every text that stands for a value, in a document or in a diff. */
+    private static final Set<String> MASKS = Set.of(HIDDEN, HIDDEN + BEFORE, HIDDEN + AFTER);
 
     private SecretMask() {}
 
@@ -35,7 +42,7 @@ public final class SecretMask {
     /** Returns whether an application has a masked value, which would replace the real one if it were published. */
     public static boolean isIn(AppKey application, ApplicationSpec spec) {
         return values(unmasked(application, spec)).values().stream()
-                .anyMatch(value -> value.content().asText().equals(HIDDEN));
+                .anyMatch(value -> MASKS.contains(value.content().asText()));
     }
 
     /** Masks two documents in place. Values that differ get different masks, as in {@code kubectl diff}. */
@@ -44,9 +51,9 @@ public final class SecretMask {
         values(after).forEach((place, value) -> {
             Value old = earlier.remove(place);
             boolean changed = old != null && !old.content().equals(value.content());
-            value.hide(changed ? " (after)" : "");
+            value.hide(changed ? AFTER : "");
             if (old != null) {
-                old.hide(changed ? " (before)" : "");
+                old.hide(changed ? BEFORE : "");
             }
         });
         earlier.values().forEach(value -> value.hide(""));

@@ -159,6 +159,14 @@ class ChangingTest {
         assertThat(gateway.written()).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"*** (before)", "*** (after)"})
+    void refusesAMaskThatWasCopiedFromADiff(String mask) {
+        api.send("PUT", SHOP, Documents.withSecret("hello", "shop", mask)).is(422);
+
+        assertThat(gateway.written()).isEmpty();
+    }
+
     @Test
     void readsButDoesNotChangeWhileKafkaIsAway() {
         gateway.pass(Duration.ofSeconds(20));
