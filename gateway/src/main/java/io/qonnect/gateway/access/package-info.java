@@ -1,4 +1,4 @@
-/** Who a user is, and what that user may view and change. */
+/** Users, and their rights to view and change. */
 @NullMarked
 package io.qonnect.gateway.access;
 

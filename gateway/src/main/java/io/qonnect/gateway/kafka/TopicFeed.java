@@ -89,6 +89,7 @@ public final class TopicFeed implements AutoCloseable {
                 LOG.warn("The topics cannot be read; retrying. feed={} why={}", thread.getName(), e.getMessage());
             }
             failing = true;
+            // a pause between retries: nothing announces that the brokers are back
             Thread.sleep(END_CHECK_INTERVAL.toMillis());
         }
     }

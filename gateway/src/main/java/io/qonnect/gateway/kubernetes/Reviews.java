@@ -14,7 +14,7 @@ public interface Reviews {
      */
     record Subject(String name, String uid, List<String> groups, Map<String, List<String>> extra) {}
 
-    /** What a Role or ClusterRole can grant in the API group {@value #GROUP}. No such objects need to exist. */
+    /** The rights that Roles can grant in the API group {@value #GROUP}. No such objects need to exist. */
     enum Permission {
         VIEW("list", "applications"),
         CHANGE("update", "applications"),

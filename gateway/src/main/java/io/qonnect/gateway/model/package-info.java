@@ -1,4 +1,4 @@
-/** What the gateway knows of a federation, folded from the records of its topics. No I/O and no clock. */
+/** The state of a federation, folded from the records of its topics. No I/O and no clock. */
 @NullMarked
 package io.qonnect.gateway.model;
 

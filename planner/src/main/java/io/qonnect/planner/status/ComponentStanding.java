@@ -20,17 +20,17 @@ import org.jspecify.annotations.Nullable;
  */
 public record ComponentStanding(Phase phase, boolean decided, boolean stalled) {
 
-    /** What is going on with a component. */
+    /** The phases of a component. */
     public enum Phase {
-        /** Its copy runs the newest wish, serves and is Available; or it has done its work. */
+        /** The copy runs the newest wish, serves and is Available; or the component has done its work. */
         Serving,
         /** As Serving, and old copies remain to be removed. */
         Retiring,
-        /** Its copy serves the newest wish and is Available, while an old one still runs. */
+        /** The copy serves the newest wish and is Available, while an old one still runs. */
         Draining,
-        /** Its copy serves, and is not Available with the newest wish. */
+        /** The copy serves, and is not Available with the newest wish. */
         RollingOut,
-        /** Its copy should serve, and has no ready pod. */
+        /** The copy should serve, and has no ready pod. */
         Down,
         /** One copy serves while its successor starts. */
         Replacing,
@@ -38,13 +38,13 @@ public record ComponentStanding(Phase phase, boolean decided, boolean stalled) {
         Starting,
         /** No copy runs: none is decided yet, or an exclusive one stops before the next one starts. */
         Absent,
-        /** The cluster of its copy is lost. */
+        /** The cluster of the copy is lost. */
         FailingOver,
-        /** No cluster can take it. */
+        /** No cluster can take the component. */
         Pending,
-        /** It is not wanted, and copies remain. */
+        /** The component is not wanted, and copies remain. */
         Deleting,
-        /** It is not wanted, and no copy remains. */
+        /** The component is not wanted, and no copy remains. */
         Deleted
     }
 
