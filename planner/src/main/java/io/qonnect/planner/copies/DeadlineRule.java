@@ -209,7 +209,7 @@ final class DeadlineRule {
             // a consumer that has just moved itself can also go back by itself
             String why = isReplacement(draft, consumer) ? late(draft, before) : fails(draft, before);
             if (why != null) {
-                giveUp(draft, replacement, consumer.component + " failed by the move: " + why);
+                giveUp(draft, replacement, ConsumerFailure.text(consumer, why));
                 return;
             }
         }

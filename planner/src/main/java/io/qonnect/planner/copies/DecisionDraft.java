@@ -100,6 +100,17 @@ final class DecisionDraft {
             }
         }
         addFailures(input.failures());
+        forgiveProviders();
+    }
+
+    /** Forgets the failures for which a consumer was to blame, and with them that their component was given up. */
+    private void forgiveProviders() {
+        failures.forEach((component, places) -> {
+            if (places.values().removeIf(failure -> ConsumerFailure.isOver(this, failure))) {
+                leftAlone.remove(component);
+            }
+        });
+        failures.values().removeIf(Map::isEmpty);
     }
 
     /**

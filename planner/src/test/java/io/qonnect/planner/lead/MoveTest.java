@@ -149,6 +149,26 @@ class MoveTest {
         assertThat(stage.the("front", "a").bindings()).containsExactly(new Binding("back", "a", "back.shop.svc", 9080));
     }
 
+    /** The consumer stays broken with its old provider, and works elsewhere. So the provider's move did not break it. */
+    @Test
+    void movesProviderAgainWhenConsumerWasBrokenItself() {
+        placedOnA();
+        stage.wish(ShopWishes.wish(ShopWishes.two(), 2));
+        stage.sheet("front a=0.9 b=0.5", "back b=0.9 a=ConstraintViolated");
+        stage.says("front", "a", CopyCondition.Available);
+        stage.lasts("back", "b");
+        stage.says("front", "a", CopyCondition.Failed);
+        assertThat(stage.state("back", "b")).isEqualTo(CopyState.Retired);
+
+        stage.says("front", "a", CopyCondition.Failed);
+        stage.pass(stage.progressDeadline().plusSeconds(1));
+        assertThat(stage.states()).contains("front@b:Preparing");
+        stage.settle();
+
+        assertThat(stage.states()).containsExactly("back@b:Serving", "front@b:Serving");
+        assertThat(stage.decision().pending()).isEmpty();
+    }
+
     @Test
     void retiresReplacementThatBreaksConsumer() {
         placedOnA();
@@ -162,7 +182,7 @@ class MoveTest {
 
         assertThat(stage.state("back", "b")).isEqualTo(CopyState.Retired);
         assertThat(stage.the("back", "b").reason())
-                .isEqualTo("front failed by the move: not Available in a after 15 s");
+                .isEqualTo("front in a failed by the move: not Available in a after 15 s");
         assertThat(stage.the("front", "a").bindings().get(0).cluster()).isEqualTo("a");
         assertThat(stage.state("back", "a")).isEqualTo(CopyState.Serving);
         assertThat(stage.eventCodes()).contains("CopyFailed");

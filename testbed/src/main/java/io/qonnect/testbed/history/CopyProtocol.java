@@ -30,13 +30,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CopyProtocol {
     /**
-     * Allowed state transitions of a copy. One decision may take two steps at once: a Preparing copy that is confirmed
-     * and succeeded becomes Draining.
+     * Allowed state transitions of a copy. One decision may take two steps at once: a Preparing copy that is confirmed,
+     * or a Stranded one whose cluster returns, becomes Draining if another copy has succeeded it.
      */
     private static final Map<CopyState, Set<CopyState>> NEXT = Map.of(
             Preparing, Set.of(Preparing, Serving, Draining, Stranded, Retired),
             Serving, Set.of(Serving, Draining, Stranded, Retired),
-            Stranded, Set.of(Stranded, Serving, Preparing, Retired),
+            Stranded, Set.of(Stranded, Serving, Draining, Preparing, Retired),
             Draining, Set.of(Draining, Serving, Retired),
             Retired, Set.of(Retired, Preparing));
 

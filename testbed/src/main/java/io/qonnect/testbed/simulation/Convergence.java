@@ -301,7 +301,7 @@ final class Convergence {
      * consumer would have failed there with any provider.
      */
     private boolean isByConsumer(ComponentKey provider, String failure) {
-        int end = failure.indexOf(" failed by the move: ");
+        int end = failure.contains(" failed by the move: ") ? failure.indexOf(' ') : -1;
         return end > 0
                 && world.clusters.keySet().stream()
                         .anyMatch(cluster ->
