@@ -47,10 +47,16 @@ public final class ObjectHandover {
         return command.withObjects(objects, command.shared(), command.keep());
     }
 
-    /** Generations start again after a restore, and a held object keeps its entry at later stamps, so both count. */
+    /**
+     * Whether a component of a newer generation has an object. Generations start again after a restore, so they are compared
+     * only if that component's stamp is later, too, or if the command continues the generations of its own running copy.
+     */
     private static boolean isOfNewer(ObjectRef ref, Command command, AppInventory inventory) {
+        ComponentEntry own = inventory.components().get(command.component().component());
+        boolean continues =
+                own != null && own.action() == Command.Action.Run && own.generation() <= command.generation();
         return siblings(inventory, command.component())
-                .anyMatch(other -> other.stamp().isAbove(command.stamp())
+                .anyMatch(other -> (continues || other.stamp().isAbove(command.stamp()))
                         && other.generation() > command.generation()
                         && other.has(ref));
     }

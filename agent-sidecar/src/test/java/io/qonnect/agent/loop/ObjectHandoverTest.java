@@ -63,6 +63,18 @@ class ObjectHandoverTest {
         assertThat(ObjectLabels.ownerOf(live(service("db"))).component()).isEqualTo("db");
     }
 
+    /** The agent never saw that generation, because its command was replaced before it was read. */
+    @Test
+    void takesNothingBackForALaterStampOfASkippedGeneration() {
+        loop.command(run("old", 1, service("db")));
+        loop.command(run("db", 3, service("db")));
+
+        loop.command(
+                new Command(SHOP.component("old"), new Stamp(7, 4), 2, Command.Action.Run, 1, List.of(service("db"))));
+
+        assertThat(ObjectLabels.ownerOf(live(service("db"))).component()).isEqualTo("db");
+    }
+
     @Test
     void createsWhatAComponentOnceGaveUpWhenItReturnsToTheCluster() {
         loop.command(run("old", 1, service("db")));
