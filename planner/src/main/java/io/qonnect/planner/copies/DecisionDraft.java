@@ -140,11 +140,15 @@ final class DecisionDraft {
         return true;
     }
 
-    /** The pods of a Stranded copy keep their nodes, unless they are exclusive and a watchdog has stopped them. */
+    /**
+     * The pods of a Stranded copy keep their nodes, unless they are exclusive and a watchdog has stopped them. So do those of
+     * a Preparing copy that is not retired because it has the only instance of its objects.
+     */
     private boolean hasPods(CopyDraft copy) {
         return copy.is(CopyState.Serving)
                 || copy.is(CopyState.Draining)
-                || (copy.is(CopyState.Stranded) && !input.spec().isExclusive());
+                || (copy.is(CopyState.Stranded) && !input.spec().isExclusive())
+                || (copy.is(CopyState.Preparing) && HandoverProgress.isIndispensable(this, copy));
     }
 
     private void addFailures(Map<String, Map<String, String>> known) {

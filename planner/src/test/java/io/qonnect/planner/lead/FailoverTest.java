@@ -523,4 +523,38 @@ class FailoverTest {
         assertThat(lead.eventCodes()).doesNotContain("DecisionsDoNotRest");
         assertThat(lead.states()).containsExactly("front@a:Stranded", "front@b:Retired");
     }
+
+    /** The copy is kept for its objects while a version does not fit, and must not take the room of the next version. */
+    @Test
+    void countsTheRoomOfAFailedCopyThatIsKeptForItsObjects() {
+        LeadFixture lead = new LeadFixture();
+        Resources small = new Resources(150, 1L << 30, 0, 10);
+        lead.cluster("a", small);
+        lead.cluster("b");
+        lead.cluster("c");
+        lead.wish(ShopWishes.wish(ShopWishes.one(100), 1));
+        lead.sheet("front a=0.9");
+        lead.settle();
+        lead.node("a", small, new Resources(100, 0, 0, 1));
+        lead.silence("a");
+        lead.says("front", "a", CopyCondition.Failed);
+        lead.wish(ShopWishes.wish(ShopWishes.one(100), 2));
+        lead.sheet("front a=0.9");
+        lead.heal("a");
+        lead.pass(Duration.ofSeconds(30));
+        lead.says("front", "a", CopyCondition.Failed);
+        lead.node("a", small, new Resources(100, 0, 0, 1));
+        lead.pass(Duration.ofMinutes(1));
+        lead.wish(ShopWishes.wish(ShopWishes.one(200), 3));
+        lead.sheet("front a=0.9");
+        assertThat(lead.states()).containsExactly("front@a:Preparing");
+        assertThat(lead.decision().pending()).isNotEmpty();
+
+        lead.wish(ShopWishes.wish(ShopWishes.one(100), 4));
+        lead.sheet("front a=0.9");
+        lead.settle();
+
+        assertThat(lead.states()).containsExactly("front@a:Serving");
+        assertThat(lead.the("front", "a").generation()).isEqualTo(4);
+    }
 }
