@@ -552,9 +552,8 @@ class FailoverTest {
 
         lead.wish(ShopWishes.wish(ShopWishes.one(100), 4));
         lead.sheet("front a=0.9");
-        lead.settle();
 
-        assertThat(lead.states()).containsExactly("front@a:Serving");
+        assertThat(lead.decision().pending()).isEmpty();
         assertThat(lead.the("front", "a").generation()).isEqualTo(4);
     }
 }
