@@ -35,6 +35,15 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource><directory>src/main/resources</directory></resource>
+      <!-- for the hub of `up`, also in archives, which have no charts -->
+      <resource>
+        <directory>../charts/qonnect-control/files</directory>
+        <includes><include>application-crd.yaml</include></includes>
+        <targetPath>io/qonnect/testbed/federation</targetPath>
+      </resource>
+    </resources>
     <plugins>
       <!-- the command line with the commands of the laboratory, which `./qonnect` starts for them -->
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><configuration><archive><manifest>

@@ -105,6 +105,14 @@ gateway:
     requests: {cpu: 100m, memory: 256Mi}
     limits: {memory: 640Mi}
 
+hub:
+  # Mirrors the Application resources of this cluster, as docs/gitops.md describes it. Needs gateway.login.
+  enabled: false
+  # The name by which this hub owns applications. Keep it when the hub is rebuilt; give two hubs of one federation different names.
+  name: main
+  # A cert-manager issuer for the webhook's certificate, such as {kind: ClusterIssuer, name: internal}. Empty: the chart makes one.
+  issuerRef: {}
+
 metrics:
   # Serves /metrics, /livez and /readyz.
   enabled: false

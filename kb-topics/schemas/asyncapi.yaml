@@ -28,6 +28,14 @@ channels:
               description: |
                 The generation that the record replaces; none = the application must not exist, any = it must exist. Otherwise
                 the record is refused with the code GENERATION_CONFLICT, unless its content is in force already.
+            ce_owner:
+              type: string
+              description: |
+                Makes the writer the application's owner, as a hub does. Records of other writers are then refused with the code
+                APPLICATION_OWNED. A deletion with this header deletes only an application of that owner.
+            ce_takeover:
+              type: string
+              description: With the value true, the record replaces a version of another owner.
         bindings:
           kafka:
             key: {type: string, description: "Needed only to delete: NAME or NAMESPACE/NAME."}

@@ -15,6 +15,9 @@
 {{- if and $gateway.ingress.enabled (not $gateway.login) }}
 {{- $missing = append $missing "gateway.login is not set; without a login no gateway runs for gateway.ingress. It must be oidc or kubernetes." }}
 {{- end }}
+{{- if and (.Values.hub).enabled (not $gateway.login) }}
+{{- $missing = append $missing "gateway.login is not set; without a login no gateway runs for hub.enabled. It must be oidc or kubernetes." }}
+{{- end }}
 {{- if and $gateway.login .Values.kafka.secret (not $gateway.kafkaSecret) }}
 {{- $missing = append $missing "gateway.kafkaSecret is not set; the gateway must not write to Kafka as leads and Streams do. Name a Secret like kafka.secret, for a user with the rights of `qonnect acls gateway`." }}
 {{- end }}

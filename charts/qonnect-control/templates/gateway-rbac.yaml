@@ -1,13 +1,14 @@
 {{- $values := include "qonnect-control.gateway" . | fromYaml }}
-{{- if eq ($values.login | default "") "kubernetes" }}
+{{- $reviews := eq ($values.login | default "") "kubernetes" }}
+{{- if or $reviews (.Values.hub).enabled }}
 apiVersion: v1
 kind: ServiceAccount
 metadata:
   {{- include "qonnect-control.metadata" (dict "root" . "component" "gateway") | nindent 2 }}
 automountServiceAccountToken: false
-{{- if dig "createRoles" true $values.kubernetes }}
+{{- if and $reviews (dig "createRoles" true $values.kubernetes) }}
 ---
-# The gateway may create TokenReviews and SubjectAccessReviews, and nothing else.
+# For its login, the gateway may create TokenReviews and SubjectAccessReviews.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:

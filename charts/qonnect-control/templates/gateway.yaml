@@ -5,12 +5,16 @@
 {{- $name := printf "%s-gateway" .Release.Name }}
 {{- $selector := dict "app.kubernetes.io/component" "gateway" "app.kubernetes.io/instance" .Release.Name }}
 {{- $oidc := ternary $values.oidc dict (eq $values.login "oidc") }}
+{{- $hub := (.Values.hub).enabled }}
 {{- $grants := dict "grants" $oidc.grants | toJson }}
 {{- /* The shared templates see the credentials of the gateway in the place of the others. */}}
 {{- $own := dict "Values" (deepCopy .Values) }}
 {{- $_ := set $own.Values.kafka "secret" ($values.kafkaSecret | default "") }}
 {{- $container := include "qonnect-control.container" . | fromYaml }}
 {{- $_ := set $container "ports" (prepend ($container.ports | default list) (dict "name" "http" "containerPort" 8480)) }}
+{{- if $hub }}
+{{- $_ := set $container "ports" (append $container.ports (dict "name" "webhook" "containerPort" 8443)) }}
+{{- end }}
 {{- if not $container.livenessProbe }}
 {{- $_ := set $container "livenessProbe" (dict "tcpSocket" (dict "port" "http") "initialDelaySeconds" 60 "failureThreshold" 6) }}
 {{- end }}
@@ -40,7 +44,7 @@ spec:
       annotations: {{- merge (dict "qonnect.io/grants-checksum" (sha256sum $grants)) (.Values.podAnnotations | default dict) | toYaml | nindent 8 }}
     spec:
       {{- include "qonnect-control.pod" $gateway | nindent 6 }}
-      {{- if not $oidc }}
+      {{- if or $hub (not $oidc) }}
       serviceAccountName: {{ $name }}
       {{- end }}
       containers:
@@ -75,18 +79,32 @@ spec:
             - {name: QONNECT_GATEWAY_{{ $variable }}, value: {{ $value | quote }}}
             {{- end }}
             {{- end }}
+            {{- if $hub }}
+            - {name: QONNECT_HUB_NAME, value: {{ .Values.hub.name | default "main" | quote }}}
+            - {name: QONNECT_HUB_LEASE_NAMESPACE, value: {{ .Release.Namespace | quote }}}
+            - {name: QONNECT_HUB_WEBHOOK_ADDRESS, value: "0.0.0.0:8443"}
+            - {name: QONNECT_HUB_WEBHOOK_TLS, value: /etc/qonnect/webhook}
+            {{- end }}
             {{- with $values.extraEnv }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
           volumeMounts:
             {{- include "qonnect-control.mounts" $own | nindent 12 }}
-            - {name: login, mountPath: {{ empty $oidc | ternary "/var/run/secrets/kubernetes.io/serviceaccount" "/etc/qonnect/login" }}, readOnly: true}
+            {{- if $oidc }}
+            - {name: login, mountPath: /etc/qonnect/login, readOnly: true}
+            {{- end }}
+            {{- if or $hub (not $oidc) }}
+            - {name: account, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true}
+            {{- end }}
+            {{- if $hub }}
+            - {name: webhook, mountPath: /etc/qonnect/webhook, readOnly: true}
+            {{- end }}
       volumes:
         {{- include "qonnect-control.volumes" $own | nindent 8 }}
+        {{- with $oidc }}
         - name: login
           projected:
             sources:
-              {{- with $oidc }}
               - configMap: {name: {{ $name }}}
               - secret:
                   name: {{ .secret | quote }}
@@ -98,10 +116,17 @@ spec:
               {{- with .caSecret }}
               - secret: {name: {{ . | quote }}, items: [{key: ca.crt, path: ca.crt}]}
               {{- end }}
-              {{- else }}
+        {{- end }}
+        {{- if or $hub (not $oidc) }}
+        - name: account
+          projected:
+            sources:
               - serviceAccountToken: {path: token, expirationSeconds: 3600}
               - configMap: {name: kube-root-ca.crt, items: [{key: ca.crt, path: ca.crt}]}
-              {{- end }}
+        {{- end }}
+        {{- if $hub }}
+        - {name: webhook, secret: {secretName: {{ .Release.Name }}-webhook}}
+        {{- end }}
 ---
 apiVersion: v1
 kind: Service
@@ -111,6 +136,9 @@ spec:
   selector: {{ toJson $selector }}
   ports:
     - {name: http, port: 8480, targetPort: http}
+    {{- if $hub }}
+    - {name: webhook, port: 443, targetPort: webhook}
+    {{- end }}
 {{- if $values.ingress.enabled }}
 {{- $host := (urlParse $values.url).host | splitList ":" | first }}
 ---
@@ -151,5 +179,9 @@ spec:
       {{- with .Values.networkPolicy.gatewayFrom }}
       from: {{- toYaml . | nindent 8 }}
       {{- end }}
+    {{- if $hub }}
+    # API servers call from addresses that no selector names
+    - ports: [{port: webhook}]
+    {{- end }}
 {{- end }}
 {{- end }}

@@ -668,6 +668,7 @@ components:
         status: {$ref: "#/components/schemas/AppStatus"}
         author: {type: string, description: "who published the version in force; absent = not said"}
         publishedAt: {type: string, format: date-time, description: "absent = not known"}
+        owner: {type: string, description: "the hub whose Application resource owns it, so that the API refuses changes; absent = none"}
         components: {type: array, items: {$ref: "#/components/schemas/ComponentStatus"}}
         calls: {type: array, items: {$ref: "#/components/schemas/ComponentCall"}}
         timeline: {type: array, items: {$ref: "#/components/schemas/Lane"}}

@@ -200,6 +200,7 @@ interface AppDetail {
   status: AppStatus;
   author?: string;
   publishedAt?: string;
+  owner?: string;
   components: ComponentStatus[];
   calls: Call[];
   timeline: Lane[];

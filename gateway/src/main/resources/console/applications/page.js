@@ -43,7 +43,7 @@ export function ApplicationPage({ application, tab = '', component }) {
 }
 
 /** @param {{detail: AppDetail}} props */
-const Summary = ({ detail: { status, author, publishedAt } }) => html`
+const Summary = ({ detail: { status, author, publishedAt, owner } }) => html`
   <${Facts} items=${[
     ['Namespace', status.application.split('/')[0]],
     ['Serving', `${status.serving} of ${status.components}`],
@@ -52,4 +52,5 @@ const Summary = ({ detail: { status, author, publishedAt } }) => html`
     ['Version', status.generation],
     ['Published', html`<${Age} at=${publishedAt} />${author && ` by ${author}`}`],
   ]} />
+  ${owner && html`<${Notice}><p>This application belongs to its Application resource in ${owner}. Preview changes here, and make them there.</p><//>`}
   ${!!status.troubles?.length && html`<${Notice} tone="warning">${status.troubles.map((text) => html`<p><${Sentence} text=${text} /></p>`)}<//>`}`;

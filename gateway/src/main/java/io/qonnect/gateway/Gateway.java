@@ -1,10 +1,13 @@
 package io.qonnect.gateway;
 
 import io.qonnect.gateway.api.Operations;
+import io.qonnect.gateway.hub.HubSettings;
+import io.qonnect.gateway.hub.kubernetes.HubController;
 import io.qonnect.gateway.kafka.KafkaChangeWriter;
 import io.qonnect.gateway.kafka.ModelFeeds;
 import io.qonnect.gateway.model.Models;
 import io.qonnect.gateway.vertx.GatewayServer;
+import io.qonnect.gateway.vertx.WebhookServer;
 import io.qonnect.gateway.vertx.login.Logins;
 import io.qonnect.kb.access.kafka.KafkaAccess;
 import java.io.IOException;
@@ -13,6 +16,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +29,8 @@ public final class Gateway implements AutoCloseable {
     private final GatewayServer server;
     private final ModelFeeds feeds;
     private final KafkaChangeWriter writer;
+    private @Nullable HubController hub;
+    private @Nullable WebhookServer webhook;
     private int port;
 
     /** The settings of a gateway cannot be used. */
@@ -56,6 +63,7 @@ public final class Gateway implements AutoCloseable {
         List<String> problems = new ArrayList<>();
         GatewaySettings settings = GatewaySettings.of(environment, problems);
         KafkaAccess kafka = KafkaAccess.of(environment, problems);
+        Optional<HubSettings> hub = HubSettings.of(environment, problems);
         boolean loopback = settings.address().getAddress().isLoopbackAddress();
         Gateway gateway = new Gateway(
                 new GatewayServer(
@@ -65,6 +73,9 @@ public final class Gateway implements AutoCloseable {
                         Clock.systemUTC()),
                 kafka,
                 Models.empty(settings.startedByUp()));
+        if (problems.isEmpty()) {
+            hub.ifPresent(its -> gateway.prepareHub(its, problems));
+        }
         try {
             if (problems.isEmpty()) {
                 gateway.listen();
@@ -86,6 +97,27 @@ public final class Gateway implements AutoCloseable {
     private void listen() throws IOException {
         port = server.listen(models.present(), new Operations(models, writer));
         feeds.start();
+        Optional.ofNullable(hub).ifPresent(HubController::start);
+    }
+
+    /** Reads the credentials for the hub, and opens the port of the webhook. The hub itself may be away. */
+    private void prepareHub(HubSettings settings, List<String> problems) {
+        try {
+            hub = new HubController(settings, models.present(), writer);
+        } catch (IOException e) {
+            problems.add("The credentials for the hub cannot be read: " + e.getMessage()
+                    + ". Run the gateway in the hub, or name a file in " + HubSettings.KUBECONFIG + ".");
+        }
+        HubSettings.Webhook served = settings.webhook();
+        try {
+            if (served != null) {
+                webhook = new WebhookServer(served);
+                webhook.listen();
+            }
+        } catch (IOException e) {
+            problems.add("The webhook cannot be served: " + e + ". Check " + HubSettings.WEBHOOK_ADDRESS + " and "
+                    + HubSettings.WEBHOOK_TLS + ".");
+        }
     }
 
     public int port() {
@@ -110,6 +142,8 @@ public final class Gateway implements AutoCloseable {
 
     @Override
     public void close() {
+        Optional.ofNullable(hub).ifPresent(HubController::close);
+        Optional.ofNullable(webhook).ifPresent(WebhookServer::close);
         server.close();
         writer.close();
         feeds.close();

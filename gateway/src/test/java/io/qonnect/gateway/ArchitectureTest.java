@@ -33,4 +33,10 @@ class ArchitectureTest {
         ModuleRules.isOnlyUsedIn("org.apache.kafka..", "io.qonnect.gateway.kafka..")
                 .check(CLASSES);
     }
+
+    @Test
+    void usesTheKubernetesClientOnlyInItsPackage() {
+        ModuleRules.isOnlyUsedIn("io.kubernetes..", "io.qonnect.gateway.hub.kubernetes..")
+                .check(CLASSES);
+    }
 }

@@ -36,6 +36,7 @@ import picocli.CommandLine.Spec;
 public final class Connection {
     /** The topics that a view can read. */
     enum Part {
+        /** The accepted applications, with the tenants that limit them. */
         Applications(Topics.APPLICATIONS),
         Decisions(Topics.DECISIONS),
         Clusters(Topics.CLUSTERS),
@@ -54,7 +55,9 @@ public final class Connection {
         }
 
         boolean has(String name) {
-            return this == Reports ? Topics.clusterOfReports(name).isPresent() : topic.equals(name);
+            return this == Reports
+                    ? Topics.clusterOfReports(name).isPresent()
+                    : topic.equals(name) || (this == Applications && name.equals(Topics.TENANTS));
         }
     }
 

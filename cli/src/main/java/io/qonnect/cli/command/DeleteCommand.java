@@ -1,5 +1,6 @@
 package io.qonnect.cli.command;
 
+import io.qonnect.cli.ExitCode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.text.Texts;
 import io.qonnect.client.view.Progress;
@@ -22,11 +23,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "delete",
         description =
-                "Deletes applications everywhere, with their data. Lists what remains on clusters that are not ready.",
+                "Deletes applications everywhere, with their data. Lists what remains on clusters that are not ready. Deleting a tenant removes only its limits.",
         footer = {"", "Example:", "  qonnect delete app bookinfo --wait"})
 final class DeleteCommand extends BaseCommand {
     enum What {
-        app;
+        app,
+        tenant;
 
         static final class Converter extends KindConverter<What> {
             Converter() {
@@ -67,6 +69,9 @@ final class DeleteCommand extends BaseCommand {
     GenerationOption generation = new GenerationOption();
 
     @Mixin
+    TakeOverOption takeOver = new TakeOverOption();
+
+    @Mixin
     WaitOptions waiting = new WaitOptions();
 
     @Mixin
@@ -74,6 +79,10 @@ final class DeleteCommand extends BaseCommand {
 
     @Override
     public Integer call() {
+        if (what.kind() == What.tenant) {
+            new TenantPublisher(connection, console()).delete(new What.Converter().someNames(what, more));
+            return ExitCode.OK;
+        }
         List<AppKey> keys = new What.Converter()
                 .someNames(what, more).stream().map(namespace::app).distinct().toList();
         ExpectedGeneration expected = generation.expected();
@@ -87,7 +96,7 @@ final class DeleteCommand extends BaseCommand {
         Map<AppKey, List<String>> staysOpen = new LinkedHashMap<>();
         keys.forEach(key -> staysOpen.put(
                 key, view.map(known -> Progress.staysOpen(known, key)).orElse(List.of())));
-        return new SpecPublisher(connection, console(), waiting, output == Output.name)
+        return new SpecPublisher(connection, console(), waiting, takeOver, output == Output.name)
                 .delete(staysOpen, orphan ? DeleteOptions.orphan() : null, expected);
     }
 
@@ -110,6 +119,7 @@ final class DeleteCommand extends BaseCommand {
             throw RequestFailed.notAccepted(missing);
         }
         for (AppKey key : keys) {
+            takeOver.check(view, key);
             if (!orphan) {
                 WishRemarks.ofDeletion(key, view.wishes()).forEach(console()::say);
             } else if (view.wishes().containsKey(key)

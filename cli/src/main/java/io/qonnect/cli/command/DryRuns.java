@@ -6,11 +6,14 @@ import io.qonnect.client.dryrun.FederationState;
 import io.qonnect.client.dryrun.ServerDryRun;
 import io.qonnect.client.kafka.Follower;
 import io.qonnect.client.text.Texts;
+import io.qonnect.client.view.Admission;
 import io.qonnect.client.view.DryRunResult;
 import io.qonnect.client.view.Names;
 import io.qonnect.client.view.View;
+import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.topic.Topics;
 
 /** Runs dry runs against a federation, and prints their results. */
 final class DryRuns {
@@ -18,15 +21,25 @@ final class DryRuns {
     private DryRuns() {}
 
     static ServerDryRun.Answer ask(Connection connection, AppKey application, ApplicationSpec wanted) {
-        return new ServerDryRun(state(connection)).ask(application, wanted);
+        View view = view(connection);
+        ApplicationSpec confined =
+                Admission.accepted(view, new Application(application, wanted)).spec();
+        return new ServerDryRun(FederationState.of(view)).ask(application, confined);
     }
 
     static FederationState state(Connection connection) {
+        return FederationState.of(view(connection));
+    }
+
+    private static View view(Connection connection) {
         View view = new View();
-        try (Follower follower = new Follower(connection.kafka(), FederationState::reads, view::accept)) {
+        try (Follower follower = new Follower(
+                connection.kafka(),
+                topic -> FederationState.reads(topic) || topic.equals(Topics.TENANTS),
+                view::accept)) {
             connection.toEnd(follower);
         }
-        return FederationState.of(view);
+        return view;
     }
 
     static void show(Console console, PublishCommand.Output output, DryRunResult outlook) {

@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "get",
-        description = "Lists apps, components, clusters or leads.",
+        description = "Lists apps, components, clusters, leads or tenants.",
         footer = {
             "",
             "Examples:",
@@ -107,7 +107,8 @@ final class GetCommand extends BaseCommand {
         apps,
         components,
         clusters,
-        leads;
+        leads,
+        tenants;
 
         /** The topics that the listing needs. Reading all topics would need much more memory. */
         List<Part> parts() {
@@ -117,6 +118,7 @@ final class GetCommand extends BaseCommand {
                 case components -> List.of(Part.Applications, Part.Decisions, Part.Reports);
                 case clusters -> List.of(Part.Clusters, Part.Profiles, Part.Decisions, Part.Reports);
                 case leads -> List.of(Part.Decisions);
+                case tenants -> List.of(Part.Applications);
             };
         }
 
@@ -140,6 +142,11 @@ final class GetCommand extends BaseCommand {
                         a -> namespace.has(a.application()),
                         (a, name) -> a.application().equals(namespace.app(name)));
             case components -> show(Listings.COMPONENTS, c -> namespace.has(c.application()), this::isNamed);
+            case tenants ->
+                show(
+                        Listings.TENANTS,
+                        t -> true,
+                        (t, name) -> t.tenant().namespace().equals(withoutKind(name)));
             case clusters ->
                 show(Listings.CLUSTERS, c -> true, (c, name) -> c.cluster().equals(withoutKind(name)));
             case leads ->
@@ -306,6 +313,7 @@ final class GetCommand extends BaseCommand {
             case apps -> console().next("describe app " + app());
             case components -> console().next("explain " + app());
             case clusters -> console().next("describe cluster " + (names.isEmpty() ? "CLUSTER" : names.get(0)));
+            case tenants -> console().next("get apps");
             case leads -> {
                 if (!whyUnknown.isEmpty()) {
                     console().say("LedLast: it led last. Only etcd knows whether it still leads; " + whyUnknown + ".");

@@ -61,6 +61,9 @@ final class PublishCommand extends BaseCommand {
     GenerationOption generation = new GenerationOption();
 
     @Mixin
+    TakeOverOption takeOver = new TakeOverOption();
+
+    @Mixin
     WaitOptions waiting = new WaitOptions();
 
     @Option(
@@ -116,7 +119,7 @@ final class PublishCommand extends BaseCommand {
             return ExitCode.OK;
         }
         warn(published.application());
-        return new SpecPublisher(connection, console(), waiting, output == Output.name)
+        return new SpecPublisher(connection, console(), waiting, takeOver, output == Output.name)
                 .publish(published.application(), published.bytes(), expected);
     }
 
@@ -128,6 +131,7 @@ final class PublishCommand extends BaseCommand {
             return;
         }
         generation.check(connection, view.get(), application.key(), WishHash.of(application.spec()));
+        takeOver.check(view.get(), application);
         ChangePreview.warn(console(), application, view.get());
     }
 

@@ -13,7 +13,9 @@ import io.qonnect.client.view.Progress;
 import io.qonnect.client.view.View;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.Json;
+import io.qonnect.kb.tenant.TenantDocument;
 import io.qonnect.kb.topic.TopicSpec;
 import io.qonnect.kb.topic.Topics;
 import java.io.IOException;
@@ -88,8 +90,21 @@ final class RestoreCommand extends BaseCommand {
                 }
             }
             plan.published()
-                    .forEach((key, document) ->
-                            sender.send(Topics.SPECS, Sender.SPEC, key.toString(), Json.bytes(document)));
+                    .forEach((key, document) -> sender.send(
+                            Topics.SPECS,
+                            Sender.SPEC,
+                            key.toString(),
+                            Json.bytes(document),
+                            new ChangeHeaders(
+                                    Connection.author(), null, backup.owners().get(key), false)));
+            // tenants come last, because an application may be older than the limits that would refuse it
+            backup.tenants().stream()
+                    .filter(tenant -> plan.rebuilds() && !known.tenants().containsKey(tenant.namespace()))
+                    .forEach(tenant -> sender.send(
+                            Topics.SPECS,
+                            Sender.SPEC,
+                            TenantDocument.key(tenant.namespace()),
+                            Json.bytes(TenantDocument.of(tenant))));
         }
         console().data(plan.published().size() + " of " + Texts.count(plan.size(), "application") + " published.");
         plan.reasons().forEach(console()::say);

@@ -16,6 +16,7 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -36,12 +37,33 @@ final class ResumeCommand extends BaseCommand {
     @Nullable
     String name;
 
+    @Option(
+            names = "--deletions",
+            description =
+                    "Instead, let the deletions of Application resources go on that wait because they were too many.")
+    boolean deletions;
+
     @Mixin
     Connection connection = new Connection();
 
     @Override
     public Integer call() {
+        if (deletions) {
+            return resumeDeletions();
+        }
         return name == null ? federation() : application(Arguments.app(name), name);
+    }
+
+    private int resumeDeletions() {
+        if (name != null) {
+            throw RequestFailed.usage("--deletions resumes all deletions that wait, so it takes no application.");
+        }
+        RecordMetadata at = send("", new Order(Order.Kind.ResumeDeletions, null, null, Instant.now()));
+        console()
+                .data("The resources that are marked for deletion now are deleted with their applications: "
+                        + Registrations.position(at));
+        console().next("get apps -w");
+        return ExitCode.OK;
     }
 
     private int federation() {

@@ -54,6 +54,9 @@ final class RollbackCommand extends BaseCommand {
     PublishCommand.Output output = PublishCommand.Output.text;
 
     @Mixin
+    TakeOverOption takeOver = new TakeOverOption();
+
+    @Mixin
     WaitOptions waiting = new WaitOptions();
 
     @Mixin
@@ -78,6 +81,7 @@ final class RollbackCommand extends BaseCommand {
             console().say("Nothing was published. To go back, leave out --dry-run.");
             return ExitCode.OK;
         }
+        takeOver.check(view, key);
         console()
                 .say(
                         WishHash.of(rollback.application().spec())
@@ -88,7 +92,7 @@ final class RollbackCommand extends BaseCommand {
                                         + rollback.from().generation() + " to the content of generation "
                                         + rollback.to().generation() + ".");
         ChangePreview.warn(console(), rollback.application(), view);
-        return new SpecPublisher(connection, console(), waiting, output == PublishCommand.Output.name)
+        return new SpecPublisher(connection, console(), waiting, takeOver, output == PublishCommand.Output.name)
                 .publish(rollback.application(), rollback.bytes(), rollback.expected());
     }
 }

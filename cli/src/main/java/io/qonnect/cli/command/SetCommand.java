@@ -5,8 +5,8 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "set",
-        description = "Changes the wish of an application, or what is declared of a cluster.",
-        subcommands = {SetQosCommand.class, SetClusterCommand.class},
+        description = "Changes the wish of an application, what is declared of a cluster, or the limits of a tenant.",
+        subcommands = {SetQosCommand.class, SetClusterCommand.class, SetTenantCommand.class},
         footer = {
             "",
             "Examples:",

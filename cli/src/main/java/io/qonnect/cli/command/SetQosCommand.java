@@ -72,6 +72,9 @@ final class SetQosCommand extends BaseCommand {
     PublishCommand.Output output = PublishCommand.Output.text;
 
     @Mixin
+    TakeOverOption takeOver = new TakeOverOption();
+
+    @Mixin
     WaitOptions waiting = new WaitOptions();
 
     @Mixin
@@ -100,7 +103,8 @@ final class SetQosCommand extends BaseCommand {
             console().say("Nothing was published. To publish it, leave out --dry-run.");
             return ExitCode.OK;
         }
-        return new SpecPublisher(connection, console(), waiting, output == PublishCommand.Output.name)
+        takeOver.check(view, read.orElseThrow());
+        return new SpecPublisher(connection, console(), waiting, takeOver, output == PublishCommand.Output.name)
                 .publish(read.orElseThrow(), bytes, base.expected());
     }
 

@@ -5,12 +5,11 @@ import io.qonnect.cli.ExitCode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.kafka.Sender;
 import io.qonnect.client.text.Texts;
+import io.qonnect.client.view.Admission;
 import io.qonnect.client.view.Names;
 import io.qonnect.client.view.Progress;
 import io.qonnect.kb.application.Application;
-import io.qonnect.kb.application.WishHash;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.ExpectedGeneration;
 import io.qonnect.kb.topic.Topics;
 import java.time.Duration;
@@ -26,15 +25,18 @@ final class SpecPublisher {
     private final Connection connection;
     private final Console console;
     private final WaitOptions waiting;
+    private final TakeOverOption takeOver;
     private final boolean nameOnly;
 
     /**
      * @param nameOnly whether only the application's name goes to standard output, and all messages to standard error
      */
-    SpecPublisher(Connection connection, Console console, WaitOptions waiting, boolean nameOnly) {
+    SpecPublisher(
+            Connection connection, Console console, WaitOptions waiting, TakeOverOption takeOver, boolean nameOnly) {
         this.connection = connection;
         this.console = console;
         this.waiting = waiting;
+        this.takeOver = takeOver;
         this.nameOnly = nameOnly;
     }
 
@@ -52,9 +54,11 @@ final class SpecPublisher {
             console.next("get components " + Texts.app(key) + " -w");
             return ExitCode.OK;
         }
-        String hash = WishHash.of(application.spec());
         Progress end = ProgressWaiter.until(
-                connection, console, timeout, view -> Progress.ofSpec(view, key, at.offset(), hash));
+                connection,
+                console,
+                timeout,
+                view -> Progress.ofSpec(view, key, at.offset(), Admission.hash(view, application)));
         if (end.outcome() == Progress.Outcome.Refused) {
             throw RequestFailed.refused(end.sentences());
         }
@@ -142,7 +146,7 @@ final class SpecPublisher {
                     Sender.SPEC,
                     key.toString(),
                     bytes,
-                    ChangeHeaders.by(Connection.author()).expecting(expected));
+                    takeOver.headers().expecting(expected));
         }
     }
 }

@@ -87,6 +87,9 @@ public final class AppDescription {
         if (!origin.isEmpty()) {
             lines.add("Published" + origin + ".");
         }
+        Optional.ofNullable(wish)
+                .map(Wish::owner)
+                .ifPresent(owner -> lines.add("Belongs to its Application resource in " + Author.of(owner) + "."));
         return lines;
     }
 

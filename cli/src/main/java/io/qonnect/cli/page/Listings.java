@@ -10,11 +10,14 @@ import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.client.view.ComponentStatus.CopyStatus;
 import io.qonnect.client.view.LeadStatus;
 import io.qonnect.client.view.Names;
+import io.qonnect.client.view.TenantStatus;
 import io.qonnect.client.view.View;
 import io.qonnect.kb.cluster.Growth;
+import io.qonnect.kb.tenant.QuotaUsage;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -86,7 +89,34 @@ public final class Listings {
             c -> List.of(or(c.reason())),
             ClusterStatus::withoutLastReport);
 
+    public static final Listing<TenantStatus> TENANTS = new Listing<>(
+            TenantStatus::all,
+            t -> "tenant/" + t.tenant().namespace(),
+            List.of(
+                    column("TENANT", t -> t.tenant().namespace()),
+                    column(
+                            "COMPONENTS",
+                            t -> share(t.used().components(), t.tenant().quota().components(), Long::toString)),
+                    column(
+                            "CPU",
+                            t -> share(t.used().cpuMillis(), t.tenant().quota().cpuMillis(), QuotaUsage::cpu)),
+                    column(
+                            "MEMORY",
+                            t -> share(
+                                    t.used().memoryBytes(), t.tenant().quota().memoryBytes(), QuotaUsage::memory)),
+                    column(
+                            "CLUSTERS",
+                            t -> t.tenant().clusters().isEmpty()
+                                    ? "all"
+                                    : String.join(",", t.tenant().clusters())),
+                    column("HOSTS", t -> or(String.join(",", t.tenant().hosts()))),
+                    wide("KINDS", t -> or(String.join(",", t.tenant().kinds())))));
+
     private Listings() {}
+
+    private static String share(long used, @Nullable Number limit, LongFunction<String> text) {
+        return text.apply(used) + (limit == null ? "" : " of " + text.apply(limit.longValue()));
+    }
 
     /**
      * Returns the listing of leads.

@@ -1,5 +1,6 @@
 package io.qonnect.client.backup;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.publish.WishToApplication;
@@ -14,45 +15,92 @@ import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.Sops;
 import io.qonnect.kb.reader.StrictReader;
 import io.qonnect.kb.record.Json;
+import io.qonnect.kb.tenant.Tenant;
+import io.qonnect.kb.tenant.TenantDocument;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The content of the topics {@code clusters} and {@code applications}. Everything else is derived from them and from
+ * The content of the topics {@code clusters}, {@code applications} and {@code tenants}. Everything else is derived from them and from
  * what the agents report.
  *
  * <p>A backup is a text with one JSON document in each line: a header with the number of each kind, the registrations,
- * then the applications as a user would publish them.
+ * then the applications as a user would publish them. Owners and tenants are in the header, so that a version that knows
+ * neither restores the rest.
  *
  * @param applications documents by application
+ * @param owners the owners of those applications that have one
+ * @param tenants the namespaces that have limits
  */
-public record Backup(List<ClusterRegistration> clusters, Map<AppKey, JsonNode> applications) {
+public record Backup(
+        List<ClusterRegistration> clusters,
+        Map<AppKey, JsonNode> applications,
+        Map<AppKey, String> owners,
+        List<Tenant> tenants) {
     private static final String KIND = "Backup";
 
     public Backup {
         clusters = List.copyOf(clusters);
         applications = Collections.unmodifiableMap(new TreeMap<>(applications));
+        owners = Map.copyOf(owners);
+        tenants = List.copyOf(tenants);
     }
 
-    private record Header(String apiVersion, String kind, int clusters, int applications) {}
+    /** Creates a backup without owners and tenants. */
+    public Backup(List<ClusterRegistration> clusters, Map<AppKey, JsonNode> applications) {
+        this(clusters, applications, Map.of(), List.of());
+    }
+
+    private record Header(
+            String apiVersion,
+            String kind,
+            int clusters,
+            int applications,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> owners,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<JsonNode> tenants) {
+        Header {
+            owners = owners == null ? Map.of() : owners;
+            tenants = tenants == null ? List.of() : tenants;
+        }
+    }
 
     public static Backup of(View view) {
         Map<AppKey, JsonNode> applications = new TreeMap<>();
         view.wishes()
                 .forEach((key, wish) ->
                         wish.wanted().ifPresent(spec -> applications.put(key, WishToApplication.document(key, spec))));
-        return new Backup(List.copyOf(view.clusters().values()), applications);
+        Map<AppKey, String> owners = new HashMap<>();
+        view.wishes()
+                .forEach((key, wish) ->
+                        wish.wanted().map(spec -> wish.owner()).ifPresent(owner -> owners.put(key, owner)));
+        return new Backup(
+                List.copyOf(view.clusters().values()),
+                applications,
+                owners,
+                view.tenants().values().stream()
+                        .filter(tenant -> !tenant.deleted())
+                        .toList());
     }
 
     public String text() {
-        Header header = new Header(ApplicationReader.API_VERSION, KIND, clusters.size(), applications.size());
+        Map<String, String> ownersByName = new TreeMap<>();
+        owners.forEach((key, owner) -> ownersByName.put(key.toString(), owner));
+        Header header = new Header(
+                ApplicationReader.API_VERSION,
+                KIND,
+                clusters.size(),
+                applications.size(),
+                ownersByName,
+                tenants.stream().<JsonNode>map(TenantDocument::of).toList());
         return Stream.of(List.of(header), clusters, applications.values())
                 .flatMap(Collection::stream)
                 .map(document -> new String(Json.bytes(document), StandardCharsets.UTF_8) + "\n")
@@ -97,7 +145,15 @@ public record Backup(List<ClusterRegistration> clusters, Map<AppKey, JsonNode> a
                 applications.put(keyOf(number, StrictReader.inspect(line)), document);
             }
         }
-        return new Backup(clusters, applications);
+        Map<AppKey, String> owners = new HashMap<>();
+        applications
+                .keySet()
+                .forEach(key -> Optional.ofNullable(header.owners().get(key.toString()))
+                        .ifPresent(owner -> owners.put(key, owner)));
+        List<Tenant> tenants = header.tenants().stream()
+                .map(tenant -> valid(1, TenantDocument.read(StrictReader.inspect(Json.bytes(tenant)), 0)))
+                .toList();
+        return new Backup(clusters, applications, owners, tenants);
     }
 
     /** Older versions accepted what SOPS encrypted. Such an application is no damage, and must not block the others. */

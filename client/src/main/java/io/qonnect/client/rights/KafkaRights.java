@@ -138,6 +138,7 @@ public final class KafkaRights {
                 Topics.SERVICE_LEVELS,
                 Topics.HISTORY,
                 Topics.VERSIONS,
+                Topics.TENANTS,
                 Topics.deadLetters(Topics.SPECS),
                 Topics.deadLetters(Topics.CLUSTERS))) {
             rights.add(topic("What it finds.", topic, "Write"));

@@ -3,6 +3,7 @@ package io.qonnect.client.view;
 import io.qonnect.client.text.Texts;
 import io.qonnect.client.view.ComponentStatus.CopyStatus;
 import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.change.Ownership;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
@@ -142,7 +143,8 @@ public record Progress(
     /** Returns the progress of a delete at an offset of the inbox. */
     public static Progress ofDelete(View view, AppKey key, long offset) {
         Optional<DeadLetter> refused = view.refusedSpec(offset);
-        if (refused.filter(letter -> letter.code().equals(ExpectedGeneration.CONFLICT))
+        if (refused.filter(letter -> List.of(ExpectedGeneration.CONFLICT, Ownership.APPLICATION_OWNED)
+                        .contains(letter.code()))
                 .isPresent()) {
             return new Progress(Outcome.Refused, refused.get().problems());
         }

@@ -17,6 +17,7 @@ import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.kb.tenant.Tenant;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.planner.dryrun.ClusterRecords;
 import java.time.Instant;
@@ -49,6 +50,7 @@ public final class View {
     private final Map<String, ServedApi> servedApis = new TreeMap<>();
     private final Map<String, Long> lastReports = new TreeMap<>();
     private final TreeMap<Long, DeadLetter> refusedSpecs = new TreeMap<>();
+    private final Map<String, Tenant> tenants = new TreeMap<>();
     private final WriterVersions writers = new WriterVersions();
     private final NetworkView network = new NetworkView();
     private final ClusterLog clusterLog = new ClusterLog();
@@ -73,6 +75,7 @@ public final class View {
         writers.take(entry);
         switch (entry.topic()) {
             case Topics.APPLICATIONS -> read(entry, Wish.class).ifPresent(this::take);
+            case Topics.TENANTS -> read(entry, Tenant.class).ifPresent(this::take);
             case Topics.CLUSTERS -> takeCluster(entry);
             case Topics.CLUSTER_PROFILES -> takeProfile(entry);
             case Topics.PLACEMENTS -> takePlacement(entry);
@@ -137,6 +140,10 @@ public final class View {
 
     private void take(Wish wish) {
         wishes.merge(wish.application(), wish, (old, now) -> now.generation() >= old.generation() ? now : old);
+    }
+
+    private void take(Tenant tenant) {
+        tenants.merge(tenant.namespace(), tenant, (old, now) -> now.generation() >= old.generation() ? now : old);
     }
 
     private void take(ScoreSheet sheet) {
@@ -210,6 +217,11 @@ public final class View {
     /** The accepted wishes, including deletes. */
     public Map<AppKey, Wish> wishes() {
         return Collections.unmodifiableMap(wishes);
+    }
+
+    /** The accepted tenants by namespace, including deleted ones. */
+    public Map<String, Tenant> tenants() {
+        return Collections.unmodifiableMap(tenants);
     }
 
     public Map<String, ClusterRegistration> clusters() {

@@ -4,6 +4,7 @@ import io.qonnect.client.publish.WishToApplication;
 import io.qonnect.client.versions.Rollback;
 import io.qonnect.client.versions.SecretMask;
 import io.qonnect.client.versions.Version;
+import io.qonnect.client.view.Admission;
 import io.qonnect.client.view.Blockers;
 import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.gateway.access.Rights;
@@ -15,9 +16,11 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.application.WishHash;
 import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.application.reading.DeleteOptions;
+import io.qonnect.kb.change.Ownership;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.order.Order;
+import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.record.ChangeHeaders;
@@ -168,9 +171,14 @@ final class ApplicationChanges {
         if (!preview || !rights.mayView(key.namespace())) {
             requireChange(rights, key);
         }
+        List<Problem> forbidden = model.read(state -> Admission.problems(state.view(), application));
+        if (!forbidden.isEmpty()) {
+            throw ApiError.refused(forbidden);
+        }
         return preview
-                ? ApiReply.json(Preview.ofVersion(model, application, rights))
-                : write(request, key, bytes, WishHash.of(application.spec()), expected);
+                ? ApiReply.json(Preview.ofVersion(
+                        model, model.read(state -> Admission.accepted(state.view(), application)), rights))
+                : write(request, key, bytes, model.read(state -> Admission.hash(state.view(), application)), expected);
     }
 
     private ApiReply write(
@@ -180,9 +188,12 @@ final class ApplicationChanges {
             String hash,
             Optional<ExpectedGeneration> expected) {
         Optional<Wish> before = model.read(state -> ApplicationQueries.wish(state, key));
+        ChangeHeaders headers = ChangeHeaders.by(request.user().name()).expecting(expected.orElse(null));
+        before.flatMap(wish -> Ownership.conflict(wish, headers)).ifPresent(problem -> {
+            throw ApiError.refused(List.of(problem));
+        });
         expected.ifPresent(condition -> refuseIfOutdated(condition, before, hash));
-        long offset =
-                writer.spec(key, value, ChangeHeaders.by(request.user().name()).expecting(expected.orElse(null)));
+        long offset = writer.spec(key, value, headers);
         try {
             Optional<Long> generation = model.await(state -> verdict(state, key, offset, hash), VERDICT_TIMEOUT);
             ApiReply reply = ApiReply.accepted(new Receipt(Topics.SPECS, offset, key, generation.orElse(null)));

@@ -47,11 +47,13 @@ final class ApplicationQueries {
      *
      * @param author who published the version in force; null = not said
      * @param publishedAt null = not known
+     * @param owner the hub whose resource owns the application; null = anybody may change it
      */
     record ApplicationDetail(
             AppStatus status,
             @Nullable String author,
             @Nullable Instant publishedAt,
+            @Nullable String owner,
             List<ComponentStatus> components,
             List<ComponentCall> calls,
             List<MoveLog.Lane> timeline) {}
@@ -136,6 +138,7 @@ final class ApplicationQueries {
                     entry.status(),
                     wish.map(Wish::author).orElse(null),
                     wish.map(Wish::at).orElse(null),
+                    wish.map(Wish::owner).orElse(null),
                     entry.components(),
                     wish.flatMap(Wish::wanted)
                             .map(spec -> calls(Calls.of(state.view(), key), spec))

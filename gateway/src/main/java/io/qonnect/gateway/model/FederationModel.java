@@ -34,6 +34,26 @@ public final class FederationModel {
     private volatile Set<String> namespaces = Set.of();
     private volatile @Nullable Instant currentAt;
 
+    private volatile Listener listener = new Listener() {};
+
+    /** Learns of changes at once. Its methods run while the model is locked, so they must not block. */
+    public interface Listener {
+        default void applicationChanged(AppKey application) {}
+
+        /** Says that a tenant or an order has arrived, which may concern any application. */
+        default void rulesChanged() {}
+    }
+
+    /** Sets the only listener. */
+    public void listen(Listener changes) {
+        listener = changes;
+    }
+
+    private void applicationChanged(AppKey application) {
+        changedApplications.add(application);
+        listener.applicationChanged(application);
+    }
+
     /** Whether the model needs the records of a topic. */
     public static boolean reads(String topic) {
         return Topics.clusterOfReports(topic).isPresent()
@@ -45,13 +65,18 @@ public final class FederationModel {
                                 Topics.CLUSTER_PROFILES,
                                 Topics.SCORE_SHEETS,
                                 Topics.EVENTS,
+                                Topics.TENANTS,
+                                Topics.ORDERS,
                                 Topics.deadLetters(Topics.SPECS))
                         .contains(topic);
     }
 
     /** Adds records. Those of a partition must come in order. */
     public void accept(List<TopicRecord> records) {
-        change(() -> records.forEach(record -> state.accept(record, changedApplications::add, changedClusters::add)));
+        change(() -> records.forEach(record -> state.accept(record, this::applicationChanged, changedClusters::add)));
+        if (records.stream().map(TopicRecord::topic).anyMatch(Set.of(Topics.TENANTS, Topics.ORDERS)::contains)) {
+            listener.rulesChanged();
+        }
     }
 
     /** Says that a topic lost records before they were read. */
@@ -99,7 +124,7 @@ public final class FederationModel {
             namespaces = state.applications().keySet().stream()
                     .map(AppKey::namespace)
                     .collect(Collectors.toUnmodifiableSet());
-            changedApplications.addAll(differing);
+            differing.forEach(this::applicationChanged);
         }
     }
 

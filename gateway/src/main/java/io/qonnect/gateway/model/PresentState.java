@@ -7,6 +7,8 @@ import io.qonnect.client.view.View;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.DnsLabel;
+import io.qonnect.kb.order.Order;
+import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.topic.Topics;
 import java.time.Instant;
@@ -23,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The present state of a federation. Not thread safe: {@link FederationModel} guards it. */
 public final class PresentState {
@@ -34,6 +37,13 @@ public final class PresentState {
 
     /** Applications whose entry may be outdated. */
     private final Set<AppKey> dirty = new HashSet<>();
+
+    private @Nullable Instant deletionsResumedAt;
+
+    /** Returns when an operator last let held deletions go on; empty = not lately. */
+    public Optional<Instant> deletionsResumedAt() {
+        return Optional.ofNullable(deletionsResumedAt);
+    }
 
     public View view() {
         return view;
@@ -58,13 +68,24 @@ public final class PresentState {
             case Topics.APPLICATIONS, Topics.DECISIONS ->
                 application(key).ifPresent(changedApplication.andThen(dirty::add));
             case Topics.SCORE_SHEETS, Topics.EVENTS -> application(key).ifPresent(changedApplication);
+            case Topics.ORDERS -> order(record);
             default -> reported(record.topic(), key).ifPresent(dirty::add);
+        }
+        if (record.topic().equals(Topics.deadLetters(Topics.SPECS))) {
+            application(key).ifPresent(changedApplication);
         }
         boolean eventOfCluster =
                 record.topic().equals(Topics.EVENTS) && view.clusters().containsKey(key);
         if (eventOfCluster || !before.equals(shownOf(key))) {
             changedCluster.accept(key);
         }
+    }
+
+    private void order(TopicRecord record) {
+        Optional.ofNullable(record.value())
+                .flatMap(value -> Json.tryRead(value, Order.class))
+                .filter(order -> order.kind() == Order.Kind.ResumeDeletions)
+                .ifPresent(order -> deletionsResumedAt = Instant.ofEpochMilli(record.timestamp()));
     }
 
     /** Returns what pages show of a cluster, without the times that change with every report. */

@@ -181,4 +181,33 @@ class GatewayChartTest {
                                 object(objects, "Ingress q-gateway").at(path).asText())
                         .isEqualTo("qonnect.example.org"));
     }
+
+    @Test
+    void mirrorsAHubWithEitherLoginAndEitherCertificate() {
+        List<JsonNode> own = render(OIDC, "hub.enabled=true");
+        List<JsonNode> managed = render(KUBERNETES, "hub.enabled=true", "hub.issuerRef.name=internal");
+        String webhook = "ValidatingWebhookConfiguration qonnect-q-webhook";
+
+        assertThat(object(own, "Deployment q-gateway").findValuesAsText("mountPath"))
+                .contains(
+                        "/etc/qonnect/login", "/var/run/secrets/kubernetes.io/serviceaccount", "/etc/qonnect/webhook");
+        assertThat(own)
+                .extracting(GatewayChartTest::name)
+                .contains("ServiceAccount q-gateway")
+                .doesNotContain("ClusterRoleBinding qonnect-q-gateway");
+        assertThat(object(own, webhook).findValue("caBundle"))
+                .isEqualTo(object(own, "Secret q-webhook").at("/data/ca.crt"));
+        assertThat(object(own, "CustomResourceDefinition applications.qonnect.io")
+                        .at("/metadata/annotations/helm.sh~1resource-policy")
+                        .asText())
+                .isEqualTo("keep");
+        assertThat(object(managed, "Certificate q-webhook")
+                        .at("/spec/dnsNames/0")
+                        .asText())
+                .isEqualTo("q-gateway.qonnect.svc");
+        assertThat(object(managed, webhook).toString())
+                .contains("inject-ca-from")
+                .doesNotContain("caBundle");
+        assertThatThrownBy(() -> render(Map.of(), "hub.enabled=true")).hasMessageContaining("gateway.login is not set");
+    }
 }

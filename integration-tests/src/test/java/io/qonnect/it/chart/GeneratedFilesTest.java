@@ -101,6 +101,11 @@ class GeneratedFilesTest {
                 "# Generated from routes/kamelets by GeneratedFilesTest.\n" + String.join("---\n", kamelets));
     }
 
+    @Test
+    void definitionOfTheResourceFollowsTheSchema() throws IOException {
+        assertCurrent(Chart.CONTROL.folder().resolve("files/application-crd.yaml"), ResourceDefinition.yaml());
+    }
+
     private record Topic(String name, int partitions, Map<String, String> config) {}
 
     private static List<Topic> topics(List<TopicSpec> specs) {

@@ -34,6 +34,11 @@ public record ApplicationSpec(
         fencing = fencing == null ? Fencing.None : fencing;
     }
 
+    public ApplicationSpec withComponents(List<ComponentSpec> others) {
+        return new ApplicationSpec(
+                others, qos, tolerationSeconds, fencing, minImprovementPercent, cooldownSeconds, converted);
+    }
+
     /** Returns a copy with a note about its conversion. */
     public ApplicationSpec convertedBy(@Nullable Conversion conversion) {
         return new ApplicationSpec(

@@ -124,6 +124,26 @@ public record ComponentSpec(
         return with(others, startDeadlineSeconds, shared, foreignServices, addresses, entry, serviceLevel);
     }
 
+    public ComponentSpec withAffinity(ClusterAffinity other) {
+        return new ComponentSpec(
+                name,
+                tiers,
+                replicas,
+                request,
+                largestPod,
+                requestOnce,
+                other,
+                connectivity,
+                manifests,
+                startDeadlineSeconds,
+                adopt,
+                shared,
+                foreignServices,
+                addresses,
+                entry,
+                serviceLevel);
+    }
+
     public ComponentSpec withShared(List<String> others) {
         return with(manifests, startDeadlineSeconds, others, foreignServices, addresses, entry, serviceLevel);
     }

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param orphan whether the deletion leaves the objects running
  * @param author who published it, as the record in {@code specs} says; null = not said
  * @param at when Kafka appended that record; null = not known
+ * @param owner the only writer that may replace it without taking it over; null = anybody may
  */
 public record Wish(
         AppKey application,
@@ -27,7 +28,8 @@ public record Wish(
         @Nullable ApplicationSpec spec,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean orphan,
         @Nullable String author,
-        @Nullable Instant at) {
+        @Nullable Instant at,
+        @Nullable String owner) {
 
     /** Creates a wish without author and time. */
     public Wish(
@@ -37,7 +39,7 @@ public record Wish(
             boolean deleted,
             @Nullable ApplicationSpec spec,
             boolean orphan) {
-        this(application, generation, hash, deleted, spec, orphan, null, null);
+        this(application, generation, hash, deleted, spec, orphan, null, null, null);
     }
 
     /** Creates a wish, or a deletion that removes the objects. */
@@ -53,7 +55,12 @@ public record Wish(
 
     /** Returns a copy with an author and a time, which are no part of the hash. */
     public Wish published(@Nullable String by, @Nullable Instant time) {
-        return new Wish(application, generation, hash, deleted, spec, orphan, by, time);
+        return new Wish(application, generation, hash, deleted, spec, orphan, by, time, owner);
+    }
+
+    /** Returns a copy with an owner, which is no part of the hash; null = none. */
+    public Wish ownedBy(@Nullable String writer) {
+        return new Wish(application, generation, hash, deleted, spec, orphan, author, at, writer);
     }
 
     public Optional<ApplicationSpec> wanted() {

@@ -25,6 +25,9 @@ public record Order(
          * components that failed repeatedly.
          */
         Resume,
+        /** Lets the deletions of Application resources go on that wait because they were too many. The gateway obeys it. */
+        ResumeDeletions,
+
         /** An order of a newer version, which is ignored. */
         @JsonEnumDefaultValue
         UNKNOWN

@@ -37,6 +37,11 @@ public record Problem(
                 && Objects.equals(file, other.file);
     }
 
+    /** Returns this problem without line and column, for a document that no person has written in this form. */
+    public Problem withoutPosition() {
+        return new Problem(code, path, 0, 0, found, allowed, fix, file);
+    }
+
     /** Returns this problem with the name of a file. */
     public Problem in(String name) {
         return new Problem(code, path, line, column, found, allowed, fix, name);

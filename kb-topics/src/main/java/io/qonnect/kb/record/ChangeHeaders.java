@@ -10,15 +10,28 @@ import org.jspecify.annotations.Nullable;
  *
  * @param author who makes the change, as {@link Author#of} returns it; null = not said
  * @param expected the generation that a record of {@code specs} replaces; null = whichever is in force
+ * @param owner the only writer of the application from now on, such as a hub; null = anybody may write it
+ * @param takeOver whether the record may replace a version that has another owner
  */
 public record ChangeHeaders(
-        @Nullable String author, @Nullable ExpectedGeneration expected) {
+        @Nullable String author,
+        @Nullable ExpectedGeneration expected,
+        @Nullable String owner,
+        boolean takeOver) {
     public static final String AUTHOR = "ce_author";
     public static final String EXPECTED_GENERATION = "ce_expectedgeneration";
+    public static final String OWNER = "ce_owner";
+    public static final String TAKE_OVER = "ce_takeover";
     public static final ChangeHeaders NONE = new ChangeHeaders(null, null);
 
     public ChangeHeaders {
         author = Author.of(author);
+        owner = Author.of(owner);
+    }
+
+    /** Creates the headers of a writer that owns nothing. */
+    public ChangeHeaders(@Nullable String author, @Nullable ExpectedGeneration expected) {
+        this(author, expected, null, false);
     }
 
     /** Returns the headers of a change without a condition. */
@@ -28,7 +41,15 @@ public record ChangeHeaders(
 
     /** Returns a copy with another condition; null = none. */
     public ChangeHeaders expecting(@Nullable ExpectedGeneration generation) {
-        return new ChangeHeaders(author, generation);
+        return new ChangeHeaders(author, generation, owner, takeOver);
+    }
+
+    public ChangeHeaders ownedBy(String writer) {
+        return new ChangeHeaders(author, expected, writer, takeOver);
+    }
+
+    public ChangeHeaders takingOver(boolean wanted) {
+        return new ChangeHeaders(author, expected, owner, wanted);
     }
 
     /** Returns the headers that are set, by name. */
@@ -39,6 +60,12 @@ public record ChangeHeaders(
         }
         if (expected != null) {
             headers.put(EXPECTED_GENERATION, expected.text());
+        }
+        if (owner != null) {
+            headers.put(OWNER, owner);
+        }
+        if (takeOver) {
+            headers.put(TAKE_OVER, "true");
         }
         return headers;
     }

@@ -106,12 +106,14 @@ public final class RecordHeaders {
         return "00-" + hex.formatHex(bytes, 0, 16) + "-" + hex.formatHex(bytes, 16, 24) + "-00 " + UNRECORDED;
     }
 
-    /** Returns the author and the condition of an untrusted record. */
+    /** Returns the author, the condition and the owner of an untrusted record. */
     public static ChangeHeaders change(Headers headers) {
         String expected = beginning(headers.lastHeader(ChangeHeaders.EXPECTED_GENERATION));
         return new ChangeHeaders(
                 beginning(headers.lastHeader(ChangeHeaders.AUTHOR)),
-                expected == null ? null : new ExpectedGeneration(expected));
+                expected == null ? null : new ExpectedGeneration(expected),
+                beginning(headers.lastHeader(ChangeHeaders.OWNER)),
+                "true".equals(beginning(headers.lastHeader(ChangeHeaders.TAKE_OVER))));
     }
 
     /** Returns enough of a header to see that it is too long for an author, whose characters have up to four bytes. */

@@ -38,6 +38,9 @@ public final class Topics {
     /** The last accepted wishes of each application; see {@link VersionSlots}. */
     public static final String VERSIONS = "qonnect.versions.v1";
 
+    /** The limits of namespaces, as Intake has accepted them. */
+    public static final String TENANTS = "qonnect.tenants.v1";
+
     /** Consumer group of Assess, and the prefix of its own topics. */
     public static final String ASSESS_GROUP = "qonnect-assess";
 
@@ -141,6 +144,7 @@ public final class Topics {
                 deleted(Duration.ofHours(1), MIB)));
         all.add(new TopicSpec(HISTORY, "anything", "moves and totals", "Score", 1, deleted(Duration.ofDays(35), MIB)));
         all.add(new TopicSpec(VERSIONS, "<ns>/<name>/<slot>", "Wish", "Intake", 1, compacted(4 * MIB)));
+        all.add(new TopicSpec(TENANTS, "<ns>", "Tenant", "Intake", 1, compacted(MIB)));
         all.add(deadLetterSpec(SPECS));
         all.add(deadLetterSpec(CLUSTERS));
         return all;

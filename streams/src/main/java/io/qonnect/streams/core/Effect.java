@@ -3,6 +3,7 @@ package io.qonnect.streams.core;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.record.DeadLetter;
+import io.qonnect.kb.tenant.Tenant;
 import org.jspecify.annotations.Nullable;
 
 /** An action that a core requests. Effects are executed in the order of their list. */
@@ -41,6 +42,9 @@ public sealed interface Effect {
      * @param kept its state key
      */
     record ArchiveKept(String key, String kept) implements Effect {}
+
+    /** Writes a tenant to {@code tenants}. */
+    record PublishTenant(Tenant tenant) implements Effect {}
 
     /** Writes a dead letter to the dead letter topic of the record's source topic. */
     record Refuse(DeadLetter letter) implements Effect {}

@@ -7,6 +7,7 @@ import io.qonnect.kb.application.WishHash;
 import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.application.reading.DeleteOptions;
 import io.qonnect.kb.change.ObjectOwners;
+import io.qonnect.kb.change.Ownership;
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.InspectedDocument;
@@ -15,9 +16,12 @@ import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.SafeText;
 import io.qonnect.kb.reader.StrictReader;
 import io.qonnect.kb.record.Author;
-import io.qonnect.kb.record.DeadLetters;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.tenant.QuotaUsage;
+import io.qonnect.kb.tenant.Tenant;
+import io.qonnect.kb.tenant.TenantCheck;
+import io.qonnect.kb.tenant.TenantDocument;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.streams.core.Effect;
 import io.qonnect.streams.core.IncomingRecord;
@@ -27,16 +31,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates the records of the inbox topic {@code specs}. Each record is accepted as a wish or a delete, changes
+ * Validates the records of the inbox topic {@code specs}. Each record is accepted as a wish, a delete or a tenant, changes
  * nothing, or becomes a dead letter that lists every problem. A refused record leaves the last accepted wish in force.
  * Does no I/O; not thread safe.
  */
 public final class IntakeCore {
-    private static final int LONGEST_EVENT = 4_000;
     public static final String KEY_MISMATCH = "KEY_MISMATCH";
     public static final String KEY_MISSING = "KEY_MISSING";
 
@@ -48,6 +50,7 @@ public final class IntakeCore {
     public static final String WISH = "wish/";
 
     private final Map<AppKey, AcceptedWish> accepted = new HashMap<>();
+    private final TenantDirectory tenants = new TenantDirectory();
     private final ObjectOwners ownership = new ObjectOwners();
     private final RecentRefusals refusals = new RecentRefusals();
     private final VersionArchive versions = new VersionArchive();
@@ -61,6 +64,9 @@ public final class IntakeCore {
         }
         if (key.startsWith(VersionArchive.KEY)) {
             versions.restore(key, Json.read(value, VersionArchive.Slots.class));
+        }
+        if (key.startsWith(TenantDirectory.KEY)) {
+            tenants.restore(Json.read(value, Tenant.class)).ifPresent(superseded::add);
         }
         if (!key.startsWith(WISH)) {
             return;
@@ -77,7 +83,7 @@ public final class IntakeCore {
         hold(wish, key);
     }
 
-    /** Deletes the restored wishes that are older than another wish of the same application. */
+    /** Deletes the restored wishes and tenants of which there is a newer version. */
     public List<Effect> forgetSuperseded() {
         List<Effect> effects = new ArrayList<>();
         superseded.forEach(key -> effects.add(new Effect.Keep(key, null)));
@@ -104,31 +110,73 @@ public final class IntakeCore {
         if (DeleteOptions.isOrphan(inspected)) {
             return delete(record, true);
         }
+        if (TenantDocument.is(inspected)) {
+            ReadResult<Tenant> tenant = TenantDocument.read(inspected, record.offset());
+            return tenant.isOk()
+                    ? tenants.accept(tenant.orElseThrow(), record.change().author())
+                    : Refusals.of(record, null, tenant.problems());
+        }
         ReadResult<Application> read = ApplicationReader.read(inspected);
         List<Problem> problems = new ArrayList<>(read.problems());
-        AppKey key = read.value().map(Application::key).orElse(null);
-        AppKey said = key == null ? ApplicationReader.keyOf(inspected).orElse(null) : key;
-        if (said != null && !isKeyOf(record, said)) {
-            problems.add(keyMismatch(record, said));
+        AppKey said = read.value()
+                .map(Application::key)
+                .or(() -> ApplicationReader.keyOf(inspected))
+                .orElse(null);
+        if (said != null) {
+            RecordKeys.mismatch(record, said).ifPresent(problems::add);
         }
-        if (key != null && isSuperseded(key, record.offset())) {
-            // read again after a restart: the owners of its objects may have changed since
-            return versions.again(published(record, read.orElseThrow().wish(record.offset())));
+        return read.isOk() ? application(record, read.orElseThrow(), problems) : Refusals.of(record, said, problems);
+    }
+
+    /** Handles a valid application, whose record may have other problems. */
+    private List<Effect> application(IncomingRecord record, Application application, List<Problem> problems) {
+        AppKey key = application.key();
+        if (tenants.isSetSince(key.namespace(), record.offset())) {
+            return List.of(); // read again after a restart: it was judged by the limits that held then
         }
-        List<Effect> effects = new ArrayList<>();
-        if (key != null) {
-            List<Problem> owned = ownership.conflicts(key, read.orElseThrow().spec());
-            problems.addAll(owned);
-            effects.addAll(owned.isEmpty() ? List.of() : refusals.add(key, record.offset()));
+        Optional<Tenant> tenant = tenants.of(key.namespace());
+        Wish wish = published(
+                record,
+                tenant.map(limits -> limits.confine(application))
+                        .orElse(application)
+                        .wish(record.offset()));
+        if (isSuperseded(key, record.offset())) {
+            return versions.again(wish); // read again after a restart: the owners of its objects may have changed since
         }
+        List<Problem> conflicts = new ArrayList<>(ownership.conflicts(key, application.spec()));
+        AcceptedWish before = accepted.get(key);
+        if (before == null || !before.hash().equals(wish.hash())) {
+            tenant.ifPresent(limits -> conflicts.addAll(TenantCheck.problems(
+                    limits,
+                    application.spec(),
+                    usageOfOthers(key),
+                    before == null ? QuotaUsage.NONE : before.usage())));
+        }
+        problems.addAll(conflicts);
         if (!problems.isEmpty()) {
-            effects.addAll(refuse(record, said, problems));
+            List<Effect> effects =
+                    new ArrayList<>(conflicts.isEmpty() ? List.of() : refusals.add(key, record.offset()));
+            effects.addAll(Refusals.of(record, key, problems));
             return effects;
         }
-        if (key != null && refusals.has(key, record.offset())) {
-            return List.of(); // read again after a restart: it was refused then, as its objects had another owner
+        if (refusals.has(key, record.offset())) {
+            return List.of(); // read again after a restart: it was refused then, because of another application
         }
-        return accept(record, published(record, read.orElseThrow().wish(record.offset())));
+        return accept(record, wish);
+    }
+
+    /** Returns what the other applications of a namespace request. */
+    private QuotaUsage usageOfOthers(AppKey key) {
+        return accepted.entrySet().stream()
+                .filter(other -> other.getKey().namespace().equals(key.namespace())
+                        && !other.getKey().equals(key))
+                .map(other -> other.getValue().usage())
+                .reduce(QuotaUsage.NONE, QuotaUsage::plus);
+    }
+
+    /** Publishes every tenant again. Called at the start and periodically. */
+    public List<Effect> publishTenants() {
+        return tenants.publishAll();
     }
 
     private List<Effect> delete(IncomingRecord record, boolean orphan) {
@@ -149,21 +197,31 @@ public final class IntakeCore {
                             + (text == null ? "no key" : "the key " + SafeText.quoted(text)),
                     (orphan ? "it" : "a null value") + " deletes the application that the key names",
                     "Write the application's name, or namespace/name, as the key");
-            return refuse(record, null, List.of(problem));
+            return Refusals.of(record, null, List.of(problem));
         }
         Wish wish = published(record, new Wish(key, record.offset(), WishHash.DELETED, true, null, orphan));
         if (isSuperseded(key, record.offset())) {
             return versions.again(wish);
         }
-        if (!accepted.containsKey(key)) {
+        AcceptedWish before = accepted.get(key);
+        if (before == null) {
             return List.of(tell(
                     Severity.Warning, "SpecUnchanged", key, key + " is not there, so there is nothing to delete."));
+        }
+        String writer = record.change().owner();
+        if (writer != null && !before.deleted() && !writer.equals(before.owner())) {
+            return List.of(tell(
+                    Severity.Normal,
+                    "SpecUnchanged",
+                    key,
+                    key + " stays, because it does not belong to its deleted resource in " + writer + "."));
         }
         return accept(record, wish);
     }
 
     private static Wish published(IncomingRecord record, Wish wish) {
-        return wish.published(record.change().author(), record.at());
+        return wish.published(record.change().author(), record.at())
+                .ownedBy(record.change().owner());
     }
 
     private List<Effect> accept(IncomingRecord record, Wish wish) {
@@ -174,14 +232,18 @@ public final class IntakeCore {
             again.addAll(versions.again(wish));
             return again;
         }
-        if (before != null && before.hash().equals(wish.hash())) {
+        Optional<Problem> owned = Ownership.conflict(key, before == null ? null : before.owner(), record.change());
+        if (owned.isPresent()) {
+            return Refusals.of(record, key, List.of(owned.get()));
+        }
+        if (before != null && before.equalsWish(wish)) {
             String what = wish.deleted() ? " is deleted already." : " is unchanged.";
             return List.of(tell(Severity.Normal, "SpecUnchanged", key, key + what));
         }
         // checked last, so that a conditional record that is sent twice is unchanged, and no conflict
         Optional<Problem> unmet = GenerationCheck.problem(record.change().expected(), key, before);
         if (unmet.isPresent()) {
-            return refuse(record, key, List.of(unmet.get()));
+            return Refusals.of(record, key, List.of(unmet.get()));
         }
         String kept = WISH + key + "/" + wish.generation();
         hold(wish, kept);
@@ -236,7 +298,7 @@ public final class IntakeCore {
 
     private void hold(Wish wish, String kept) {
         AppKey key = wish.application();
-        accepted.put(key, new AcceptedWish(wish.generation(), wish.hash(), kept));
+        accepted.put(key, AcceptedWish.of(wish, kept));
         newest = Math.max(newest, wish.generation());
         ApplicationSpec spec = wish.spec();
         if (spec == null) {
@@ -249,61 +311,6 @@ public final class IntakeCore {
     private boolean isSuperseded(AppKey key, long offset) {
         AcceptedWish now = accepted.get(key);
         return now != null && offset < now.generation();
-    }
-
-    private static boolean isKeyOf(IncomingRecord record, AppKey application) {
-        byte[] bytes = record.key();
-        if (bytes == null || bytes.length == 0) {
-            return true;
-        }
-        String text = record.keyText();
-        return application.toString().equals(text)
-                || (isNamedAsItsNamespace(application) && application.name().equals(text));
-    }
-
-    /** Whether name and namespace are equal. Only then may a key, also that of a delete, be the bare name. */
-    private static boolean isNamedAsItsNamespace(AppKey application) {
-        return application.namespace().equals(application.name());
-    }
-
-    private static Problem keyMismatch(IncomingRecord record, AppKey application) {
-        String text = record.keyText();
-        boolean bare = isNamedAsItsNamespace(application);
-        return new Problem(
-                KEY_MISMATCH,
-                "metadata.name",
-                0,
-                0,
-                "is that of " + application + ", but the record's key is "
-                        + (text == null ? "no name at all" : SafeText.quoted(text)),
-                "the key, when there is one, must be "
-                        + (bare
-                                ? "the name or namespace/name"
-                                : "namespace/name, as it is not named like its namespace"),
-                "Publish it under the key " + (bare ? application.name() : application) + " or under none");
-    }
-
-    private static List<Effect> refuse(IncomingRecord record, @Nullable AppKey application, List<Problem> problems) {
-        String count = problems.size() == 1 ? "1 problem" : problems.size() + " problems";
-        String what = application == null ? "A record" : application.toString();
-        return List.of(
-                new Effect.Refuse(DeadLetters.of(
-                        record.topic(), record.partition(), record.offset(), record.key(), record.value(), problems)),
-                new Effect.Tell(
-                        Severity.Warning,
-                        "SpecRefused",
-                        application == null ? null : application.toString(),
-                        null,
-                        what + " in " + record.place() + " is refused with " + count + ": " + sentences(problems),
-                        record.change().author()));
-    }
-
-    /**
-     * Joins all problems into one line, cut to {@link #LONGEST_EVENT} characters. The dead letter has the full list.
-     */
-    private static String sentences(List<Problem> problems) {
-        String all = problems.stream().map(Problem::sentence).collect(Collectors.joining(" "));
-        return all.length() <= LONGEST_EVENT ? all : all.substring(0, LONGEST_EVENT) + "... (the dead letter has all)";
     }
 
     private static Effect tell(Severity severity, String reason, @Nullable AppKey application, String message) {

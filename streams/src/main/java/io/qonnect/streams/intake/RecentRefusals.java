@@ -8,8 +8,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * The latest wishes that were refused because another application owned one of their objects. After a crash they may be
- * read again when the object is free; they must stay refused then.
+ * The latest wishes that were refused because other applications owned their objects or used up the quota. After a crash they may be
+ * read again when these are free; they must stay refused then.
  */
 final class RecentRefusals {
     /** Prefix of the state keys of refusals, followed by the offset. The value is the application. */

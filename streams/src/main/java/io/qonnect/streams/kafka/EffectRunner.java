@@ -149,6 +149,13 @@ public final class EffectRunner {
             forward(OutputNodes.VERSIONS, archive.key(), wish == null ? null : Json.bytes(wish), outputs.type(), trace);
         } else if (effect instanceof Effect.ArchiveKept archive) {
             forward(OutputNodes.VERSIONS, archive.key(), store.get(archive.kept()), outputs.type(), trace);
+        } else if (effect instanceof Effect.PublishTenant publish) {
+            forward(
+                    OutputNodes.TENANTS,
+                    publish.tenant().namespace(),
+                    Json.bytes(publish.tenant()),
+                    "io.qonnect.tenant.v1",
+                    trace);
         } else if (effect instanceof Effect.Refuse refuse) {
             String key = refuse.letter().key();
             forward(

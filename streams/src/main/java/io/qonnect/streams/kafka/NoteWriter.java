@@ -88,6 +88,7 @@ final class NoteWriter implements AutoCloseable {
                 || topic.equals(Topics.SERVICE_LEVELS)
                 || topic.equals(Topics.HISTORY)
                 || topic.equals(Topics.VERSIONS)
+                || topic.equals(Topics.TENANTS)
                 || topic.endsWith(DEAD_LETTERS);
     }
 

@@ -12,4 +12,7 @@ package io.qonnect.streams.kafka;
 public record OutputNodes(String store, String publish, String type, String events, String deadLetters) {
     /** Name of the sink node of {@code versions}, which only Intake has. */
     public static final String VERSIONS = "intake-versions";
+
+    /** Intake's sink for tenants. */
+    public static final String TENANTS = "intake-tenants";
 }

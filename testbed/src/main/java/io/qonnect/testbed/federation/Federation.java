@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +52,7 @@ public final class Federation implements AutoCloseable {
     private @Nullable ProductLauncher launcher;
     private @Nullable RealMembers real;
     private @Nullable LocalGateway gateway;
+    private @Nullable LocalHub hub;
 
     private Federation(FederationOptions options, Map<String, String> otherKafka) {
         this.options = options;
@@ -359,6 +361,18 @@ public final class Federation implements AutoCloseable {
         return local;
     }
 
+    /** Starts a hub, whose {@link LocalHub#environment} a gateway needs. The hub ends with the federation. */
+    public LocalHub startHub(Progress progress) {
+        LocalHub local = closeAtEnd(LocalHub.start(options.folder().resolve("hub"), options.kube(), progress));
+        hub = local;
+        return local;
+    }
+
+    /** Returns the hub, if it was started. */
+    public Optional<LocalHub> hub() {
+        return Optional.ofNullable(hub);
+    }
+
     /** Returns the gateway, if it was started. */
     public Optional<LocalGateway> gateway() {
         return Optional.ofNullable(gateway);
@@ -410,6 +424,8 @@ public final class Federation implements AutoCloseable {
             }
         }
         members.values().forEach(member -> member.processes().forEach(part -> parts.put(part.name(), part)));
+        hub().ifPresent(local -> Stream.<Part>concat(Stream.of(local.etcd()), local.cluster().processes().stream())
+                .forEach(part -> parts.put(part.name(), part)));
         return Collections.unmodifiableMap(parts);
     }
 

@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -200,8 +201,19 @@ public final class ApplicationReader {
     private Optional<ApplicationSpec> spec(LocatedValue at, Optional<AppKey> key) {
         checks.fields(
                 at,
-                List.of("components", "placement", "startDeadline", "adopt", "qos", "failover", "rescheduling"),
+                List.of(
+                        "components",
+                        "placement",
+                        "startDeadline",
+                        "adopt",
+                        "qos",
+                        "failover",
+                        "rescheduling",
+                        "deletionPolicy"),
                 Vocabulary.SPEC);
+        // only a hub acts on the policy, so it is no part of the wish
+        at.field("deletionPolicy")
+                .ifPresent(policy -> checks.oneOf(policy, new TreeMap<>(Map.of("Delete", false, "Orphan", true))));
         Optional<ClusterAffinity> placement = at.field("placement").map(p -> new PlacementReader(checks).placement(p));
         List<UnresolvedComponent> drafts = drafts(at, key);
         TimeSpans spans = new TimeSpans(checks);

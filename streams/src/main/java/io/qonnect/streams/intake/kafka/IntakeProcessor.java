@@ -69,6 +69,7 @@ final class IntakeProcessor extends ContextualProcessor<byte[], byte[], byte[], 
     private void begin() {
         runner.runTimed(core::forgetSuperseded);
         runner.runTimed(() -> core.expireVersions(Instant.ofEpochMilli(context().currentSystemTimeMs())));
+        runner.runTimed(core::publishTenants);
         inbox.ask();
         again = "";
         republishNext();

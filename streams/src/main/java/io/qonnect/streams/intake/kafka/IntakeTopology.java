@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.streams.Topology;
 
-/** Adds Intake to a topology: reads {@code specs}, writes {@code applications}, {@code versions} and dead letters. */
+/** Adds Intake to a topology: reads {@code specs}, writes {@code applications}, {@code versions}, {@code tenants} and dead letters. */
 public final class IntakeTopology {
     private static final OutputNodes OUTPUTS = new OutputNodes(
             "intake-state", "intake-applications", "io.qonnect.wish.v1", "intake-events", "intake-dead-letters");
@@ -28,6 +28,7 @@ public final class IntakeTopology {
                 .addStateStore(Stores.store(OUTPUTS.store()), "intake")
                 .addSink(OUTPUTS.publish(), Topics.APPLICATIONS, "intake")
                 .addSink(OutputNodes.VERSIONS, Topics.VERSIONS, "intake")
+                .addSink(OutputNodes.TENANTS, Topics.TENANTS, "intake")
                 .addSink(OUTPUTS.events(), Topics.EVENTS, "intake")
                 .addSink(OUTPUTS.deadLetters(), new DeadLetterTopic(), "intake");
     }

@@ -40,6 +40,9 @@ final class ContextFile {
         if (camelK) {
             content.put("camelK", true);
         }
+        federation
+                .hub()
+                .ifPresent(hub -> content.put("hub", hub.cluster().kubeconfig().toString()));
         federation.gateway().ifPresent(gateway -> content.put("gateway", gateway.contextEntry()));
         Map<String, String> metrics = federation.metricsAddresses();
         metrics.replaceAll((process, address) -> "http://" + address + "/metrics");

@@ -6,6 +6,7 @@ import io.qonnect.testbed.federation.ClusterKind;
 import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.federation.Federation;
 import io.qonnect.testbed.federation.FederationOptions;
+import io.qonnect.testbed.federation.LocalHub;
 import io.qonnect.testbed.federation.PaperCluster;
 import io.qonnect.testbed.federation.ProcessKeeper;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps a federation running: starts it, writes its context file, and restarts parts that die. All parts end with this
  * process. Arguments: context name, folder, members, leads, profile, cluster kind, whether to start the watchdog,
  * whether to serve metrics, the file of sources or an empty text, whether to add Camel K, whether to start the
- * gateway.
+ * gateway, whether to start a hub.
  */
 public final class FederationProcess {
     private final String name;
@@ -34,13 +36,20 @@ public final class FederationProcess {
     private final String sources;
     private final boolean camelK;
     private final boolean gateway;
+    private final boolean hub;
     private final CountDownLatch ending = new CountDownLatch(1);
 
     /** Kept in a field because a garbage-collected channel releases its lock. */
     private @Nullable FileChannel lock;
 
     private FederationProcess(
-            String name, FederationOptions options, boolean watchdog, String sources, boolean camelK, boolean gateway) {
+            String name,
+            FederationOptions options,
+            boolean watchdog,
+            String sources,
+            boolean camelK,
+            boolean gateway,
+            boolean hub) {
         this.name = name;
         this.file = options.folder().resolve("context.json");
         this.options = options;
@@ -48,6 +57,7 @@ public final class FederationProcess {
         this.sources = sources;
         this.camelK = camelK;
         this.gateway = gateway;
+        this.hub = hub;
     }
 
     public static void main(String[] args) throws InterruptedException {
@@ -64,7 +74,8 @@ public final class FederationProcess {
                         Boolean.parseBoolean(args[6]),
                         args[8],
                         Boolean.parseBoolean(args[9]),
-                        Boolean.parseBoolean(args[10]))
+                        Boolean.parseBoolean(args[10]),
+                        Boolean.parseBoolean(args[11]))
                 .run();
     }
 
@@ -90,12 +101,18 @@ public final class FederationProcess {
         ended.countDown();
     }
 
-    /** Starts those of gateway, signals, Camel K and watchdog that are wanted. A failure ends the federation. */
+    /** Starts those of hub, gateway, signals, Camel K and watchdog that are wanted. A failure ends the federation. */
     private void startOptionalParts(Federation federation) {
         try {
+            if (hub) {
+                say("starting the hub");
+                federation.startHub(FederationProcess::say);
+            }
             if (gateway) {
                 say("starting the gateway");
-                federation.startGateway(Distribution.find());
+                federation.startGateway(
+                        Distribution.find(),
+                        federation.hub().map(LocalHub::environment).orElse(Map.of()));
             }
             if (!sources.isEmpty()) {
                 say("starting the sources of " + sources);

@@ -48,6 +48,7 @@ public record RunningOptions(Context context) {
         options.put("--signals", context.content().path("signals").asText());
         options.put(
                 "--camel-k", Boolean.toString(context.content().path("camelK").asBoolean()));
+        options.put("--hub", Boolean.toString(context.content().has("hub")));
         options.put("--no-gateway", Boolean.toString(parts("gateway") == 0));
         options.put("--watchdog", Boolean.toString(parts("watchdog") > 0));
         options.put(

@@ -7,6 +7,7 @@ import io.qonnect.cli.MachineFault;
 import io.qonnect.cli.Spinner;
 import io.qonnect.cli.command.LaboratoryCommand;
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.SuggestedCommands;
 import io.qonnect.client.context.Context;
 import io.qonnect.client.text.Texts;
 import io.qonnect.kb.name.DnsLabel;
@@ -58,6 +59,9 @@ public final class UpCommand extends LaboratoryCommand.Up {
     @Option(names = "--no-gateway", description = "Do not serve the console and the HTTP API.")
     boolean noGateway;
 
+    @Option(names = "--hub", description = "Also start a real control plane that takes applications by kubectl apply.")
+    boolean hub;
+
     @Option(names = "--watchdog", description = "Also start the watchdog, which exclusive components need.")
     boolean watchdog;
 
@@ -77,6 +81,9 @@ public final class UpCommand extends LaboratoryCommand.Up {
     @Override
     public Integer call() throws IOException, InterruptedException {
         Console console = console();
+        if (hub && noGateway) {
+            throw RequestFailed.usage("--hub needs the gateway, which mirrors its resources. Leave out --no-gateway.");
+        }
         String name = Context.name(context, System.getenv());
         if (!DnsLabel.is(name)) {
             throw RequestFailed.usage("--context is \"" + name + "\"; it must be a DNS label.");
@@ -125,6 +132,9 @@ public final class UpCommand extends LaboratoryCommand.Up {
 
     private static void sayConsole(Context federation, Console console) {
         LocalGateway.of(federation).ifPresent(gateway -> console.say("Console: " + gateway.link()));
+        if (federation.content().has("hub")) {
+            console.say("Hub: export KUBECONFIG=" + SuggestedCommands.word(federation.text("hub")));
+        }
     }
 
     private static void awaitClusters(Context federation, int members, Console console) {
@@ -137,13 +147,14 @@ public final class UpCommand extends LaboratoryCommand.Up {
     }
 
     /** Builds missing programs and images first. This happens once and has no time limit, unlike the start. */
-    private static void build(FederationOptions options, boolean withCamelK, Console console) {
+    private void build(FederationOptions options, boolean withCamelK, Console console) {
         try (Spinner spinner = console.spinner("building")) {
             Tools tools = Tools.ofUser();
             tools.etcd(line -> spinner.say("  " + line));
-            if (options.clusterKind() == ClusterKind.kube) {
+            if (hub || options.clusterKind() == ClusterKind.kube) {
                 tools.kubernetes(line -> spinner.say("  " + line));
-            } else if (options.clusterKind() == ClusterKind.real) {
+            }
+            if (options.clusterKind() == ClusterKind.real) {
                 RealImages.make(Distribution.find(), line -> spinner.say("  " + line));
             }
             if (withCamelK) {
@@ -176,7 +187,8 @@ public final class UpCommand extends LaboratoryCommand.Up {
                 Boolean.toString(!noMetrics),
                 signals == null ? "" : signals.toAbsolutePath().normalize().toString(),
                 Boolean.toString(camelK.isSet(flags)),
-                Boolean.toString(!noGateway)));
+                Boolean.toString(!noGateway),
+                Boolean.toString(hub)));
         return new ProcessBuilder(command)
                 .redirectInput(new File("/dev/null"))
                 .redirectOutput(log.toFile())

@@ -1,0 +1,15 @@
+package io.qonnect.client.view;
+
+import io.qonnect.kb.tenant.QuotaUsage;
+import io.qonnect.kb.tenant.Tenant;
+import java.util.List;
+
+/** A tenant with what its applications request. */
+public record TenantStatus(Tenant tenant, QuotaUsage used) {
+    public static List<TenantStatus> all(View view) {
+        return view.tenants().values().stream()
+                .filter(tenant -> !tenant.deleted())
+                .map(tenant -> new TenantStatus(tenant, QuotaUsage.of(Admission.wishesOf(view, tenant.namespace()))))
+                .toList();
+    }
+}

@@ -1,0 +1,73 @@
+package io.qonnect.gateway.hub;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.record.Json;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers the API server's question whether an Application resource may be stored. Only the document is judged: callers of the
+ * webhook are not authenticated, so they must learn nothing of the federation.
+ */
+public final class AdmissionReview {
+    private String uid = "";
+    private @Nullable HubResource resource;
+    private @Nullable HubResource old;
+
+    private AdmissionReview() {}
+
+    /** Returns the reply to an AdmissionReview of {@code admission.k8s.io/v1}. */
+    public static byte[] answer(byte[] review) throws IOException {
+        AdmissionReview request = new AdmissionReview();
+        try (JsonParser in = ResourceParser.open(new ByteArrayInputStream(review))) {
+            ResourceParser.fields(in, name -> {
+                if (name.equals("request")) {
+                    ResourceParser.fields(in, field -> request.read(field, in));
+                }
+            });
+        }
+        if (request.uid.isEmpty()) {
+            throw new IOException("the body has no request.uid");
+        }
+        return Json.bytes(request.reply());
+    }
+
+    private void read(String field, JsonParser in) throws IOException {
+        if (in.currentToken() == JsonToken.VALUE_NULL) {
+            return;
+        }
+        switch (field) {
+            case "uid" -> uid = in.getText();
+            case "object" -> resource = ResourceParser.resource(in);
+            case "oldObject" -> old = ResourceParser.resource(in);
+            default -> {}
+        }
+    }
+
+    private ObjectNode reply() {
+        List<String> problems = problems();
+        ObjectNode reply = Json.mapper()
+                .createObjectNode()
+                .put("apiVersion", "admission.k8s.io/v1")
+                .put("kind", "AdmissionReview");
+        ObjectNode response = reply.putObject("response").put("uid", uid).put("allowed", problems.isEmpty());
+        if (!problems.isEmpty()) {
+            response.putObject("status").put("code", 400).put("message", "\n" + String.join("\n", problems));
+        }
+        return reply;
+    }
+
+    /** An invalid resource that was stored while no webhook answered must still get its finalizer, and lose it. */
+    private List<String> problems() {
+        if (resource == null
+                || resource.deletedAt() != null
+                || (old != null && old.spec().equals(resource.spec()))) {
+            return List.of();
+        }
+        return resource.read().sentences();
+    }
+}

@@ -1,0 +1,67 @@
+package io.qonnect.gateway.hub;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/** Holds deletions back when there are so many that they look like an accident. Thread safe. */
+final class DeletionLimiter {
+    static final String HELD = "DeletionHeld";
+    static final int MOST = 5;
+
+    /** How long a deletion waits for others of the same command, so that the first of many do not slip through. */
+    static final Duration GRACE = Duration.ofSeconds(3);
+
+    private static final Duration WINDOW = Duration.ofMinutes(1);
+
+    /** When each recent deletion was let through, by resource. */
+    private final Map<String, Instant> passed = new HashMap<>();
+
+    enum Verdict {
+        Pass,
+        Wait,
+        Hold
+    }
+
+    /**
+     * Decides on one deletion. Once any is held, all are until an operator resumes them; their status tells the next leader.
+     *
+     * @param asked all resources whose deletion would delete an application, including this one
+     * @param resumedAt when an operator last resumed deletions
+     */
+    synchronized Verdict verdict(
+            HubResource resource, List<HubResource> asked, Optional<Instant> resumedAt, Instant now) {
+        if (isResumed(resource, resumedAt)) {
+            return Verdict.Pass;
+        }
+        if (now.isBefore(Objects.requireNonNull(resource.deletedAt()).plus(GRACE))) {
+            return Verdict.Wait;
+        }
+        passed.values()
+                .removeIf(at -> at.plus(WINDOW).isBefore(now)
+                        || resumedAt.filter(at::isBefore).isPresent());
+        List<HubResource> open =
+                asked.stream().filter(other -> !isResumed(other, resumedAt)).toList();
+        Set<String> recent = new HashSet<>(passed.keySet());
+        open.forEach(other -> recent.add(other.id()));
+        if (recent.size() > MOST
+                || open.stream().anyMatch(other -> other.status().reason().equals(HELD))) {
+            return Verdict.Hold;
+        }
+        passed.put(resource.id(), now);
+        return Verdict.Pass;
+    }
+
+    /** The time of a deletion is rounded down to seconds, so a deletion in the second of the order may have come after it. */
+    private static boolean isResumed(HubResource resource, Optional<Instant> resumedAt) {
+        return resumedAt
+                .filter(Objects.requireNonNull(resource.deletedAt()).plusSeconds(1)::isBefore)
+                .isPresent();
+    }
+}

@@ -1,0 +1,77 @@
+package io.qonnect.gateway.hub;
+
+import io.qonnect.client.view.AppStatus;
+import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.reader.SafeText;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * How a resource is doing, in the terms of kstatus, which Flux and other tools read.
+ *
+ * @param kind the one condition that is true
+ * @param reason a word in CamelCase
+ */
+public record Health(Kind kind, String reason, String message) {
+    static final int LONGEST_MESSAGE = 1_000;
+
+    /** The types of conditions. */
+    public enum Kind {
+        /** The application serves as wished. */
+        Ready,
+        /** The application is on its way there, and needs no help. */
+        Reconciling,
+        /** The application does not get there until something changes. */
+        Stalled
+    }
+
+    public Health {
+        message = SafeText.plain(message, LONGEST_MESSAGE);
+    }
+
+    static Health stalled(String reason, String message) {
+        return new Health(Kind.Stalled, reason, message);
+    }
+
+    /**
+     * Returns the health of an application whose wish is that of its resource.
+     *
+     * @param wasReady whether it has served as this wish says. A move is then one for gain, and no roll-out
+     */
+    public static Health of(AppStatus status, boolean wasReady) {
+        Kind kind = switch (status.state()) {
+            case Serving, Retiring -> Kind.Ready;
+            case Moving -> wasReady && status.serving() == status.components() ? Kind.Ready : Kind.Reconciling;
+            case Accepted, Placing, FailingOver, Deleting, Deleted -> Kind.Reconciling;
+            case Stalled, Pending, NotAvailable, Disconnected -> Kind.Stalled;
+        };
+        String serving = status.serving() + " of " + status.components() + " components serve";
+        return new Health(
+                kind,
+                status.state().name(),
+                Stream.concat(Stream.of(serving), status.troubles().stream()).collect(Collectors.joining("; ")));
+    }
+
+    /** Returns the three conditions of a resource. Each keeps its time for as long as its value stays. */
+    public List<ResourceStatus.Condition> conditions(long generation, ResourceStatus before, Instant now) {
+        return Stream.of(Kind.values())
+                .map(type -> {
+                    boolean holds = type == kind;
+                    Instant since = before.condition(type)
+                            .filter(old -> old.isTrue() == holds)
+                            .map(ResourceStatus.Condition::lastTransitionTime)
+                            .orElse(now.truncatedTo(ChronoUnit.SECONDS));
+                    return new ResourceStatus.Condition(
+                            type.name(),
+                            holds ? "True" : "False",
+                            reason,
+                            holds || type == Kind.Ready ? message : "",
+                            generation,
+                            since);
+                })
+                .toList();
+    }
+}

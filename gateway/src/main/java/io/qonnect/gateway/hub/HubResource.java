@@ -1,0 +1,86 @@
+package io.qonnect.gateway.hub;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
+import io.qonnect.kb.application.Application;
+import io.qonnect.kb.application.reading.ApplicationReader;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.DnsLabel;
+import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.record.Json;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An Application resource as the hub's API server has it. Nothing in it has been validated.
+ *
+ * @param deletedAt when its deletion was asked for; null = it was not
+ * @param takeOver the value of the annotation {@link #TAKE_OVER}; null = it has none
+ * @param deletionPolicy null = not set
+ * @param spec its JSON, which stays unparsed because it may be nested too deeply for a tree
+ */
+public record HubResource(
+        String namespace,
+        String name,
+        String uid,
+        String resourceVersion,
+        long generation,
+        @Nullable Instant deletedAt,
+        List<String> finalizers,
+        @Nullable String takeOver,
+        @Nullable String deletionPolicy,
+        String spec,
+        ResourceStatus status) {
+    public static final String FINALIZER = "qonnect.io/application";
+    public static final String TAKE_OVER = "qonnect.io/take-over";
+
+    public HubResource {
+        finalizers = List.copyOf(finalizers);
+    }
+
+    /** Returns {@code namespace/name}. */
+    public String id() {
+        return namespace + "/" + name;
+    }
+
+    /** Returns the key of its application; empty = no application can have its name. */
+    Optional<AppKey> key() {
+        return DnsLabel.is(namespace) && DnsLabel.is(name)
+                ? Optional.of(new AppKey(namespace, name))
+                : Optional.empty();
+    }
+
+    boolean hasFinalizer() {
+        return finalizers.contains(FINALIZER);
+    }
+
+    /** Whether its application outlives it. A misspelt policy counts as Orphan, because that loses nothing. */
+    boolean orphans() {
+        return deletionPolicy != null && !deletionPolicy.equals("Delete");
+    }
+
+    /** Returns the document that is published for it. */
+    byte[] document() {
+        ObjectNode document = Json.mapper()
+                .createObjectNode()
+                .put("apiVersion", ApplicationReader.API_VERSION)
+                .put("kind", ApplicationReader.KIND);
+        document.putObject("metadata").put("name", name).put("namespace", namespace);
+        return Json.bytes(document.putRawValue("spec", new RawValue(spec)));
+    }
+
+    /** Reads its application. Reading takes many times a document's size in memory, so one is read at a time. */
+    ReadResult<Application> read() {
+        synchronized (HubResource.class) {
+            ReadResult<Application> read = ApplicationReader.read(document());
+            return read.isOk()
+                    ? read
+                    : ReadResult.refused(read.problems().stream()
+                            .map(Problem::withoutPosition)
+                            .toList());
+        }
+    }
+}

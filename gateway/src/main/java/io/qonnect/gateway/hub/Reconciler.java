@@ -1,0 +1,225 @@
+package io.qonnect.gateway.hub;
+
+import io.qonnect.client.publish.WishToApplication;
+import io.qonnect.client.view.Admission;
+import io.qonnect.gateway.api.ChangeWriter;
+import io.qonnect.gateway.hub.ResourceStatus.Publication;
+import io.qonnect.gateway.model.FederationModel;
+import io.qonnect.gateway.model.PresentState;
+import io.qonnect.kb.application.Application;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.record.ChangeHeaders;
+import io.qonnect.kb.record.ExpectedGeneration;
+import io.qonnect.kb.record.Json;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Brings one resource and its application into agreement. Every step may be repeated, and what the next step needs is in the
+ * resource or in Kafka, so the process may die at any point. A resource that is merely absent causes nothing. Thread safe for
+ * different resources.
+ */
+public final class Reconciler {
+    private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
+    private static final Duration KAFKA_RETRY = Duration.ofSeconds(2);
+
+    /** The steps that every change passes, which are not worth an Event each. */
+    private static final Set<String> ROUTINE = Set.of("Published", "Accepted", "Placing", "Retiring");
+
+    private final String owner;
+    private final HubApi hub;
+    private final FederationModel model;
+    private final ChangeWriter writer;
+    private final InstantSource clock;
+    private final DeletionLimiter deletions = new DeletionLimiter();
+    private final Map<String, Checked> checked = new ConcurrentHashMap<>();
+
+    /**
+     * The result of reading one version of a resource, kept because reading is the costliest step.
+     *
+     * @param version identifies the spec and the tenant that the result depends on
+     * @param hash null = the resource is invalid
+     */
+    private record Checked(List<?> version, @Nullable String hash, List<String> problems) {}
+
+    /** @param owner the name by which this hub owns applications */
+    public Reconciler(String owner, HubApi hub, FederationModel model, ChangeWriter writer, InstantSource clock) {
+        this.owner = owner;
+        this.hub = hub;
+        this.model = model;
+        this.writer = writer;
+        this.clock = clock;
+    }
+
+    /** Takes the next steps for a resource. Returns when to look at it again; empty = when something changes. */
+    public Optional<Duration> reconcile(HubResource resource) throws IOException {
+        boolean deleted = resource.deletedAt() != null;
+        if (deleted && !resource.hasFinalizer()) {
+            return Optional.empty();
+        }
+        if (deleted && hub.isBeingRemoved(resource.namespace())) {
+            LOG.warn(
+                    "A resource goes with its namespace or its definition, and its application stays. resource={}",
+                    resource.id());
+            return release(resource);
+        }
+        if (!model.isCurrent(clock.instant())) {
+            return Optional.of(KAFKA_RETRY);
+        }
+        if (deleted) {
+            return delete(resource);
+        }
+        mirror(
+                resource.hasFinalizer()
+                        ? resource
+                        : hub.writeFinalizers(
+                                resource,
+                                Stream.concat(resource.finalizers().stream(), Stream.of(HubResource.FINALIZER))
+                                        .toList()));
+        return Optional.empty();
+    }
+
+    /** Drops what is kept of a resource that is gone. */
+    public void forget(String id) {
+        checked.remove(id);
+    }
+
+    private void mirror(HubResource resource) throws IOException {
+        Checked read = check(resource);
+        String hash = read.hash();
+        Publication sent = resource.status().published();
+        if (hash == null) {
+            report(resource, Standing.of(Health.stalled("Invalid", String.join(" ", read.problems()))), sent);
+            return;
+        }
+        AppKey key = resource.key().orElseThrow();
+        if (sent == null
+                || !sent.isOf(resource)
+                || standing(resource, key, hash, sent).publishAgain()) {
+            boolean takesOver = resource.takeOver() != null
+                    && (sent == null || !resource.takeOver().equals(sent.takeOver()));
+            long offset = writer.spec(key, resource.document(), headers().takingOver(takesOver));
+            sent = new Publication(
+                    resource.generation(),
+                    resource.takeOver(),
+                    offset,
+                    clock.instant().truncatedTo(ChronoUnit.SECONDS));
+        }
+        report(resource, standing(resource, key, hash, sent), sent);
+    }
+
+    private Standing standing(HubResource resource, AppKey key, String hash, Publication sent) {
+        return model.read(state -> Standing.of(state, key, owner, hash, resource.status(), sent, clock.instant()));
+    }
+
+    private Checked check(HubResource resource) {
+        List<?> version = List.of(
+                resource.uid(),
+                resource.spec(),
+                model.read(state -> Admission.tenant(state.view(), resource.namespace())));
+        Checked known = checked.get(resource.id());
+        if (known == null || !known.version().equals(version)) {
+            ReadResult<Application> read = resource.read();
+            known = new Checked(
+                    version,
+                    read.value()
+                            .map(application -> model.read(state -> Admission.hash(state.view(), application)))
+                            .orElse(null),
+                    read.sentences());
+            checked.put(resource.id(), known);
+        }
+        return known;
+    }
+
+    private Optional<Duration> delete(HubResource resource) throws IOException {
+        Optional<Wish> owned = ownedBy(resource);
+        if (resource.orphans()) {
+            owned.ifPresent(this::disown);
+            return release(resource);
+        }
+        DeletionLimiter.Verdict verdict = owned.isEmpty()
+                ? DeletionLimiter.Verdict.Pass
+                : deletions.verdict(
+                        resource, askedDeletions(), model.read(PresentState::deletionsResumedAt), clock.instant());
+        if (verdict == DeletionLimiter.Verdict.Wait) {
+            return Optional.of(Duration.ofMillis(500));
+        }
+        if (verdict == DeletionLimiter.Verdict.Hold) {
+            report(
+                    resource,
+                    Standing.of(
+                            Health.stalled(
+                                    DeletionLimiter.HELD,
+                                    "More than " + DeletionLimiter.MOST
+                                            + " applications were to be deleted within a minute, so this one still runs. To delete them, run `qonnect resume --deletions`. To keep this one, set spec.deletionPolicy to Orphan.")),
+                    resource.status().published());
+            return Optional.empty();
+        }
+        // sent even if no application is known, since one may wait in the inbox; Intake deletes only what this hub owns
+        resource.key().ifPresent(key -> writer.spec(key, null, headers()));
+        return release(resource);
+    }
+
+    private List<HubResource> askedDeletions() {
+        return hub.resources().stream()
+                .filter(other -> other.deletedAt() != null
+                        && other.hasFinalizer()
+                        && !other.orphans()
+                        && ownedBy(other).isPresent())
+                .toList();
+    }
+
+    /** Returns the wish in force of a resource's application, if this hub owns it. */
+    private Optional<Wish> ownedBy(HubResource resource) {
+        return resource.key()
+                .flatMap(key -> model.read(
+                        state -> Optional.ofNullable(state.view().wishes().get(key))))
+                .filter(wish -> !wish.deleted() && owner.equals(wish.owner()));
+    }
+
+    /** Publishes the version in force without an owner, so that anybody may change it from now on. */
+    private void disown(Wish wish) {
+        writer.spec(
+                wish.application(),
+                Json.bytes(WishToApplication.document(
+                        wish.application(), wish.wanted().orElseThrow())),
+                ChangeHeaders.by(owner).takingOver(true).expecting(ExpectedGeneration.of(wish.generation())));
+    }
+
+    private ChangeHeaders headers() {
+        return ChangeHeaders.by(owner).ownedBy(owner);
+    }
+
+    private Optional<Duration> release(HubResource resource) throws IOException {
+        hub.writeFinalizers(
+                resource,
+                resource.finalizers().stream()
+                        .filter(name -> !name.equals(HubResource.FINALIZER))
+                        .toList());
+        return Optional.empty();
+    }
+
+    private void report(HubResource resource, Standing standing, @Nullable Publication sent) throws IOException {
+        ResourceStatus status = standing.status(resource, sent, clock.instant());
+        if (status.equals(resource.status())) {
+            return;
+        }
+        hub.writeStatus(resource, status);
+        if (!status.reason().equals(resource.status().reason()) && !ROUTINE.contains(status.reason())) {
+            hub.writeEvent(resource, standing.health());
+        }
+    }
+}

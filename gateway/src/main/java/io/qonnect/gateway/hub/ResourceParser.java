@@ -1,0 +1,127 @@
+package io.qonnect.gateway.hub;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamWriteConstraints;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.record.Json;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.StringWriter;
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Parses Application resources token by token. An API server stores objects that are nested 10,000 levels deep, and one such
+ * object of one tenant must not keep a list of all resources from being read.
+ */
+public final class ResourceParser {
+    /** The API server's limit, with room for the list or the review around an object. */
+    private static final int DEEPEST = 10_100;
+
+    private static final JsonFactory JSON = JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNestingDepth(DEEPEST)
+                    .maxNameLength(Integer.MAX_VALUE)
+                    .build())
+            .streamWriteConstraints(
+                    StreamWriteConstraints.builder().maxNestingDepth(DEEPEST).build())
+            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            .build();
+
+    /** Consumes the value at which a parser stands. */
+    @FunctionalInterface
+    public interface FieldReader {
+        void read(String name) throws IOException;
+    }
+
+    private final JsonParser in;
+    private final ObjectNode metadata = Json.mapper().createObjectNode();
+    private String spec = "{}";
+    private @Nullable String deletionPolicy;
+    private ResourceStatus status = ResourceStatus.NONE;
+
+    private ResourceParser(JsonParser in) {
+        this.in = in;
+    }
+
+    /** Returns a parser that stands at the first token. */
+    public static JsonParser open(InputStream json) throws IOException {
+        JsonParser in = JSON.createParser(json);
+        in.nextToken();
+        return in;
+    }
+
+    /** Passes each field of an object to a reader, and skips the values that the reader leaves. */
+    public static void fields(JsonParser in, FieldReader reader) throws IOException {
+        if (in.currentToken() != JsonToken.START_OBJECT) {
+            in.skipChildren();
+            return;
+        }
+        while (in.nextToken() == JsonToken.FIELD_NAME) {
+            String name = in.currentName();
+            in.nextToken();
+            reader.read(name);
+            in.skipChildren();
+        }
+    }
+
+    /** Reads the resource at which a parser stands. */
+    public static HubResource resource(JsonParser in) throws IOException {
+        ResourceParser parser = new ResourceParser(in);
+        fields(in, parser::field);
+        return parser.result();
+    }
+
+    private void field(String name) throws IOException {
+        switch (name) {
+            case "metadata" -> fields(in, this::metadataField);
+            case "spec" -> spec();
+            case "status" -> status = ResourceStatus.of(Json.mapper().readTree(in));
+            default -> {}
+        }
+    }
+
+    private void metadataField(String name) throws IOException {
+        if (!name.equals("managedFields")) {
+            metadata.set(name, Json.mapper().readTree(in));
+        }
+    }
+
+    private void spec() throws IOException {
+        StringWriter text = new StringWriter();
+        try (JsonGenerator out = JSON.createGenerator(text)) {
+            out.writeStartObject();
+            fields(in, name -> {
+                if (name.equals("deletionPolicy")) {
+                    deletionPolicy = in.getText();
+                }
+                out.writeFieldName(name);
+                out.copyCurrentStructure(in);
+            });
+        }
+        spec = text.toString();
+    }
+
+    private HubResource result() {
+        return new HubResource(
+                metadata.path("namespace").asText(),
+                metadata.path("name").asText(),
+                metadata.path("uid").asText(),
+                metadata.path("resourceVersion").asText(),
+                metadata.path("generation").asLong(),
+                Optional.ofNullable(metadata.path("deletionTimestamp").textValue())
+                        .map(Instant::parse)
+                        .orElse(null),
+                metadata.path("finalizers").valueStream().map(JsonNode::asText).toList(),
+                metadata.path("annotations").path(HubResource.TAKE_OVER).textValue(),
+                deletionPolicy,
+                spec,
+                status);
+    }
+}

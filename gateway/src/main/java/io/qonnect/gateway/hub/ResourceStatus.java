@@ -1,0 +1,87 @@
+package io.qonnect.gateway.hub;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.record.Json;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The {@code status} of an Application resource.
+ *
+ * @param observedGeneration the resource's generation that it describes; -1 = none
+ * @param serving how many components serve, such as {@code 3/4}
+ * @param generation the generation of the application in Kafka; null = it does not run as this resource says
+ * @param published null = nothing was sent to Kafka for the resource
+ */
+public record ResourceStatus(
+        long observedGeneration,
+        @Nullable String serving,
+        @Nullable Long generation,
+        List<Condition> conditions,
+        List<Component> components,
+        @Nullable Publication published) {
+    public static final ResourceStatus NONE = new ResourceStatus(-1, null, null, List.of(), List.of(), null);
+
+    /** A condition as Kubernetes defines it. */
+    public record Condition(
+            String type,
+            String status,
+            String reason,
+            String message,
+            long observedGeneration,
+            Instant lastTransitionTime) {
+        boolean isTrue() {
+            return status.equals("True");
+        }
+    }
+
+    /** Where a component serves, and why there. */
+    public record Component(
+            String name,
+            String state,
+            @Nullable String cluster,
+            @Nullable String why) {}
+
+    /**
+     * The last record that was sent to {@code specs} for a resource. With it, any replica can tell a change of the resource from
+     * a change of the application by somebody else.
+     *
+     * @param generation the resource's generation that was sent
+     * @param takeOver the value that the annotation {@link HubResource#TAKE_OVER} had
+     */
+    public record Publication(long generation, @Nullable String takeOver, long offset, Instant at) {
+        boolean isOf(HubResource resource) {
+            return generation == resource.generation() && Objects.equals(takeOver, resource.takeOver());
+        }
+    }
+
+    public ResourceStatus {
+        conditions = conditions == null ? List.of() : List.copyOf(conditions);
+        components = components == null ? List.of() : List.copyOf(components);
+    }
+
+    /** Reads a status. One that somebody else has damaged counts as none, and is written anew. */
+    static ResourceStatus of(JsonNode json) {
+        return Json.tryRead(Json.bytes(json), ResourceStatus.class).orElse(NONE);
+    }
+
+    Optional<Condition> condition(Health.Kind type) {
+        return conditions.stream()
+                .filter(condition -> condition.type().equals(type.name()))
+                .findFirst();
+    }
+
+    /** Returns the reason that all conditions give; empty = there is no condition. */
+    String reason() {
+        return condition(Health.Kind.Ready).map(Condition::reason).orElse("");
+    }
+
+    /** Whether an application has served as a generation of its wish says. */
+    boolean wasReadyAt(long wishGeneration) {
+        return Objects.equals(generation, wishGeneration)
+                && condition(Health.Kind.Ready).filter(Condition::isTrue).isPresent();
+    }
+}

@@ -1,0 +1,173 @@
+package io.qonnect.gateway.hub.kubernetes;
+
+import com.fasterxml.jackson.core.JsonParser;
+import io.kubernetes.client.openapi.ApiClient;
+import io.kubernetes.client.openapi.ApiException;
+import io.kubernetes.client.openapi.Pair;
+import io.qonnect.gateway.hub.Health;
+import io.qonnect.gateway.hub.HubApi;
+import io.qonnect.gateway.hub.HubResource;
+import io.qonnect.gateway.hub.ResourceParser;
+import io.qonnect.gateway.hub.ResourceStatus;
+import io.qonnect.kb.application.reading.ApplicationReader;
+import io.qonnect.kb.record.Json;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import okhttp3.Request;
+import okhttp3.Response;
+import org.jspecify.annotations.Nullable;
+
+/** The requests to the hub's API server. Thread safe. */
+final class HubClient implements HubApi {
+    static final String RESOURCES = "/apis/" + ApplicationReader.API_VERSION + "/applications";
+    private static final String DEFINITION =
+            "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/applications.qonnect.io";
+    private static final int LONGEST_ERROR = 500;
+
+    private final ApiClient api;
+    private final Supplier<List<HubResource>> cache;
+
+    /** The versions of each resource that a write has replaced. The cache has them until the write's event arrives. */
+    private final Map<String, Set<String>> replaced = new ConcurrentHashMap<>();
+
+    HubClient(ApiClient api, Supplier<List<HubResource>> cache) {
+        this.api = api;
+        this.cache = cache;
+    }
+
+    /** Whether the cache's version of a resource is older than a write of this process. */
+    boolean isOutdated(HubResource cached) {
+        return replaced.computeIfPresent(
+                        cached.id(), (id, versions) -> versions.contains(cached.resourceVersion()) ? versions : null)
+                != null;
+    }
+
+    void forget(String id) {
+        replaced.remove(id);
+    }
+
+    @Override
+    public List<HubResource> resources() {
+        return cache.get();
+    }
+
+    @Override
+    public HubResource writeFinalizers(HubResource resource, List<String> finalizers) throws IOException {
+        return patch(resource, "", "/metadata/finalizers", finalizers);
+    }
+
+    @Override
+    public void writeStatus(HubResource resource, ResourceStatus status) throws IOException {
+        patch(resource, "/status", "/status", status);
+    }
+
+    private HubResource patch(HubResource resource, String subresource, String field, Object value) throws IOException {
+        List<?> patch = List.of(
+                Map.of("op", "replace", "path", "/metadata/resourceVersion", "value", resource.resourceVersion()),
+                Map.of("op", "add", "path", field, "value", value));
+        String path = "/apis/" + ApplicationReader.API_VERSION + "/namespaces/" + resource.namespace()
+                + "/applications/" + resource.name() + subresource;
+        try (Response response = send("PATCH", path, "application/json-patch+json", patch)) {
+            if (response.code() == 404 || response.code() == 409) {
+                throw new HubApi.Outdated(resource.id());
+            }
+            try (JsonParser in = ResourceParser.open(body(response))) {
+                HubResource written = ResourceParser.resource(in);
+                if (!written.resourceVersion().equals(resource.resourceVersion())) {
+                    replaced.computeIfAbsent(resource.id(), id -> ConcurrentHashMap.newKeySet())
+                            .add(resource.resourceVersion());
+                }
+                return written;
+            }
+        }
+    }
+
+    @Override
+    public void writeEvent(HubResource resource, Health health) throws IOException {
+        String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
+        Map<String, Object> event = Map.of(
+                "metadata", Map.of("generateName", "qonnect-"),
+                "involvedObject",
+                        Map.of(
+                                "apiVersion",
+                                ApplicationReader.API_VERSION,
+                                "kind",
+                                ApplicationReader.KIND,
+                                "namespace",
+                                resource.namespace(),
+                                "name",
+                                resource.name(),
+                                "uid",
+                                resource.uid()),
+                "type", health.kind() == Health.Kind.Stalled ? "Warning" : "Normal",
+                "reason", health.reason(),
+                "message", health.message(),
+                "source", Map.of("component", "qonnect-gateway"),
+                "firstTimestamp", now,
+                "lastTimestamp", now,
+                "count", 1);
+        try (Response response =
+                send("POST", "/api/v1/namespaces/" + resource.namespace() + "/events", "application/json", event)) {
+            body(response).close();
+        }
+    }
+
+    @Override
+    public boolean isBeingRemoved(String namespace) throws IOException {
+        return isTerminating(DEFINITION) || isTerminating("/api/v1/namespaces/" + namespace);
+    }
+
+    private boolean isTerminating(String path) throws IOException {
+        try (Response response = send("GET", path, "application/json", null)) {
+            return response.code() == 404
+                    || Json.mapper().readTree(body(response)).path("metadata").hasNonNull("deletionTimestamp");
+        }
+    }
+
+    private Response send(String method, String path, String type, @Nullable Object body) throws IOException {
+        return api.getHttpClient()
+                .newCall(request(api, method, path, List.of(), type, body))
+                .execute();
+    }
+
+    /** Builds a request with the client's address and credentials. */
+    static Request request(
+            ApiClient api, String method, String path, List<Pair> query, String type, @Nullable Object body)
+            throws IOException {
+        try {
+            return api.buildRequest(
+                    api.getBasePath(),
+                    path,
+                    method,
+                    new ArrayList<>(query),
+                    List.of(),
+                    body == null ? null : Json.bytes(body),
+                    new HashMap<>(Map.of("Content-Type", type, "Accept", "application/json")),
+                    new HashMap<>(),
+                    Map.of(),
+                    new String[] {"BearerToken"},
+                    null);
+        } catch (ApiException e) {
+            throw new IOException("a request for " + path + " cannot be made", e);
+        }
+    }
+
+    /** Returns the body of a successful response, and throws with the server's words for any other. */
+    static InputStream body(Response response) throws IOException {
+        if (!response.isSuccessful()) {
+            throw new IOException(response.request().method() + " "
+                    + response.request().url().encodedPath() + " was answered with " + response.code() + ": "
+                    + response.peekBody(LONGEST_ERROR).string().strip());
+        }
+        return response.body().byteStream();
+    }
+}

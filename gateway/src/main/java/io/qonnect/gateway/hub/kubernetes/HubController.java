@@ -1,0 +1,175 @@
+package io.qonnect.gateway.hub.kubernetes;
+
+import io.kubernetes.client.extended.workqueue.DefaultRateLimitingQueue;
+import io.kubernetes.client.extended.workqueue.RateLimitingQueue;
+import io.kubernetes.client.extended.workqueue.ratelimiter.ItemExponentialFailureRateLimiter;
+import io.kubernetes.client.informer.ResourceEventHandler;
+import io.kubernetes.client.informer.SharedIndexInformer;
+import io.kubernetes.client.informer.cache.Cache;
+import io.kubernetes.client.informer.impl.DefaultSharedIndexInformer;
+import io.kubernetes.client.openapi.ApiClient;
+import io.kubernetes.client.util.ClientBuilder;
+import io.kubernetes.client.util.KubeConfig;
+import io.qonnect.gateway.api.ChangeWriter;
+import io.qonnect.gateway.hub.HubApi;
+import io.qonnect.gateway.hub.HubSettings;
+import io.qonnect.gateway.hub.Reconciler;
+import io.qonnect.gateway.hub.kubernetes.ResourceSource.Item;
+import io.qonnect.gateway.model.FederationModel;
+import io.qonnect.kb.access.LogThrottle;
+import io.qonnect.kb.name.AppKey;
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the {@link Reconciler} whenever a resource or its application changes. Every replica watches, and the elected one acts. */
+public final class HubController implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(HubController.class);
+    private static final int WORKERS = 4;
+
+    /** How often every resource is looked at without a cause, for retries. That takes no request unless something differs. */
+    private static final Duration RESYNC = Duration.ofSeconds(30);
+
+    private final ExecutorService threads = Executors.newCachedThreadPool(task -> new Thread(task, "hub"));
+    private final LogThrottle throttle = new LogThrottle();
+    private final RateLimitingQueue<String> queue = new DefaultRateLimitingQueue<>(
+            threads, new ItemExponentialFailureRateLimiter<>(Duration.ofMillis(200), Duration.ofSeconds(10)));
+    private final SharedIndexInformer<Item> informer;
+    private final HubClient client;
+    private final Reconciler reconciler;
+    private final HubElection election;
+    private final FederationModel model;
+
+    /** Creates a controller that does nothing yet. Fails if the credentials for the hub cannot be read. */
+    public HubController(HubSettings settings, FederationModel model, ChangeWriter writer) throws IOException {
+        this.model = model;
+        ApiClient api = connect(settings.kubeconfig());
+        informer = new DefaultSharedIndexInformer<>(
+                Item.class,
+                new ResourceSource(api),
+                RESYNC.toMillis(),
+                new Cache<>(),
+                (type, failure) -> warn(
+                        "The resources of the hub cannot be read, and are asked for again. Applications run on.",
+                        failure));
+        client = new HubClient(
+                api,
+                () -> informer.getIndexer().list().stream().map(Item::resource).toList());
+        reconciler = new Reconciler(settings.owner(), client, model, writer, Clock.systemUTC());
+        election = new HubElection(
+                api,
+                settings.leaseNamespace(),
+                this::queueAll,
+                failure -> warn("The lease of the hub cannot be read or renewed.", failure));
+    }
+
+    private static ApiClient connect(@Nullable Path kubeconfig) throws IOException {
+        try {
+            return (kubeconfig == null ? ClientBuilder.cluster() : ClientBuilder.kubeconfig(read(kubeconfig)))
+                    .setReadTimeout(Duration.ofSeconds(30))
+                    .build();
+        } catch (RuntimeException e) {
+            throw new IOException(
+                    e.toString(), e); // the client reports a malformed file and missing variables in this way
+        }
+    }
+
+    private static KubeConfig read(Path file) throws IOException {
+        try (Reader text = Files.newBufferedReader(file)) {
+            KubeConfig config = KubeConfig.loadKubeConfig(text);
+            config.setFile(file.toFile());
+            return config;
+        }
+    }
+
+    public void start() {
+        informer.addEventHandler(new ResourceEventHandler<>() {
+            @Override
+            public void onAdd(Item item) {
+                queue.add(item.resource().id());
+            }
+
+            @Override
+            public void onUpdate(Item old, Item item) {
+                queue.add(item.resource().id());
+            }
+
+            @Override
+            public void onDelete(Item item, boolean finalStateUnknown) {
+                queue.add(item.resource().id());
+            }
+        });
+        model.listen(new FederationModel.Listener() {
+            @Override
+            public void applicationChanged(AppKey application) {
+                queue.add(application.namespace() + "/" + application.name());
+            }
+
+            @Override
+            public void rulesChanged() {
+                queueAll();
+            }
+        });
+        informer.run();
+        threads.execute(election::campaign);
+        for (int worker = 0; worker < WORKERS; worker++) {
+            threads.execute(this::work);
+        }
+    }
+
+    private void queueAll() {
+        informer.getIndexer().listKeys().forEach(queue::add);
+    }
+
+    private void work() {
+        try {
+            for (String id = queue.get(); id != null; id = queue.get()) {
+                reconcile(id);
+                queue.done(id);
+            }
+        } catch (InterruptedException closing) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void reconcile(String id) {
+        Item item = informer.getIndexer().getByKey(id);
+        try {
+            if (item == null) {
+                reconciler.forget(id);
+                client.forget(id);
+            } else if (election.leads() && !client.isOutdated(item.resource())) {
+                reconciler.reconcile(item.resource()).ifPresent(delay -> queue.addAfter(id, delay));
+            }
+            queue.forget(id);
+        } catch (HubApi.Outdated changed) {
+            queue.addRateLimited(id);
+        } catch (IOException | RuntimeException e) {
+            warn("A resource cannot be reconciled now, and is tried again.", e);
+            queue.addRateLimited(id);
+        }
+    }
+
+    private synchronized void warn(String sentence, Throwable failure) {
+        if (!threads.isShutdown() && throttle.isDue(sentence, System.nanoTime())) {
+            LOG.warn("{} why={}", sentence, failure.toString());
+        }
+    }
+
+    @Override
+    public void close() {
+        threads.shutdown();
+        election.close();
+        informer.stop();
+        queue.shutDown();
+        threads.shutdownNow();
+    }
+}

@@ -1,0 +1,83 @@
+package io.qonnect.gateway.hub.kubernetes;
+
+import io.kubernetes.client.extended.leaderelection.LeaderElectionConfig;
+import io.kubernetes.client.extended.leaderelection.LeaderElector;
+import io.kubernetes.client.extended.leaderelection.resourcelock.LeaseLock;
+import io.kubernetes.client.openapi.ApiClient;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Elects the replica that mirrors the hub, by a Lease. Two leaders for a moment do no harm: writes to the hub name the version that
+ * they replace, and Intake ignores a record that changes nothing.
+ */
+final class HubElection implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(HubElection.class);
+    private static final String LEASE = "qonnect-hub";
+
+    private final LeaderElectionConfig config;
+    private final Runnable elected;
+    private final Consumer<Throwable> failed;
+    private volatile boolean leads;
+    private boolean closed;
+    private @Nullable LeaderElector elector;
+
+    HubElection(ApiClient api, String namespace, Runnable elected, Consumer<Throwable> failed) {
+        this.elected = elected;
+        this.failed = failed;
+        String identity = System.getenv().getOrDefault("HOSTNAME", "gateway") + "_" + UUID.randomUUID();
+        // the times of Kubernetes' own controllers
+        config = new LeaderElectionConfig(
+                new LeaseLock(namespace, LEASE, identity, api),
+                Duration.ofSeconds(15),
+                Duration.ofSeconds(10),
+                Duration.ofSeconds(2));
+    }
+
+    /** Campaigns again after every lost term, until {@link #close}. */
+    void campaign() {
+        for (LeaderElector next = nextElector(); next != null; next = nextElector()) {
+            next.run(this::begin, this::end);
+        }
+    }
+
+    /** Returns an elector for one term; null = the election is closed. */
+    private synchronized @Nullable LeaderElector nextElector() {
+        closeElector();
+        elector = closed ? null : new LeaderElector(config, failed);
+        return elector;
+    }
+
+    private void begin() {
+        LOG.info("This gateway mirrors the hub now.");
+        leads = true;
+        elected.run();
+    }
+
+    private void end() {
+        LOG.info("This gateway no longer mirrors the hub.");
+        leads = false;
+    }
+
+    boolean leads() {
+        return leads;
+    }
+
+    /** Ends the elector's threads, and gives up the Lease if this replica holds it. */
+    private void closeElector() {
+        Optional.ofNullable(elector).ifPresent(LeaderElector::close);
+        elector = null;
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        leads = false;
+        closeElector();
+    }
+}

@@ -1,0 +1,118 @@
+package io.qonnect.gateway.vertx;
+
+import io.qonnect.gateway.hub.AdmissionReview;
+import io.qonnect.gateway.hub.HubSettings;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.file.FileSystemOptions;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.net.PemKeyCertOptions;
+import io.vertx.core.net.ServerSSLOptions;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import io.vertx.ext.web.handler.BodyHandler;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.concurrent.CompletionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Serves the validating webhook by TLS. It has its own threads, so that a busy console does not hold up {@code kubectl apply}. */
+public final class WebhookServer implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(WebhookServer.class);
+
+    /** A review has two versions of an object, and an API server accepts 3 MiB for each. */
+    private static final int LONGEST_BODY = 7 * 1024 * 1024;
+
+    /** Further requests are answered with 503, so that their bodies cannot fill the heap. The API server then stores the resource. */
+    private static final int MOST_REQUESTS = 16;
+
+    private static final Duration CERTIFICATE_CHECK = Duration.ofMinutes(1);
+
+    private final Vertx vertx = Vertx.vertx(new VertxOptions()
+            .setEventLoopPoolSize(1)
+            .setWorkerPoolSize(1)
+            .setInternalBlockingPoolSize(1)
+            .setFileSystemOptions(
+                    new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false)));
+    private final HubSettings.Webhook settings;
+
+    /** Of the event loop only. */
+    private int requests;
+
+    public WebhookServer(HubSettings.Webhook settings) {
+        this.settings = settings;
+    }
+
+    /** Opens the port. A renewed certificate is taken up within a minute. */
+    public void listen() throws IOException {
+        Router router = Router.router(vertx);
+        router.route().handler(this::count);
+        router.post("/validate")
+                .handler(BodyHandler.create(false).setBodyLimit(LONGEST_BODY))
+                .blockingHandler(WebhookServer::review, false);
+        router.route()
+                .failureHandler(context -> context.response()
+                        .setStatusCode(Math.max(400, context.statusCode()))
+                        .end());
+        HttpServer server = vertx.createHttpServer(new HttpServerOptions()
+                        .setSsl(true)
+                        .setKeyCertOptions(certificate())
+                        .setIdleTimeout((int) Limits.IDLE_TIMEOUT.toSeconds()))
+                .requestHandler(router);
+        try {
+            server.listen(
+                            settings.address().getPort(),
+                            settings.address().getAddress().getHostAddress())
+                    .toCompletionStage()
+                    .toCompletableFuture()
+                    .join();
+        } catch (CompletionException e) {
+            throw new IOException(String.valueOf(e.getCause()), e);
+        }
+        vertx.setPeriodic(
+                CERTIFICATE_CHECK.toMillis(),
+                timer -> vertx.executeBlocking(this::certificate)
+                        .compose(read -> server.updateSSLOptions(new ServerSSLOptions().setKeyCertOptions(read)))
+                        .onFailure(failure -> LOG.warn(
+                                "The webhook's certificate cannot be read again, so the old one stays. why={}",
+                                failure.toString())));
+    }
+
+    private PemKeyCertOptions certificate() throws IOException {
+        return new PemKeyCertOptions()
+                .setCertValue(Buffer.buffer(Files.readAllBytes(settings.tls().resolve("tls.crt"))))
+                .setKeyValue(Buffer.buffer(Files.readAllBytes(settings.tls().resolve("tls.key"))));
+    }
+
+    private void count(RoutingContext context) {
+        if (requests >= MOST_REQUESTS) {
+            context.fail(503);
+            return;
+        }
+        requests++;
+        context.addEndHandler(ended -> vertx.runOnContext(later -> requests--));
+        context.next();
+    }
+
+    private static void review(RoutingContext context) {
+        Buffer body = context.body().buffer();
+        try {
+            byte[] reply = AdmissionReview.answer(body == null ? new byte[0] : body.getBytes());
+            context.response().putHeader("Content-Type", "application/json").end(Buffer.buffer(reply));
+        } catch (IOException e) {
+            context.response()
+                    .setStatusCode(400)
+                    .putHeader("Content-Type", "text/plain")
+                    .end("The body is no AdmissionReview.\n");
+        }
+    }
+
+    @Override
+    public void close() {
+        vertx.close().await();
+    }
+}

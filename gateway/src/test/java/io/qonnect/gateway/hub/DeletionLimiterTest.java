@@ -1,0 +1,75 @@
+package io.qonnect.gateway.hub;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.gateway.hub.DeletionLimiter.Verdict;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class DeletionLimiterTest {
+    private static final Instant START = Instant.parse("2026-03-02T09:00:00Z");
+
+    private final DeletionLimiter limiter = new DeletionLimiter();
+
+    private static HubResource deleted(int number, int second, ResourceStatus status) {
+        return new HubResource(
+                "shop",
+                "app-" + number,
+                "uid",
+                "1",
+                1,
+                START.plusSeconds(second),
+                List.of(HubResource.FINALIZER),
+                null,
+                null,
+                "{}",
+                status);
+    }
+
+    private Verdict alone(int number, int second) {
+        HubResource resource = deleted(number, second, ResourceStatus.NONE);
+        return limiter.verdict(resource, List.of(resource), Optional.empty(), START.plusSeconds(second + 3L));
+    }
+
+    @Test
+    void holdsAllOfManyIncludingTheFirst() {
+        List<HubResource> six = IntStream.range(0, 6)
+                .mapToObj(number -> deleted(number, 0, ResourceStatus.NONE))
+                .toList();
+
+        assertThat(limiter.verdict(six.get(0), six.subList(0, 1), Optional.empty(), START))
+                .isEqualTo(Verdict.Wait);
+        assertThat(limiter.verdict(six.get(0), six, Optional.empty(), START.plusSeconds(3)))
+                .isEqualTo(Verdict.Hold);
+    }
+
+    @Test
+    void letsFiveThroughInAMinute() {
+        assertThat(IntStream.range(0, 6).mapToObj(number -> alone(number, 5 * number)))
+                .containsExactly(Verdict.Pass, Verdict.Pass, Verdict.Pass, Verdict.Pass, Verdict.Pass, Verdict.Hold);
+        assertThat(alone(7, 120)).isEqualTo(Verdict.Pass);
+    }
+
+    @Test
+    void keepsHoldingUnderTheNextLeaderAndResumesOnlyWhatTheOperatorHasSeen() {
+        ResourceStatus status = new ResourceStatus(
+                1,
+                null,
+                null,
+                Health.stalled(DeletionLimiter.HELD, "").conditions(1, ResourceStatus.NONE, START),
+                List.of(),
+                null);
+        HubResource held = deleted(1, 60, status);
+        Instant later = START.plusSeconds(3_600);
+
+        assertThat(limiter.verdict(held, List.of(held), Optional.empty(), later))
+                .isEqualTo(Verdict.Hold);
+        assertThat(limiter.verdict(held, List.of(held), Optional.of(START), later))
+                .isEqualTo(Verdict.Hold);
+        assertThat(limiter.verdict(held, List.of(held), Optional.of(later), later))
+                .isEqualTo(Verdict.Pass);
+    }
+}

@@ -1,0 +1,115 @@
+package io.qonnect.it.chart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.client.view.AppState;
+import io.qonnect.client.view.AppStatus;
+import io.qonnect.gateway.hub.Health;
+import io.qonnect.gateway.hub.ResourceStatus;
+import io.qonnect.it.testbed.NeedsTools;
+import io.qonnect.kb.application.reading.ApplicationReader;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.record.Json;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Argo CD's health check and kstatus call a resource healthy exactly when its application serves as wished. */
+@NeedsTools
+@Tag("slow")
+@Timeout(value = 15, unit = TimeUnit.MINUTES)
+class HealthChecksIT {
+    private static final String HEALTHY = "Healthy Current";
+    private static final String PROGRESSING = "Progressing InProgress";
+    private static final String DEGRADED = "Degraded Failed";
+
+    private final List<Object> resources = new ArrayList<>();
+    private final List<String> expected = new ArrayList<>();
+
+    @Test
+    void judgesEveryState(@TempDir Path folder) throws IOException, InterruptedException {
+        Set<AppState> serving = Set.of(AppState.Serving, AppState.Retiring);
+        Set<AppState> stuck = Set.of(AppState.Stalled, AppState.Pending, AppState.NotAvailable, AppState.Disconnected);
+        for (AppState state : AppState.values()) {
+            String verdict = serving.contains(state) ? HEALTHY : stuck.contains(state) ? DEGRADED : PROGRESSING;
+            expect(verdict, 2, health(state, 1, false));
+            // a move after the application has served as wished is one for gain
+            expect(state == AppState.Moving ? HEALTHY : verdict, 2, health(state, 1, true));
+            expect(PROGRESSING, 1, health(state, 1, true));
+        }
+        expect(PROGRESSING, 2, health(AppState.Moving, 0, true));
+        expect(DEGRADED, 2, new Health(Health.Kind.Stalled, "Refused", "over its quota"));
+        expect(PROGRESSING, ResourceStatus.NONE);
+
+        assertThat(verdicts(folder)).isEqualTo(expected);
+    }
+
+    private static Health health(AppState state, int serving, boolean wasReady) {
+        return Health.of(
+                new AppStatus(
+                        AppKey.parse("shop"), 7, state, 1, serving, Map.of(), Map.of(), null, null, null, List.of()),
+                wasReady);
+    }
+
+    private void expect(String verdict, long observed, Health health) {
+        expect(
+                verdict,
+                new ResourceStatus(
+                        observed,
+                        null,
+                        null,
+                        health.conditions(observed, ResourceStatus.NONE, Instant.EPOCH),
+                        List.of(),
+                        null));
+    }
+
+    private void expect(String verdict, ResourceStatus status) {
+        expected.add(verdict);
+        resources.add(Map.of(
+                "apiVersion",
+                ApplicationReader.API_VERSION,
+                "kind",
+                ApplicationReader.KIND,
+                "metadata",
+                Map.of("name", "shop", "generation", 2),
+                "status",
+                status));
+    }
+
+    private List<String> verdicts(Path folder) throws IOException, InterruptedException {
+        JsonNode settings = StrictReader.readAll(Files.readAllBytes(Path.of("../examples/gitops/argo-cd/health.yaml")))
+                .orElseThrow()
+                .get(0)
+                .value();
+        Path check = Files.writeString(
+                folder.resolve("health.lua"),
+                settings.at("/data/resource.customizations.health.qonnect.io_Application")
+                        .asText());
+        Path input = Files.write(
+                folder.resolve("resources.jsonl"),
+                resources.stream().map(Json::text).toList());
+        Process go = new ProcessBuilder("go", "run", "-mod=readonly", ".", check.toString())
+                .directory(Path.of("src/test/go/health").toFile())
+                .redirectInput(input.toFile())
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        List<String> lines = new String(go.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+                .lines()
+                .toList();
+        assertThat(go.waitFor()).isZero();
+        return lines;
+    }
+}

@@ -1,0 +1,203 @@
+package io.qonnect.it.federation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.gateway.api.ChangeWriter;
+import io.qonnect.gateway.hub.Health;
+import io.qonnect.gateway.hub.HubApi;
+import io.qonnect.gateway.hub.HubResource;
+import io.qonnect.gateway.hub.Reconciler;
+import io.qonnect.gateway.hub.ResourceParser;
+import io.qonnect.gateway.hub.ResourceStatus;
+import io.qonnect.gateway.kafka.KafkaChangeWriter;
+import io.qonnect.gateway.kafka.ModelFeeds;
+import io.qonnect.gateway.model.Models;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.record.ChangeHeaders;
+import io.qonnect.kb.record.Json;
+import io.qonnect.testbed.federation.LocalHub;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Ends the reconciler before and after each of its writes, to a real API server and a real Kafka, and lets a new one go on. No
+ * application is lost, none is left over, and no finalizer stays.
+ */
+@OnFleet
+@Tag("slow")
+class HubCrashIT {
+    private static final String NAMESPACE = "hub-crash";
+
+    @TempDir
+    static Path folder;
+
+    private static TestHub hub;
+    private static final Models MODELS = Models.empty(false);
+    private static ModelFeeds feeds;
+    private static KafkaChangeWriter kafka;
+
+    /** The steps that are left until the crash; each write has one before it and one after it. Negative = no crash. */
+    private int stepsLeft = -1;
+
+    private static final class Crash extends RuntimeException {}
+
+    @BeforeAll
+    static void start() {
+        hub = new TestHub(folder);
+        hub.createNamespace(NAMESPACE);
+        feeds = new ModelFeeds(hub.kafka, MODELS);
+        feeds.start();
+        kafka = new KafkaChangeWriter(hub.kafka);
+    }
+
+    @AfterAll
+    static void stop() {
+        kafka.close();
+        feeds.close();
+        hub.close();
+    }
+
+    /** A creation writes the finalizer, the record and the status; a deletion the record and the finalizer. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5})
+    void finishesACreationAndADeletion(int step) {
+        String name = "finished-" + step;
+        hub.create(TestHub.resource(NAMESPACE, name, "1"));
+        crashAt(step, name);
+        finish(name, () -> TestHub.reason(hub.get(NAMESPACE, name)).equals("Serving"));
+        assertThat(hub.applications(NAMESPACE)).containsOnlyKeys(name);
+
+        hub.delete(NAMESPACE, name);
+        crashAt(step % 4, name);
+        finish(name, () -> read(name).isEmpty());
+        assertThat(hub.applications(NAMESPACE)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5})
+    void leavesNothingOfAResourceThatIsDeletedInTheMiddleOfItsCreation(int step) {
+        String name = "interrupted-" + step;
+        hub.create(TestHub.resource(NAMESPACE, name, "1"));
+        crashAt(step, name);
+
+        hub.delete(NAMESPACE, name);
+
+        finish(name, () -> read(name).isEmpty());
+        assertThat(hub.applications(NAMESPACE)).isEmpty();
+    }
+
+    private void crashAt(int step, String name) {
+        stepsLeft = step;
+        assertThatThrownBy(() -> finish(name, () -> false)).isInstanceOf(Crash.class);
+    }
+
+    private void finish(String name, Callable<Boolean> done) {
+        Reconciler reconciler = new Reconciler(
+                "hub/main", new CrashingHub(), MODELS.present(), new CrashingWriter(), Clock.systemUTC());
+        await().atMost(Fleet.PATIENCE).pollInSameThread().until(() -> {
+            Optional<HubResource> resource = read(name);
+            if (resource.isPresent()) {
+                var unused = reconciler.reconcile(resource.get());
+            }
+            return done.call();
+        });
+    }
+
+    private <T> T write(Supplier<T> write) {
+        if (stepsLeft-- == 0) {
+            throw new Crash();
+        }
+        T result = write.get();
+        if (stepsLeft-- == 0) {
+            throw new Crash();
+        }
+        return result;
+    }
+
+    private static Optional<HubResource> read(String name) {
+        return hub.api.get(LocalHub.APPLICATIONS, NAMESPACE, name).map(HubCrashIT::parse);
+    }
+
+    private static HubResource parse(JsonNode resource) {
+        try (JsonParser in = ResourceParser.open(new ByteArrayInputStream(Json.bytes(resource)))) {
+            return ResourceParser.resource(in);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    private final class CrashingHub implements HubApi {
+        @Override
+        public List<HubResource> resources() {
+            return hub.api.list(LocalHub.APPLICATIONS, null, null).stream()
+                    .map(HubCrashIT::parse)
+                    .toList();
+        }
+
+        @Override
+        public HubResource writeFinalizers(HubResource resource, List<String> finalizers) {
+            return parse(write(() -> hub.api.patch(
+                    LocalHub.APPLICATIONS,
+                    NAMESPACE,
+                    resource.name(),
+                    Json.mapper().valueToTree(Map.of("metadata", Map.of("finalizers", finalizers))))));
+        }
+
+        @Override
+        public void writeStatus(HubResource resource, ResourceStatus status) {
+            var unused = write(() -> hub.api.patchStatus(
+                    LocalHub.APPLICATIONS,
+                    NAMESPACE,
+                    resource.name(),
+                    Json.mapper().valueToTree(Map.of("status", status))));
+        }
+
+        @Override
+        public void writeEvent(HubResource resource, Health health) {
+            // no step depends on an Event
+        }
+
+        @Override
+        public boolean isBeingRemoved(String namespace) {
+            return false;
+        }
+    }
+
+    private final class CrashingWriter implements ChangeWriter {
+        @Override
+        public long spec(AppKey application, byte @Nullable [] value, ChangeHeaders headers) {
+            return write(() -> kafka.spec(application, value, headers));
+        }
+
+        @Override
+        public long cluster(String name, UnaryOperator<ClusterRegistration> change, String author) {
+            throw new AssertionError("a hub changes no cluster");
+        }
+
+        @Override
+        public long order(io.qonnect.kb.order.Order order, String author) {
+            throw new AssertionError("a hub gives no order");
+        }
+    }
+}

@@ -1,0 +1,158 @@
+package io.qonnect.it.federation;
+
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.client.kafka.Follower;
+import io.qonnect.client.kafka.Sender;
+import io.qonnect.client.view.Admission;
+import io.qonnect.client.view.View;
+import io.qonnect.it.operations.Operator;
+import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.record.ChangeHeaders;
+import io.qonnect.kb.topic.Topics;
+import io.qonnect.testbed.federation.LocalHub;
+import io.qonnect.testbed.kubernetes.ClusterView;
+import io.qonnect.testbed.kubernetes.KubeOptions;
+import io.qonnect.testbed.kubernetes.Resource;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** A real API server as the hub of the shared federation, and what its tests ask of both. */
+final class TestHub implements AutoCloseable {
+    final LocalHub local;
+    final ClusterView api;
+    final Operator operator = new Operator(Fleet.shared().federation().bootstrapServers());
+    final KafkaAccess kafka = KafkaAccess.open(operator.bootstrapServers());
+
+    private final View view = new View();
+    private final Follower follower =
+            new Follower(kafka, Set.of(Topics.APPLICATIONS, Topics.TENANTS)::contains, view::accept);
+    private @Nullable FleetGateway gateway;
+
+    TestHub(Path folder) {
+        local = LocalHub.start(folder, KubeOptions.TEST.withAudit(), line -> System.out.println("[hub] " + line));
+        api = local.cluster().view();
+    }
+
+    void startGateway() throws InterruptedException {
+        gateway = new FleetGateway(local.environment());
+    }
+
+    void stopGateway() {
+        Optional.ofNullable(gateway).ifPresent(FleetGateway::close);
+        gateway = null;
+    }
+
+    /** Returns a resource with one Deployment, named as the resource. */
+    static ObjectNode resource(String namespace, String name, String image) {
+        return (ObjectNode) yaml("""
+                {apiVersion: qonnect.io/v1alpha1, kind: Application, metadata: {name: NAME, namespace: %s}, spec: {components: [{name: web, manifests: [
+                  {apiVersion: apps/v1, kind: Deployment, metadata: {name: NAME}, spec: {selector: {matchLabels: {app: NAME}}, template: {
+                    metadata: {labels: {app: NAME}}, spec: {containers: [{name: web, image: "web:%s", resources: {requests: {cpu: 1m, memory: 1Mi}}}]}}}}]}]}}
+                """.replace("NAME", name).formatted(namespace, image));
+    }
+
+    static JsonNode yaml(String text) {
+        return StrictReader.readAll(text.getBytes(StandardCharsets.UTF_8))
+                .orElseThrow()
+                .get(0)
+                .value()
+                .deepCopy();
+    }
+
+    void createNamespace(String namespace) {
+        api.create(
+                Resource.NAMESPACES,
+                null,
+                yaml("{apiVersion: v1, kind: Namespace, metadata: {name: " + namespace + "}}"));
+    }
+
+    void create(JsonNode resource) {
+        api.create(LocalHub.APPLICATIONS, resource.at("/metadata/namespace").asText(), resource);
+    }
+
+    /** Creates a namespace with some resources, and waits until they are ready. */
+    List<String> createReady(String namespace, int count) {
+        createNamespace(namespace);
+        List<String> names =
+                IntStream.range(0, count).mapToObj(number -> "app-" + number).toList();
+        names.forEach(name -> create(resource(namespace, name, "1")));
+        names.forEach(name -> awaitReason(namespace, name, "Serving"));
+        return names;
+    }
+
+    void patch(String namespace, String name, JsonNode mergePatch) {
+        api.patch(LocalHub.APPLICATIONS, namespace, name, mergePatch);
+    }
+
+    void delete(String namespace, String name) {
+        api.delete(LocalHub.APPLICATIONS, namespace, name);
+    }
+
+    JsonNode get(String namespace, String name) {
+        return api.get(LocalHub.APPLICATIONS, namespace, name).orElseThrow();
+    }
+
+    /** Returns the reason of the conditions; empty = the status is not about the resource's generation. */
+    static String reason(JsonNode resource) {
+        return resource.at("/status/observedGeneration").equals(resource.at("/metadata/generation"))
+                ? resource.at("/status/conditions/0/reason").asText()
+                : "";
+    }
+
+    /** Waits for a reason, and returns its message. */
+    String awaitReason(String namespace, String name, String reason) {
+        return await(name + " is " + reason)
+                .atMost(Fleet.PATIENCE)
+                .until(() -> get(namespace, name), resource -> reason(resource).equals(reason))
+                .at("/status/conditions/0/message")
+                .asText();
+    }
+
+    void awaitGone(String namespace, String name) {
+        await(name + " is gone")
+                .atMost(Fleet.PATIENCE)
+                .until(() -> api.get(LocalHub.APPLICATIONS, namespace, name).isEmpty());
+    }
+
+    /** Returns the applications of a namespace by name, once Intake has read all that the inbox holds now. */
+    Map<String, Wish> applications(String namespace) {
+        operator.run("set", "tenant", "marker");
+        follower.toEnd();
+        return Admission.wishesOf(view, namespace)
+                .filter(wish -> !wish.deleted())
+                .collect(Collectors.toMap(wish -> wish.application().name(), wish -> wish));
+    }
+
+    /** Deletes the applications of a namespace at the end of a test, whoever owns them. */
+    void end(String namespace) {
+        try (Sender sender = new Sender(kafka)) {
+            applications(namespace)
+                    .values()
+                    .forEach(wish -> sender.send(
+                            Topics.SPECS,
+                            Sender.SPEC,
+                            wish.application().toString(),
+                            null,
+                            ChangeHeaders.NONE.takingOver(true)));
+        }
+    }
+
+    @Override
+    public void close() {
+        stopGateway();
+        follower.close();
+        local.close();
+    }
+}

@@ -1,0 +1,73 @@
+package io.qonnect.kb.tenant;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.cluster.Resources;
+import java.util.stream.Stream;
+
+/**
+ * What applications request of a tenant's quota. A component with an autoscaler counts with its most replicas. The second
+ * copy during a move does not count, because the tenant does not decide on moves.
+ */
+public record QuotaUsage(int components, long cpuMillis, long memoryBytes) {
+    public static final QuotaUsage NONE = new QuotaUsage(0, 0, 0);
+
+    /** The default of KEDA for {@code maxReplicaCount}. */
+    private static final int KEDA_MOST = 100;
+
+    private static final long MIB = 1024 * 1024;
+
+    public static QuotaUsage of(ApplicationSpec spec) {
+        return spec.components().stream().map(QuotaUsage::of).reduce(NONE, QuotaUsage::plus);
+    }
+
+    /** Returns the sum over wishes. Deletions count as nothing. */
+    public static QuotaUsage of(Stream<Wish> wishes) {
+        return wishes.flatMap(wish -> wish.wanted().stream())
+                .map(QuotaUsage::of)
+                .reduce(NONE, QuotaUsage::plus);
+    }
+
+    private static QuotaUsage of(ComponentSpec component) {
+        long most = component.manifests().stream()
+                .mapToLong(QuotaUsage::mostReplicas)
+                .max()
+                .orElse(0);
+        Resources each = component.hasOwnReplicas() ? component.request() : component.perReplica();
+        Resources request = component.totalRequest().plus(each.times(Math.max(0, most - component.replicas())));
+        return new QuotaUsage(1, request.cpuMillis(), request.memoryBytes());
+    }
+
+    private static long mostReplicas(JsonNode manifest) {
+        return switch (manifest.path("kind").asText()) {
+            case "HorizontalPodAutoscaler" -> manifest.at("/spec/maxReplicas").asInt();
+            case "ScaledObject" -> manifest.at("/spec/maxReplicaCount").asInt(KEDA_MOST);
+            default -> 0;
+        };
+    }
+
+    public QuotaUsage plus(QuotaUsage other) {
+        return new QuotaUsage(
+                components + other.components, sum(cpuMillis, other.cpuMillis), sum(memoryBytes, other.memoryBytes));
+    }
+
+    /** Adds without overflow, so that huge requests cannot add up to a small one. */
+    private static long sum(long one, long other) {
+        return one < 0 || other < 0 || one + other < 0 ? Long.MAX_VALUE : one + other;
+    }
+
+    /** Returns CPU as Kubernetes writes it. */
+    public static String cpu(long millis) {
+        return millis % 1000 == 0 ? Long.toString(millis / 1000) : millis + "m";
+    }
+
+    /** Returns memory as Kubernetes writes it, without rounding. */
+    public static String memory(long bytes) {
+        if (bytes == 0 || bytes % MIB != 0) {
+            return Long.toString(bytes);
+        }
+        return bytes % (1024 * MIB) == 0 ? bytes / (1024 * MIB) + "Gi" : bytes / MIB + "Mi";
+    }
+}

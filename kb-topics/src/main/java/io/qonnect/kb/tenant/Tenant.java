@@ -1,0 +1,82 @@
+package io.qonnect.kb.tenant;
+
+import io.qonnect.kb.application.Application;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ClusterAffinity;
+import io.qonnect.kb.application.ComponentSpec;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Value of {@code tenants}: the limits of a namespace. For each key, readers keep the record with the highest generation.
+ *
+ * @param generation offset in {@code specs} of the accepted record
+ * @param deleted true = the namespace has no limits any more. The record is kept, so that it outranks older ones
+ * @param clusters the clusters that its components may use; empty = all
+ * @param hosts the host names that it may serve; {@code *.example.org} stands for all names below. Empty = none
+ * @param kinds custom kinds that it may use beyond those that are known to be harmless, as {@code Kind.group}
+ */
+public record Tenant(
+        String namespace,
+        long generation,
+        boolean deleted,
+        List<String> clusters,
+        List<String> hosts,
+        List<String> kinds,
+        Quota quota) {
+    /**
+     * The most that all applications of a tenant may request together. Null = no limit.
+     *
+     * @param cpuMillis thousandths of a core
+     */
+    public record Quota(
+            @Nullable Integer components,
+            @Nullable Long cpuMillis,
+            @Nullable Long memoryBytes) {
+        public static final Quota NONE = new Quota(null, null, null);
+    }
+
+    public Tenant {
+        clusters = List.copyOf(clusters);
+        hosts = List.copyOf(hosts);
+        kinds = List.copyOf(kinds);
+    }
+
+    /** Whether a host name, or every name of a wildcard, is one of the tenant's. */
+    public boolean hasHost(String host) {
+        String name = host.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
+        return hosts.stream()
+                .anyMatch(own -> own.startsWith("*.") ? name.endsWith(own.substring(1)) : name.equals(own));
+    }
+
+    /** Returns the clusters of the tenant that a placement allows. */
+    List<String> clustersFor(ClusterAffinity affinity) {
+        return affinity.clusterNames().isEmpty()
+                ? clusters
+                : affinity.clusterNames().stream().filter(clusters::contains).toList();
+    }
+
+    /**
+     * Returns an application as it is accepted, with every component limited to the tenant's clusters. Score, the lead and
+     * dry runs therefore need not know of tenants.
+     */
+    public Application confine(Application application) {
+        ApplicationSpec spec = application.spec();
+        return clusters.isEmpty()
+                ? application
+                : new Application(
+                        application.key(),
+                        spec.withComponents(
+                                spec.components().stream().map(this::confine).toList()));
+    }
+
+    private ComponentSpec confine(ComponentSpec component) {
+        ClusterAffinity own = component.affinity();
+        List<String> allowed = clustersFor(own);
+        // an empty list would mean any cluster; TenantCheck refuses such a component
+        return allowed.isEmpty()
+                ? component
+                : component.withAffinity(new ClusterAffinity(allowed, own.matchLabels(), own.exclude()));
+    }
+}

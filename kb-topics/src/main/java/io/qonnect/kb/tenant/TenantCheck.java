@@ -1,0 +1,93 @@
+package io.qonnect.kb.tenant;
+
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.reader.Problems;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Checks an application against the limits of its namespace. */
+public final class TenantCheck {
+    public static final String CLUSTER = "TENANT_CLUSTER";
+    public static final String QUOTA = "TENANT_QUOTA";
+    public static final String HOST = "TENANT_HOST";
+    public static final String OBJECT = "TENANT_OBJECT";
+
+    private final Tenant tenant;
+    private final List<Problem> problems = new ArrayList<>();
+
+    private TenantCheck(Tenant tenant) {
+        this.tenant = tenant;
+    }
+
+    /**
+     * Returns why a tenant must not publish a spec; empty = it may.
+     *
+     * @param others what the tenant's other applications request
+     * @param before what the version in force requests. A tenant above its quota may still publish what requests no more
+     */
+    public static List<Problem> problems(Tenant tenant, ApplicationSpec spec, QuotaUsage others, QuotaUsage before) {
+        TenantCheck check = new TenantCheck(tenant);
+        spec.components().forEach(check::component);
+        check.quota(others.plus(QuotaUsage.of(spec)), others.plus(before));
+        return check.problems.stream().distinct().limit(Problems.MOST).toList();
+    }
+
+    private void component(ComponentSpec component) {
+        String path = "component " + component.name();
+        if (!tenant.clusters().isEmpty()
+                && tenant.clustersFor(component.affinity()).isEmpty()) {
+            problems.add(new Problem(
+                    CLUSTER,
+                    path,
+                    0,
+                    0,
+                    "is limited to " + String.join(", ", component.affinity().clusterNames()),
+                    "the tenant " + tenant.namespace() + " may use only " + String.join(", ", tenant.clusters()),
+                    "Name one of those, or none"));
+        }
+        Resources request = component.request();
+        if (request.pods() > 0) {
+            requireRequest(path, "CPU", tenant.quota().cpuMillis(), request.cpuMillis());
+            requireRequest(path, "memory", tenant.quota().memoryBytes(), request.memoryBytes());
+        }
+        component.manifests().forEach(manifest -> problems.addAll(DiversionCheck.problems(tenant, manifest)));
+    }
+
+    private void requireRequest(String path, String what, @Nullable Long limit, long requested) {
+        if (limit != null && requested == 0) {
+            problems.add(new Problem(
+                    QUOTA,
+                    path,
+                    0,
+                    0,
+                    "requests no " + what,
+                    "the tenant " + tenant.namespace() + " has a quota of " + what,
+                    "Write resources.requests"));
+        }
+    }
+
+    private void quota(QuotaUsage after, QuotaUsage before) {
+        Tenant.Quota quota = tenant.quota();
+        limit("components", quota.components(), after.components(), before.components(), Long::toString);
+        limit("of CPU", quota.cpuMillis(), after.cpuMillis(), before.cpuMillis(), QuotaUsage::cpu);
+        limit("of memory", quota.memoryBytes(), after.memoryBytes(), before.memoryBytes(), QuotaUsage::memory);
+    }
+
+    private void limit(String what, @Nullable Number limit, long after, long before, LongFunction<String> text) {
+        if (limit != null && after > limit.longValue() && after > before) {
+            problems.add(new Problem(
+                    QUOTA,
+                    "spec.components",
+                    0,
+                    0,
+                    "brings the tenant " + tenant.namespace() + " to " + text.apply(after) + " " + what,
+                    "its quota is " + text.apply(limit.longValue()),
+                    "Request less, or ask an operator for more"));
+        }
+    }
+}

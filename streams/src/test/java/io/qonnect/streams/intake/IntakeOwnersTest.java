@@ -1,0 +1,150 @@
+package io.qonnect.streams.intake;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.record.ChangeHeaders;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.tenant.TenantDocument;
+import io.qonnect.kb.topic.Topics;
+import io.qonnect.streams.core.Effect;
+import io.qonnect.streams.core.IncomingRecord;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Owners and tenants in Intake, also when records are read again after a restart. */
+class IntakeOwnersTest {
+    private static final ChangeHeaders HUB = ChangeHeaders.NONE.ownedBy("hub/main");
+    private static final ChangeHeaders ANYBODY = ChangeHeaders.NONE;
+
+    private final List<IncomingRecord> inbox = new ArrayList<>();
+    private final Map<String, byte[]> store = new TreeMap<>();
+    private final Map<String, Wish> wishes = new TreeMap<>();
+    private IntakeCore core = new IntakeCore();
+
+    @Test
+    void refusesOtherWritersUntilTheyTakeOver() throws UnreadableRecord {
+        assertThat(publish("web", "a", HUB)).isEqualTo("accepted");
+        restart();
+
+        assertThat(publish("web", "b", ANYBODY)).startsWith("APPLICATION_OWNED").contains("hub/main", "--take-over");
+        assertThat(send("shop/web", null, ANYBODY)).startsWith("APPLICATION_OWNED");
+        assertThat(publish("web", "b", ANYBODY.ownedBy("hub/other"))).contains("qonnect.io/take-over");
+        assertThat(publish("web", "a", ANYBODY.takingOver(true))).isEqualTo("accepted");
+        assertThat(publish("web", "b", ANYBODY)).isEqualTo("accepted");
+    }
+
+    @Test
+    void givesAnApplicationWithoutOwnerToItsResourceAndFreesADeletedOne() {
+        publish("web", "a", ANYBODY);
+
+        assertThat(publish("web", "a", HUB)).isEqualTo("accepted");
+        assertThat(publish("web", "a", HUB)).isEqualTo("unchanged");
+        assertThat(send("shop/web", null, HUB)).isEqualTo("accepted");
+        assertThat(publish("web", "a", ANYBODY)).isEqualTo("accepted");
+    }
+
+    @Test
+    void letsAnOwnerDeleteOnlyWhatItOwns() {
+        publish("web", "a", ANYBODY);
+        publish("api", "a", ANYBODY.ownedBy("hub/other"));
+
+        assertThat(send("shop/web", null, HUB)).isEqualTo("unchanged");
+        assertThat(send("shop/api", null, HUB)).isEqualTo("unchanged");
+    }
+
+    @Test
+    void enforcesAQuotaOverAllApplicationsOfANamespace() throws UnreadableRecord {
+        tenant("spec: {clusters: [fog-1], quota: {components: 1}}");
+        assertThat(publish("web", "a", ANYBODY)).isEqualTo("accepted");
+        restart();
+
+        assertThat(publish("api", "a", ANYBODY)).startsWith("TENANT_QUOTA");
+        assertThat(publish("web", "b", ANYBODY)).isEqualTo("accepted");
+        assertThat(wishes.get("shop/web"))
+                .extracting(wish -> wish.wanted()
+                        .orElseThrow()
+                        .components()
+                        .get(0)
+                        .affinity()
+                        .clusterNames())
+                .isEqualTo(List.of("fog-1"));
+        tenant("deleted: true");
+        assertThat(publish("api", "a", ANYBODY)).isEqualTo("accepted");
+    }
+
+    @Test
+    void changesNoVerdictWhenTheInboxIsReadAgain() throws UnreadableRecord {
+        tenant("spec: {clusters: [fog-1], quota: {components: 1}}");
+        publish("web", "a", HUB);
+        publish("api", "a", ANYBODY);
+        tenant("spec: {clusters: [edge-1], quota: {components: 2}}");
+        publish("db", "a", HUB);
+        publish("cache", "a", ANYBODY);
+        publish("db", "b", ANYBODY);
+        send("shop/db", null, HUB);
+        Map<String, Wish> before = Map.copyOf(wishes);
+        assertThat(before).containsOnlyKeys("shop/web", "shop/db");
+
+        restart();
+        inbox.forEach(record -> run(core.spec(record)));
+
+        assertThat(wishes).isEqualTo(before);
+    }
+
+    private void tenant(String body) {
+        send(
+                TenantDocument.key("shop"),
+                "{apiVersion: qonnect.io/v1alpha1, kind: Tenant, metadata: {name: shop}, " + body + "}",
+                ANYBODY);
+    }
+
+    private String publish(String name, String content, ChangeHeaders headers) {
+        return send("shop/" + name, """
+                {apiVersion: qonnect.io/v1alpha1, kind: Application, metadata: {name: %s, namespace: shop}, spec: {components: [
+                  {name: web, manifests: [{apiVersion: v1, kind: ConfigMap, metadata: {name: %s}, data: {content: %s}}]}]}}""".formatted(name, name, content), headers);
+    }
+
+    private String send(String key, @Nullable String value, ChangeHeaders headers) {
+        IncomingRecord record = new IncomingRecord(
+                Topics.SPECS,
+                0,
+                inbox.size(),
+                key.getBytes(StandardCharsets.UTF_8),
+                value == null ? null : value.getBytes(StandardCharsets.UTF_8),
+                headers,
+                Instant.EPOCH);
+        inbox.add(record);
+        return run(core.spec(record));
+    }
+
+    /** Executes effects, and returns the verdict. */
+    private String run(List<Effect> effects) {
+        String verdict = "unchanged";
+        for (Effect effect : effects) {
+            if (effect instanceof Effect.Keep keep) {
+                store.compute(keep.key(), (key, old) -> keep.value() == null ? null : Json.bytes(keep.value()));
+            } else if (effect instanceof Effect.Publish publish) {
+                wishes.put(publish.key(), (Wish) publish.value());
+                verdict = "accepted";
+            } else if (effect instanceof Effect.Refuse refuse) {
+                verdict = refuse.letter().code() + " " + refuse.letter().problems();
+            }
+        }
+        return verdict;
+    }
+
+    private void restart() throws UnreadableRecord {
+        core = new IntakeCore();
+        for (Map.Entry<String, byte[]> entry : store.entrySet()) {
+            core.restore(entry.getKey(), entry.getValue());
+        }
+    }
+}

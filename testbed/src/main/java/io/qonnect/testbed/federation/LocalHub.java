@@ -1,0 +1,168 @@
+package io.qonnect.testbed.federation;
+
+import io.qonnect.gateway.hub.HubSettings;
+import io.qonnect.kb.application.reading.ApplicationReader;
+import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.record.Json;
+import io.qonnect.testbed.NodeSpec;
+import io.qonnect.testbed.Progress;
+import io.qonnect.testbed.access.CertificateAuthority;
+import io.qonnect.testbed.etcd.Etcd;
+import io.qonnect.testbed.kubernetes.KubeCluster;
+import io.qonnect.testbed.kubernetes.KubeOptions;
+import io.qonnect.testbed.kubernetes.Resource;
+import io.qonnect.testbed.process.Folders;
+import io.qonnect.testbed.process.Ports;
+import io.qonnect.testbed.process.Ready;
+import io.qonnect.testbed.tools.Tools;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** A real control plane on this machine that holds Application resources, with the definition of the chart and a webhook on loopback. */
+public final class LocalHub implements AutoCloseable {
+    public static final Resource APPLICATIONS = new Resource(ApplicationReader.API_VERSION, "applications");
+    public static final Resource DEFINITIONS = new Resource("apiextensions.k8s.io/v1", "customresourcedefinitions");
+    public static final Resource WEBHOOKS =
+            new Resource("admissionregistration.k8s.io/v1", "validatingwebhookconfigurations");
+
+    /** The hub's address ranges come after those of all members. */
+    private static final int INDEX = 119;
+
+    private final Etcd etcd;
+    private final KubeCluster cluster;
+    private final Path tls;
+    private final int webhookPort = Ports.free();
+
+    private LocalHub(Etcd etcd, KubeCluster cluster, Path tls) {
+        this.etcd = etcd;
+        this.cluster = cluster;
+
+        this.tls = tls;
+    }
+
+    /** Starts a hub; returns when it takes Application resources. */
+    public static LocalHub start(Path folder, KubeOptions options, Progress progress) {
+        Tools.Kubernetes programs = Tools.ofUser().kubernetes(progress);
+        Etcd etcd = Etcd.start("hub-etcd", programs.etcd(), folder.resolve("etcd"), Etcd.Options.TEST);
+        KubeCluster cluster = null;
+        try {
+            cluster = KubeCluster.start(
+                    "hub",
+                    INDEX,
+                    new NodeSpec("hub", "1", "1Gi", "1Gi", Map.of()),
+                    etcd.endpoint(),
+                    programs,
+                    folder,
+                    options);
+            LocalHub hub = new LocalHub(etcd, cluster, Folders.make(folder.resolve("webhook")));
+            hub.define();
+            hub.registerWebhook();
+            return hub;
+        } catch (RuntimeException failed) {
+            Optional.ofNullable(cluster).ifPresent(KubeCluster::close);
+            etcd.close();
+            throw failed;
+        }
+    }
+
+    /** Creates the definition, and waits until it is served. */
+    public void define() {
+        cluster.view()
+                .create(
+                        DEFINITIONS,
+                        null,
+                        StrictReader.readAll(Folders.resource(LocalHub.class, "application-crd.yaml")
+                                        .getBytes(StandardCharsets.UTF_8))
+                                .orElseThrow()
+                                .get(0)
+                                .value());
+        Ready.await(
+                cluster.processes().get(0),
+                Duration.ofMinutes(1),
+                () -> cluster.view().get(DEFINITIONS, null, "applications.qonnect.io").stream()
+                        .flatMap(stored -> stored.at("/status/conditions").valueStream())
+                        .anyMatch(condition -> condition.path("type").asText().equals("Established")
+                                && condition.path("status").asText().equals("True")));
+    }
+
+    private void registerWebhook() {
+        CertificateAuthority authority = CertificateAuthority.create("hub", tls);
+        authority.identity("tls");
+        Map<String, Object> webhook = Map.of(
+                "name",
+                "applications.qonnect.io",
+                "admissionReviewVersions",
+                List.of("v1"),
+                "sideEffects",
+                "None",
+                "failurePolicy",
+                "Ignore",
+                "rules",
+                List.of(Map.of(
+                        "apiGroups",
+                        List.of("qonnect.io"),
+                        "apiVersions",
+                        List.of("*"),
+                        "resources",
+                        List.of("applications"),
+                        "operations",
+                        List.of("CREATE", "UPDATE"))),
+                "matchConditions",
+                List.of(Map.of(
+                        "name",
+                        "spec-changes",
+                        "expression",
+                        "oldObject == null || object.metadata.generation != oldObject.metadata.generation")),
+                "clientConfig",
+                Map.of(
+                        "url",
+                        "https://127.0.0.1:" + webhookPort + "/validate",
+                        "caBundle",
+                        Folders.read(authority.certificate()).getBytes(StandardCharsets.UTF_8)));
+        cluster.view()
+                .create(
+                        WEBHOOKS,
+                        null,
+                        Json.mapper()
+                                .valueToTree(Map.of(
+                                        "apiVersion",
+                                        WEBHOOKS.apiVersion(),
+                                        "kind",
+                                        "ValidatingWebhookConfiguration",
+                                        "metadata",
+                                        Map.of("name", "qonnect"),
+                                        "webhooks",
+                                        List.of(webhook))));
+    }
+
+    /** Returns the settings with which a gateway mirrors this hub. */
+    public Map<String, String> environment() {
+        return Map.of(
+                HubSettings.NAME,
+                "main",
+                HubSettings.KUBECONFIG,
+                cluster.kubeconfig().toString(),
+                HubSettings.WEBHOOK_ADDRESS,
+                "127.0.0.1:" + webhookPort,
+                HubSettings.WEBHOOK_TLS,
+                tls.toString());
+    }
+
+    public KubeCluster cluster() {
+        return cluster;
+    }
+
+    public Etcd etcd() {
+        return etcd;
+    }
+
+    @Override
+    public void close() {
+        cluster.close();
+        etcd.close();
+    }
+}
