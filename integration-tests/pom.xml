@@ -29,6 +29,8 @@
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit6</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><scope>test</scope></dependency>
+    <!-- for gateways with a hub in the JVM of a test: the agent's dependency on the client leaves out what informers need -->
+    <dependency><groupId>io.kubernetes</groupId><artifactId>client-java</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

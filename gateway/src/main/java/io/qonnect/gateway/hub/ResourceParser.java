@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamWriteConstraints;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.record.Json;
@@ -71,6 +72,14 @@ public final class ResourceParser {
         }
     }
 
+    /** Reads the value at which a parser stands. The API server's schema must bound its depth. */
+    public static JsonNode tree(JsonParser in) throws IOException {
+        return Json.mapper()
+                .reader()
+                .without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                .readTree(in);
+    }
+
     /** Reads the resource at which a parser stands. */
     public static HubResource resource(JsonParser in) throws IOException {
         ResourceParser parser = new ResourceParser(in);
@@ -82,14 +91,14 @@ public final class ResourceParser {
         switch (name) {
             case "metadata" -> fields(in, this::metadataField);
             case "spec" -> spec();
-            case "status" -> status = ResourceStatus.of(Json.mapper().readTree(in));
+            case "status" -> status = ResourceStatus.of(tree(in));
             default -> {}
         }
     }
 
     private void metadataField(String name) throws IOException {
         if (!name.equals("managedFields")) {
-            metadata.set(name, Json.mapper().readTree(in));
+            metadata.set(name, tree(in));
         }
     }
 

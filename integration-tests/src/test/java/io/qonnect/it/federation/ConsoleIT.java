@@ -2,8 +2,11 @@ package io.qonnect.it.federation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.client.backup.Backup;
 import io.qonnect.it.console.Browser;
+import io.qonnect.it.operations.Operator;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.history.Consumption;
 import io.qonnect.kb.history.HistoryRecord;
@@ -191,6 +194,24 @@ class ConsoleIT {
         browser.click("Publish");
         browser.click("Versions");
         browser.awaitText("pre", "<img src=x class=injected>");
+    }
+
+    @Test
+    @Order(7)
+    void keepsTheLabelsOfAClusterAsText() {
+        Operator operator = new Operator(fleet.federation().bootstrapServers());
+        JsonNode registration = Json.mapper()
+                .valueToTree(Backup.parse(operator.run("backup")).clusters().get(0));
+        String cluster = registration.path("name").asText();
+        JsonNode marked = registration.deepCopy();
+        marked.withObject("/labels").put("note", MARKUP);
+        fleet.send(Topics.CLUSTERS, cluster, Json.bytes(marked));
+
+        browser.open(gateway.address() + "/clusters/" + cluster);
+
+        browser.awaitText(".chips", "note=<img src=x class=injected>");
+        assertThat(browser.count(".injected")).isZero();
+        fleet.send(Topics.CLUSTERS, cluster, Json.bytes(registration));
     }
 
     @Test

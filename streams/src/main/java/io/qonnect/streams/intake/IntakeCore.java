@@ -267,7 +267,7 @@ public final class IntakeCore {
 
     /** Returns the highest accepted generation; -1 = none. */
     public long newest() {
-        return newest;
+        return Math.max(newest, tenants.newest());
     }
 
     /**

@@ -42,6 +42,11 @@ final class TenantDirectory {
         return tenant != null && tenant.generation() >= offset;
     }
 
+    /** Returns the highest generation; -1 = none. */
+    long newest() {
+        return tenants.values().stream().mapToLong(Tenant::generation).max().orElse(-1);
+    }
+
     List<Effect> accept(Tenant tenant, @Nullable String author) {
         if (isSetSince(tenant.namespace(), tenant.generation())) {
             return List.of(); // read again after a restart

@@ -18,7 +18,6 @@ import io.kubernetes.client.util.Watchable;
 import io.qonnect.gateway.hub.HubResource;
 import io.qonnect.gateway.hub.ResourceParser;
 import io.qonnect.kb.application.reading.ApplicationReader;
-import io.qonnect.kb.record.Json;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -99,7 +98,7 @@ final class ResourceSource implements ListerWatcher<ResourceSource.Item, Resourc
                 JsonParser in = ResourceParser.open(HubClient.body(response))) {
             ResourceParser.fields(in, name -> {
                 if (name.equals("metadata")) {
-                    JsonNode metadata = Json.mapper().readTree(in);
+                    JsonNode metadata = ResourceParser.tree(in);
                     list.metadata()
                             .setResourceVersion(metadata.path("resourceVersion").asText());
                 }
@@ -164,7 +163,7 @@ final class ResourceSource implements ListerWatcher<ResourceSource.Item, Resourc
                     if (name.equals("type")) {
                         event.type = in.getText();
                     } else if ("ERROR".equals(event.type)) {
-                        JsonNode status = Json.mapper().readTree(in);
+                        JsonNode status = ResourceParser.tree(in);
                         event.status = new V1Status()
                                 .code(status.path("code").asInt())
                                 .message(status.path("message").asText());
