@@ -127,7 +127,7 @@ final class ReservationUpdater {
     }
 
     private static void reserve(CapacityLedger ledger, AppKey key, @Nullable Copy before, Copy now) {
-        if (before == null || !before.state().runs()) {
+        if (before == null || !hasPods(before)) {
             // The node reports already include the pods of a copy that is first seen as Serving (when this process
             // replays the log).
             if (now.state() == CopyState.Preparing) {
@@ -137,6 +137,11 @@ final class ReservationUpdater {
             Resources more = now.request().minus(before.request()).most(Resources.ZERO);
             ledger.reserveMore(now.cluster(), key.component(now.component()), now.stamp(), more);
         }
+    }
+
+    /** Whether a copy may occupy nodes. The watchdog has stopped the pods of an exclusive copy that is Stranded. */
+    private static boolean hasPods(Copy copy) {
+        return copy.state().runs() && !(copy.state() == CopyState.Stranded && copy.graceSeconds() != null);
     }
 
     /**

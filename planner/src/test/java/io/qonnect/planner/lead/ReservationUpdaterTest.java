@@ -63,6 +63,25 @@ class ReservationUpdaterTest {
         assertThat(free()).isEqualTo(700);
     }
 
+    @Test
+    void reservesTheWholeRequestOfAStrandedExclusiveCopyThatStartsAgain() {
+        ledger.node("a", "i", 1, new NodeReport("n", true, true, true, cpu(1_000), cpu(100), Map.of(), Map.of()));
+        follow(exclusive(CopyState.Stranded, new Stamp(5, 1)));
+
+        follow(exclusive(CopyState.Preparing, new Stamp(6, 1)));
+
+        assertThat(free()).isEqualTo(600);
+    }
+
+    private static Decision exclusive(CopyState state, Stamp stamp) {
+        return of(state, stamp, 300)
+                .copies(List.of(Copy.builder("web", "a", state, stamp)
+                        .size(1, cpu(300))
+                        .exclusive(30, null)
+                        .build()))
+                .build();
+    }
+
     private Set<String> follow(Decision decision) {
         Set<String> released = ReservationUpdater.follow(ledger, state, decision);
         state.decision = decision;
