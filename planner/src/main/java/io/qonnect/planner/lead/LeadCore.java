@@ -355,7 +355,7 @@ public final class LeadCore {
         return leadership.maySend(nanos);
     }
 
-    /** Returns a live view of applications and clusters, for monitoring. */
+    /** Returns a live view of applications and clusters. */
     public LeadView view() {
         return new LeadView(applications, clusters);
     }

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A read-only view of what a replica knows, for monitoring. Use it only from the loop that feeds the core. */
+/** A read-only view of what a replica knows. Use it only from the loop that feeds the core. */
 public final class LeadView {
     private final ApplicationStore applications;
     private final ClusterStore clusters;
@@ -67,6 +67,12 @@ public final class LeadView {
     public long generation(AppKey application) {
         AppState state = applications.find(application);
         return state == null || state.wish == null ? -1 : state.wish.generation();
+    }
+
+    /** Whether a score sheet for that generation of an application has been read. */
+    public boolean hasSheet(AppKey application, long generation) {
+        AppState state = applications.find(application);
+        return state != null && state.sheet != null && state.sheet.generation() == generation;
     }
 
     /** Returns the state of each wanted component, by name; empty for a deleted or unknown application. */

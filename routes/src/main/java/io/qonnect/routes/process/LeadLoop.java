@@ -44,6 +44,7 @@ public final class LeadLoop {
     private final LeadCore core;
     private final OutputReconciler reconciler;
     private final LinkReconciler links = new LinkReconciler();
+    private final SheetBatcher sheets = new SheetBatcher();
     private final OutputSender sender;
     private final LeadMetrics metrics;
     private final Mailbox mailbox;
@@ -85,6 +86,7 @@ public final class LeadLoop {
                 items = batches < MAX_BATCHES ? mailbox.take(0) : null;
             }
             if (!stopping) {
+                sheets.takeDue(System.nanoTime()).forEach(sheet -> give(sheet.arrival(), sheet.input()));
                 give(now(), new Input.Drained());
                 afterDrained(System.nanoTime());
             }
@@ -136,13 +138,17 @@ public final class LeadLoop {
     }
 
     private long next() {
-        long at = Math.min(wakeAt, sender.wakeAt(System.nanoTime()));
+        long at = Math.min(Math.min(wakeAt, sheets.dueAt()), sender.wakeAt(System.nanoTime()));
         return epoch >= 0 ? Math.min(at, nextOffsetRequestAt) : at;
     }
 
     private void handle(LoopInput item) {
         if (item instanceof LoopInput.Given given) {
-            give(given.arrival(), given.input());
+            if (isRescored(given.input())) {
+                sheets.add(given, System.nanoTime());
+            } else {
+                give(given.arrival(), given.input());
+            }
         } else if (item instanceof LoopInput.CaughtUp caught) {
             if (caught.epoch() == epoch) {
                 give(now(), caught.input());
@@ -158,6 +164,13 @@ public final class LeadLoop {
         } else if (item instanceof LoopInput.CommandTopics topics) {
             sender.topics(topics.clusters(), topics.anew());
         }
+    }
+
+    /** Whether the input is a further sheet for a wish that has one. The first sheet of a wish never waits. */
+    private boolean isRescored(Input input) {
+        return input instanceof Input.SheetRead read
+                && core.phase() == Phase.Leading
+                && core.view().hasSheet(read.sheet().application(), read.sheet().generation());
     }
 
     private void give(InputArrival arrived, Input input) {
