@@ -27,6 +27,9 @@ imagePullSecrets: []
 profile: default
 systemId: qonnect
 
+# Partitions over which a new federation spreads its applications; the upper limit for streams.replicas. Never change it afterwards.
+partitions: 12
+
 lead:
   # One replica leads; the others are hot standbys and take over within seconds.
   replicas: 3

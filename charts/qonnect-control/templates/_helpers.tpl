@@ -111,6 +111,9 @@ readinessProbe:
 - {name: QONNECT_KAFKA_CONFIG, value: /etc/qonnect/kafka/client.properties}
 {{- end }}
 - {name: QONNECT_PROFILE, value: {{ .Values.profile | quote }}}
+{{- with .Values.partitions }}
+- {name: QONNECT_PARTITIONS, value: {{ . | quote }}}
+{{- end }}
 - {name: QONNECT_READY_FILE, value: /tmp/ready}
 {{- include "qonnect-control.telemetryEnv" . }}
 {{- end }}

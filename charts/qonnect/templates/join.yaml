@@ -43,6 +43,9 @@ spec:
             {{- end }}
           env:
             - {name: QONNECT_BOOTSTRAP_SERVERS, value: {{ $control.kafka.bootstrapServers | quote }}}
+            {{- with $control.partitions }}
+            - {name: QONNECT_PARTITIONS, value: {{ . | quote }}}
+            {{- end }}
             {{- if $control.kafka.secret }}
             - {name: QONNECT_KAFKA_CONFIG, value: /etc/qonnect/kafka/client.properties}
             {{- end }}

@@ -21,7 +21,7 @@ metadata:
   # Strimzi deletes a topic with its object.
   annotations: {helm.sh/resource-policy: keep}
 spec:
-  partitions: {{ .partitions }}
+  partitions: {{ ternary ($.Values.control.partitions | default .partitions) 1 (gt (int .partitions) 1) }}
   replicas: {{ $strimzi.replicas }}
   config:
     {{- toYaml .config | nindent 4 }}

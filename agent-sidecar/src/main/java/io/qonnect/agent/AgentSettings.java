@@ -1,17 +1,16 @@
 package io.qonnect.agent;
 
+import io.qonnect.kb.access.EnvironmentReader;
 import io.qonnect.kb.access.TimeProfile;
 import io.qonnect.kb.access.kafka.KafkaAccess;
-import io.qonnect.kb.name.DnsLabel;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +40,7 @@ record AgentSettings(
         @Nullable InetSocketAddress latencyTo,
         @Nullable InetSocketAddress probeAddress,
         @Nullable Path readyFile) {
+    private static final String CLUSTER = "QONNECT_CLUSTER";
     private static final Pattern ADDRESS = Pattern.compile("([^\\s:/]+|\\[[0-9a-fA-F:.]+]):([1-9][0-9]{0,4})");
 
     /** The settings, or a list of all problems found in them. */
@@ -49,24 +49,18 @@ record AgentSettings(
     static Read of(Map<String, String> environment) {
         List<String> problems = new ArrayList<>();
         KafkaAccess kafka = KafkaAccess.of(environment, problems);
-        String cluster = environment.getOrDefault("QONNECT_CLUSTER", "");
-        if (!DnsLabel.is(cluster)) {
-            problems.add("QONNECT_CLUSTER is \"" + cluster
-                    + "\"; it must be the name that the cluster joined with, a DNS label.");
-        }
+        EnvironmentReader reader = new EnvironmentReader(environment, problems);
+        String cluster = reader.required(CLUSTER, "the name that the cluster joined with, a DNS label")
+                .flatMap(set -> reader.dnsLabel(CLUSTER))
+                .orElse("");
         TimeProfile profile = TimeProfile.of(environment, problems);
-        String systemId = environment.getOrDefault("QONNECT_SYSTEM_ID", "qonnect");
-        if (!DnsLabel.is(systemId)) {
-            problems.add("QONNECT_SYSTEM_ID is \"" + systemId + "\"; it must be a DNS label.");
-        }
-        Duration namespaceStays = seconds(environment, "QONNECT_NAMESPACE_STAYS_SECONDS", "60", problems);
-        Path kubeconfig = path(environment, "QONNECT_KUBECONFIG", problems);
-        if (kubeconfig != null && !Files.isReadable(kubeconfig)) {
-            problems.add("QONNECT_KUBECONFIG is \"" + kubeconfig + "\"; it must be a file that can be read.");
-        }
-        InetSocketAddress latencyTo = address(environment, "QONNECT_LATENCY_TO", problems);
-        InetSocketAddress probeAddress = address(environment, "QONNECT_PROBE_ADDRESS", problems);
-        Path readyFile = path(environment, "QONNECT_READY_FILE", problems);
+        String systemId = reader.systemId();
+        Duration namespaceStays = Duration.ofSeconds(reader.number("QONNECT_NAMESPACE_STAYS_SECONDS", 0, 99_999, 60));
+        Path kubeconfig = reader.path("QONNECT_KUBECONFIG", "a file that can be read", Files::isReadable)
+                .orElse(null);
+        InetSocketAddress latencyTo = address(reader, "QONNECT_LATENCY_TO");
+        InetSocketAddress probeAddress = address(reader, "QONNECT_PROBE_ADDRESS");
+        Path readyFile = reader.readyFile();
         if (!problems.isEmpty()) {
             return new Read(null, problems);
         }
@@ -85,39 +79,14 @@ record AgentSettings(
                 problems);
     }
 
-    private static Duration seconds(
-            Map<String, String> environment, String name, String otherwise, List<String> problems) {
-        String text = environment.getOrDefault(name, otherwise);
-        if (!text.matches("\\d{1,5}")) {
-            problems.add(name + " is \"" + text + "\"; it must be a whole number of seconds, at most 99999.");
-            return Duration.ZERO;
-        }
-        return Duration.ofSeconds(Long.parseLong(text));
-    }
-
-    private static @Nullable InetSocketAddress address(
-            Map<String, String> environment, String name, List<String> problems) {
-        String text = environment.getOrDefault(name, "");
-        Matcher matcher = ADDRESS.matcher(text);
-        if (matcher.matches() && Integer.parseInt(matcher.group(2)) <= 65_535) {
-            return InetSocketAddress.createUnresolved(matcher.group(1), Integer.parseInt(matcher.group(2)));
-        }
-        if (!text.isBlank()) {
-            problems.add(name + " is \"" + text + "\"; it must be HOST:PORT, an IPv6 address in brackets.");
-        }
-        return null;
-    }
-
-    private static @Nullable Path path(Map<String, String> environment, String name, List<String> problems) {
-        String text = environment.get(name);
-        if (text == null || text.isBlank()) {
-            return null;
-        }
-        try {
-            return Path.of(text);
-        } catch (InvalidPathException invalid) {
-            problems.add(name + " is \"" + text + "\"; it must be a path.");
-            return null;
-        }
+    private static @Nullable InetSocketAddress address(EnvironmentReader reader, String variable) {
+        return reader.parse(
+                        variable,
+                        "HOST:PORT, an IPv6 address in brackets",
+                        text -> Optional.of(ADDRESS.matcher(text))
+                                .filter(matcher -> matcher.matches() && Integer.parseInt(matcher.group(2)) <= 65_535)
+                                .map(matcher -> InetSocketAddress.createUnresolved(
+                                        matcher.group(1), Integer.parseInt(matcher.group(2)))))
+                .orElse(null);
     }
 }

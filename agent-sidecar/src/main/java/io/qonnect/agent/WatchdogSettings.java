@@ -1,5 +1,6 @@
 package io.qonnect.agent;
 
+import io.qonnect.kb.access.EnvironmentReader;
 import io.qonnect.kb.access.TimeProfile;
 import java.io.File;
 import java.nio.file.Files;
@@ -36,10 +37,10 @@ record WatchdogSettings(
             }
         }
         TimeProfile profile = TimeProfile.of(environment, problems);
-        String ready = environment.get("QONNECT_READY_FILE");
+        Path ready = new EnvironmentReader(environment, problems).readyFile();
         Duration fence = profile.choose(Duration.ofSeconds(40), Duration.ofSeconds(8));
         return problems.isEmpty()
-                ? new Read(new WatchdogSettings(kubeconfigs, fence, ready == null ? null : Path.of(ready)), problems)
+                ? new Read(new WatchdogSettings(kubeconfigs, fence, ready), problems)
                 : new Read(null, problems);
     }
 }

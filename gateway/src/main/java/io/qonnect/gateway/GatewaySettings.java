@@ -1,12 +1,12 @@
 package io.qonnect.gateway;
 
 import io.qonnect.gateway.vertx.GatewayLimits;
+import io.qonnect.kb.access.EnvironmentReader;
 import io.qonnect.telemetry.ListenAddress;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * The settings of a gateway, except those of its login.
@@ -26,34 +26,21 @@ record GatewaySettings(InetSocketAddress address, GatewayLimits limits, boolean 
 
     /** Reads the settings, and adds a sentence for each one that cannot be used. */
     static GatewaySettings of(Map<String, String> environment, List<String> problems) {
+        EnvironmentReader reader = new EnvironmentReader(environment, problems);
         return new GatewaySettings(
-                address(environment.getOrDefault(ADDRESS, "").strip(), problems),
+                reader.parse(
+                                ADDRESS,
+                                ListenAddress.FORM,
+                                text -> ListenAddress.parse(text).filter(parsed -> !parsed.isUnresolved()))
+                        .orElse(DEFAULT_ADDRESS),
                 new GatewayLimits(
-                        number(environment, REQUESTS_PER_SECOND, 100, problems),
-                        number(environment, STREAMS, 1_000, problems),
-                        number(environment, STREAMS_PER_USER, 50, problems)),
+                        limit(reader, REQUESTS_PER_SECOND, 100),
+                        limit(reader, STREAMS, 1_000),
+                        limit(reader, STREAMS_PER_USER, 50)),
                 "up".equals(environment.get(STARTED_BY)));
     }
 
-    private static InetSocketAddress address(String text, List<String> problems) {
-        if (text.isEmpty()) {
-            return DEFAULT_ADDRESS;
-        }
-        Optional<InetSocketAddress> address = ListenAddress.parse(text).filter(parsed -> !parsed.isUnresolved());
-        if (address.isEmpty()) {
-            problems.add(ADDRESS + " is \"" + text + "\"; it must be " + ListenAddress.FORM + ".");
-        }
-        return address.orElse(DEFAULT_ADDRESS);
-    }
-
-    private static int number(Map<String, String> environment, String name, int otherwise, List<String> problems) {
-        String text = environment.getOrDefault(name, "").strip();
-        if (text.matches("[1-9][0-9]{0,5}")) {
-            return Integer.parseInt(text);
-        }
-        if (!text.isEmpty()) {
-            problems.add(name + " is \"" + text + "\"; it must be a whole number from 1 to 999999.");
-        }
-        return otherwise;
+    private static int limit(EnvironmentReader reader, String variable, int otherwise) {
+        return (int) reader.number(variable, 1, 999_999, otherwise);
     }
 }

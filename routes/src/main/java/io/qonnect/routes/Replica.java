@@ -171,7 +171,7 @@ public final class Replica implements AutoCloseable {
         LogThrottle throttle = new LogThrottle();
         while (closed.getCount() > 0) {
             try {
-                topics.ensure(Topics.shared());
+                topics.ensure(Topics.shared(config.partitions()));
                 logFindings(topics.check(Topics.shared()));
                 return;
             } catch (IllegalStateException e) {

@@ -1,11 +1,15 @@
 package io.qonnect.client.kafka;
 
 import io.qonnect.client.RequestFailed;
+import io.qonnect.kb.access.EnvironmentReader;
 import io.qonnect.kb.access.kafka.AccessRefusal;
 import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.topic.ApplicationPartitions;
 import io.qonnect.kb.topic.TopicSpec;
+import io.qonnect.kb.topic.Topics;
 import io.qonnect.kb.topic.kafka.TopicAdmin;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -18,6 +22,16 @@ public final class TopicMaker {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private TopicMaker() {}
+
+    /** Returns the topics that exist once per installation, with the partitions that the environment asks for. */
+    public static List<TopicSpec> sharedTopics(Map<String, String> environment) {
+        List<String> problems = new ArrayList<>();
+        int partitions = ApplicationPartitions.configured(new EnvironmentReader(environment, problems));
+        if (!problems.isEmpty()) {
+            throw RequestFailed.usage(String.join(" ", problems));
+        }
+        return Topics.shared(partitions);
+    }
 
     /** Creates the missing topics and returns the number of partitions of each topic. */
     public static Map<String, Integer> ensure(KafkaAccess kafka, List<TopicSpec> topics) {

@@ -1,7 +1,6 @@
 package io.qonnect.gateway.hub;
 
-import io.qonnect.kb.name.DnsLabel;
-import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.access.EnvironmentReader;
 import io.qonnect.telemetry.ListenAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -36,41 +35,25 @@ public record HubSettings(
      * empty if no hub is configured.
      */
     public static Optional<HubSettings> of(Map<String, String> environment, List<String> problems) {
-        return text(environment, NAME)
-                .map(name -> new HubSettings(
-                        "hub/" + label(NAME, name, problems),
-                        text(environment, KUBECONFIG).map(Path::of).orElse(null),
-                        label(
-                                LEASE_NAMESPACE,
-                                text(environment, LEASE_NAMESPACE).orElse("default"),
-                                problems),
-                        text(environment, WEBHOOK_ADDRESS)
-                                .flatMap(address -> webhook(address, text(environment, WEBHOOK_TLS), problems))
+        EnvironmentReader reader = new EnvironmentReader(environment, problems);
+        return reader.optional(NAME)
+                .map(set -> new HubSettings(
+                        "hub/" + reader.dnsLabel(NAME).orElse(""),
+                        reader.path(KUBECONFIG).orElse(null),
+                        reader.dnsLabel(LEASE_NAMESPACE).orElse("default"),
+                        reader.optional(WEBHOOK_ADDRESS)
+                                .flatMap(address -> webhook(reader))
                                 .orElse(null)));
     }
 
-    private static Optional<String> text(Map<String, String> environment, String name) {
-        return Optional.ofNullable(environment.get(name)).map(String::strip).filter(text -> !text.isEmpty());
-    }
-
-    private static String label(String variable, String text, List<String> problems) {
-        if (!DnsLabel.is(text)) {
-            problems.add(variable + " is " + SafeText.quoted(text)
-                    + "; it must have lower-case letters, digits and hyphens, 63 at most.");
-        }
-        return text;
-    }
-
-    private static Optional<Webhook> webhook(String text, Optional<String> tls, List<String> problems) {
-        Optional<InetSocketAddress> address = ListenAddress.parse(text).filter(parsed -> !parsed.isUnresolved());
-        if (address.isEmpty()) {
-            problems.add(WEBHOOK_ADDRESS + " is " + SafeText.quoted(text) + "; it must be " + ListenAddress.FORM + ".");
-        }
-        if (tls.isEmpty()) {
-            problems.add(
-                    WEBHOOK_TLS
-                            + " is not set; it must be a folder with tls.crt and tls.key, because API servers call webhooks only by TLS.");
-        }
-        return address.flatMap(at -> tls.map(folder -> new Webhook(at, Path.of(folder))));
+    private static Optional<Webhook> webhook(EnvironmentReader reader) {
+        Optional<InetSocketAddress> address = reader.parse(
+                WEBHOOK_ADDRESS,
+                ListenAddress.FORM,
+                text -> ListenAddress.parse(text).filter(parsed -> !parsed.isUnresolved()));
+        Optional<Path> tls = reader.required(
+                        WEBHOOK_TLS, "a folder with tls.crt and tls.key, because API servers call webhooks only by TLS")
+                .flatMap(set -> reader.path(WEBHOOK_TLS));
+        return address.flatMap(at -> tls.map(folder -> new Webhook(at, folder)));
     }
 }

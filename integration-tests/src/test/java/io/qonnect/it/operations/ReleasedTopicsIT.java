@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.it.testbed.NeedsTools;
 import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.topic.ApplicationPartitions;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.kb.topic.kafka.GroupBacklog;
 import io.qonnect.testbed.ProgressListener;
@@ -74,7 +75,7 @@ class ReleasedTopicsIT {
                         .awaitReady();
                 try (Admin admin = Admin.create(broker.access().client(Map.of()))) {
                     awaitReadToPresentEnd(admin, Topics.ASSESS_GROUP, members);
-                    awaitReadToPresentEnd(admin, Topics.SCORE_GROUP, Topics.APPLICATION_PARTITIONS);
+                    awaitReadToPresentEnd(admin, Topics.SCORE_GROUP, ApplicationPartitions.DEFAULT);
                 }
                 federation
                         .startSuccessor("lead-1", Distribution.find(), Map.of())
@@ -140,7 +141,7 @@ class ReleasedTopicsIT {
             for (JsonNode record : records) {
                 String topic = record.path("topic").asText();
                 IntStream partitions = topic.equals(Topics.CLUSTER_PROFILES) && profilesOnce
-                        ? IntStream.range(0, Topics.APPLICATION_PARTITIONS)
+                        ? IntStream.range(0, ApplicationPartitions.DEFAULT)
                         : IntStream.of(record.path("partition").asInt());
                 for (int partition : partitions.toArray()) {
                     producer.send(new ProducerRecord<>(

@@ -58,9 +58,6 @@ public final class Topics {
     public static final Pattern COMMANDS =
             Pattern.compile("qonnect\\.commands\\.([a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?)\\.v1");
 
-    /** Partitions of every topic that is co-partitioned by application. */
-    public static final int APPLICATION_PARTITIONS = 12;
-
     private static final String DEAD_LETTERS = ".dlt";
 
     private static final int MIB = 1024 * 1024;
@@ -101,6 +98,11 @@ public final class Topics {
         return clusters;
     }
 
+    /** Returns {@link #shared()} for a federation with the given number of {@link ApplicationPartitions}. */
+    public static List<TopicSpec> shared(int applicationPartitions) {
+        return ApplicationPartitions.applyTo(shared(), applicationPartitions);
+    }
+
     /** Topics that exist once per installation, in order of creation. */
     public static List<TopicSpec> shared() {
         List<TopicSpec> all = new ArrayList<>();
@@ -112,12 +114,17 @@ public final class Topics {
                 1,
                 withRetention(Duration.ofDays(14), MIB)));
         all.add(new TopicSpec(
-                APPLICATIONS, "<ns>/<name>", "Wish", "Intake", APPLICATION_PARTITIONS, compacted(4 * MIB)));
+                APPLICATIONS, "<ns>/<name>", "Wish", "Intake", ApplicationPartitions.DEFAULT, compacted(4 * MIB)));
         all.add(new TopicSpec(CLUSTERS, "cluster", "ClusterRegistration", "operators' tools", 1, compacted(MIB)));
         all.add(new TopicSpec(
-                CLUSTER_PROFILES, "cluster", "ClusterProfile", "Assess", APPLICATION_PARTITIONS, compacted(MIB)));
+                CLUSTER_PROFILES,
+                "cluster",
+                "ClusterProfile",
+                "Assess",
+                ApplicationPartitions.DEFAULT,
+                compacted(MIB)));
         all.add(new TopicSpec(
-                SCORE_SHEETS, "<ns>/<name>", "ScoreSheet", "Score", APPLICATION_PARTITIONS, compacted(4 * MIB)));
+                SCORE_SHEETS, "<ns>/<name>", "ScoreSheet", "Score", ApplicationPartitions.DEFAULT, compacted(4 * MIB)));
         all.add(new TopicSpec(
                 DECISIONS, "<ns>/<name>, or empty for a barrier", "Decision", "lead", 1, retainedForever(4 * MIB)));
         all.add(new TopicSpec(
@@ -125,14 +132,14 @@ public final class Topics {
                 "<ns>/<name>/<component>, partitioned by application",
                 "Placement",
                 "Camel routes",
-                APPLICATION_PARTITIONS,
+                ApplicationPartitions.DEFAULT,
                 compacted(MIB)));
         all.add(new TopicSpec(
                 RESCORE,
                 "<ns>/<name>",
                 "Rescore",
                 "lead",
-                APPLICATION_PARTITIONS,
+                ApplicationPartitions.DEFAULT,
                 withRetention(Duration.ofHours(1), MIB)));
         all.add(new TopicSpec(
                 EVENTS,

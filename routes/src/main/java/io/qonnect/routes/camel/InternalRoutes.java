@@ -1,6 +1,7 @@
 package io.qonnect.routes.camel;
 
 import io.qonnect.kb.topic.Topics;
+import io.qonnect.routes.kafka.ApplicationPartitioner;
 import io.qonnect.routes.kafka.KafkaSettings;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -61,6 +62,7 @@ final class InternalRoutes extends RouteBuilder {
         // a 1 ms delay lets the producer send a list of records in one request, which saves more time than the delay
         // costs
         options.put("lingerMs", 1);
+        options.put("partitioner", ApplicationPartitioner.class.getName());
         options.put("producerBatchSize", KafkaSettings.BATCH);
         // Idempotence is not needed: a duplicate command has no effect, and sending one request at a time keeps the
         // order. An idempotent producer could enter an error state that only a new producer resolves.

@@ -2,7 +2,6 @@ package io.qonnect.routes.camel;
 
 import io.qonnect.kb.record.RecordHeaders;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.planner.output.OutgoingRecord;
 import io.qonnect.planner.output.OutputRecord;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -11,7 +10,6 @@ import org.apache.camel.CamelContext;
 import org.apache.camel.Message;
 import org.apache.camel.component.kafka.KafkaConstants;
 import org.apache.camel.support.DefaultMessage;
-import org.apache.kafka.common.utils.Utils;
 
 /**
  * Converts outgoing records into Camel messages. Each message names its own topic and inherits nothing from an inbound
@@ -33,20 +31,6 @@ final class OutgoingMessageFactory {
         message.setHeader(KafkaConstants.KEY, outgoing.recordKey().getBytes(StandardCharsets.UTF_8));
         message.setHeader(
                 KafkaConstants.OVERRIDE_TOPIC, cluster == null ? Topics.PLACEMENTS : Topics.commands(cluster));
-        message.setHeader(
-                KafkaConstants.PARTITION_KEY,
-                cluster == null && outgoing instanceof OutgoingRecord placement
-                        ? partition(placement.key().application().toString())
-                        : 0);
         return message;
-    }
-
-    /**
-     * Returns the partition that Kafka's default partitioner chooses for the application's key. Placements thus get the
-     * same partition number as the other records of their application.
-     */
-    static int partition(String application) {
-        byte[] key = application.getBytes(StandardCharsets.UTF_8);
-        return Utils.toPositive(Utils.murmur2(key)) % Topics.APPLICATION_PARTITIONS;
     }
 }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param etcd addresses and credentials of etcd
  * @param settings timeouts, limits and names
  * @param profile determines how often Kafka is polled while the replica is idle
+ * @param partitions number of {@link io.qonnect.kb.topic.ApplicationPartitions} if the federation is new
  * @param readyFile file to create when the replica is a hot standby; null = none
  * @param routesFolder folder with users' Camel routes; null = none
  */
@@ -22,5 +23,6 @@ public record ReplicaConfig(
         EtcdAccess etcd,
         Settings settings,
         TimeProfile profile,
+        int partitions,
         @Nullable Path readyFile,
         @Nullable Path routesFolder) {}

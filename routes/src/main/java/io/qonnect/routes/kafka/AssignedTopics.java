@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 
@@ -21,7 +22,12 @@ final class AssignedTopics {
     private final Set<String> added = new HashSet<>();
     private final Set<String> recreated = new HashSet<>();
     private final Set<TopicPartition> partitions = new HashSet<>();
+    private final ToIntFunction<Uuid> partitionCount;
     private boolean changed;
+
+    AssignedTopics(ToIntFunction<Uuid> partitionCount) {
+        this.partitionCount = partitionCount;
+    }
 
     /** Updates the existing topics, with their ids by name. Returns the partitions to read from their start. */
     Set<TopicPartition> update(Map<String, Uuid> topics) {
@@ -29,7 +35,7 @@ final class AssignedTopics {
         recreated.clear();
         Set<TopicPartition> fresh = new HashSet<>();
         topics.forEach((name, id) -> {
-            Set<TopicPartition> of = InputPartitions.of(name);
+            Set<TopicPartition> of = InputPartitions.of(name, topic -> partitionCount.applyAsInt(id));
             if (of.isEmpty()) {
                 return;
             }
@@ -37,6 +43,7 @@ final class AssignedTopics {
             boolean known = missed.put(name, 0) != null;
             if (known && !id.equals(before)) {
                 recreated.add(name);
+                partitions.removeIf(partition -> partition.topic().equals(name));
             }
             if (!known || !id.equals(before)) {
                 added.add(name);

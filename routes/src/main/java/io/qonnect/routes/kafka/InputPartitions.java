@@ -4,10 +4,12 @@ import io.qonnect.kb.topic.Topics;
 import io.qonnect.planner.lead.Input;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -18,10 +20,21 @@ import org.jspecify.annotations.Nullable;
 final class InputPartitions {
     private InputPartitions() {}
 
-    /** Returns the partitions of a topic that must be read; empty = the leader does not read the topic. */
-    static Set<TopicPartition> of(String topic) {
+    /** The topics of which the leader reads every partition. */
+    static final Set<String> READ_WHOLE = Set.of(Topics.APPLICATIONS, Topics.SCORE_SHEETS, Topics.PLACEMENTS);
+
+    /**
+     * Returns the partitions of a topic that must be read; empty = the leader does not read the topic.
+     *
+     * @param partitionCount is asked only for the topics in {@link #READ_WHOLE}
+     */
+    static Set<TopicPartition> of(String topic, ToIntFunction<String> partitionCount) {
+        if (READ_WHOLE.contains(topic)) {
+            return IntStream.range(0, partitionCount.applyAsInt(topic))
+                    .mapToObj(partition -> new TopicPartition(topic, partition))
+                    .collect(Collectors.toSet());
+        }
         return switch (topic) {
-            case Topics.APPLICATIONS, Topics.SCORE_SHEETS, Topics.PLACEMENTS -> all(topic);
             // partition 0 is enough: every partition of the profiles topic holds all profiles, and the other two topics
             // have only one partition
             case Topics.CLUSTERS, Topics.CLUSTER_PROFILES, Topics.ORDERS -> Set.of(new TopicPartition(topic, 0));
@@ -31,14 +44,6 @@ final class InputPartitions {
                         ? Set.of(new TopicPartition(topic, 0))
                         : Set.of();
         };
-    }
-
-    private static Set<TopicPartition> all(String topic) {
-        Set<TopicPartition> partitions = new HashSet<>();
-        for (int i = 0; i < Topics.APPLICATION_PARTITIONS; i++) {
-            partitions.add(new TopicPartition(topic, i));
-        }
-        return partitions;
     }
 
     /**

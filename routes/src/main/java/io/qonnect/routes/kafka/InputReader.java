@@ -11,7 +11,6 @@ import io.qonnect.routes.process.Mailbox;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -24,15 +23,14 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.admin.TopicListing;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.WakeupException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -80,6 +78,7 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
     private final Share share;
     private final KafkaConsumer<byte[], byte[]> consumer;
     private final Admin admin;
+    private final TopicLister lister;
     private final Mailbox mailbox;
     private final Consumer<Throwable> fatal;
     private final Thread thread;
@@ -96,7 +95,7 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
 
     // accessed only by the reading thread
     private final Map<TopicPartition, Long> positions = new HashMap<>();
-    private final AssignedTopics assigned = new AssignedTopics();
+    private final AssignedTopics assigned;
     private final CatchUpTracker<String> start = new CatchUpTracker<>();
     private @Nullable CatchUpTracker<Input> term;
     private CatchUpTracker<Input> silences = new CatchUpTracker<>();
@@ -113,6 +112,8 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
         this.mailbox = mailbox;
         this.admin = admin;
         this.fatal = fatal;
+        lister = new TopicLister(admin, share::has);
+        assigned = new AssignedTopics(lister::partitionCount);
         thread = new Thread(this::run, "inputs-" + share.name().toLowerCase(Locale.ROOT));
         consumer = new KafkaConsumer<>(settings.reader(share.name().toLowerCase(Locale.ROOT) + "-reader"));
         var unused = topics.scheduleWithFixedDelay(
@@ -167,12 +168,12 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
     }
 
     private void listTopics() {
-        var unused = admin.listTopics().listings().whenComplete((listings, failure) -> {
+        var unused = lister.list().whenComplete((ids, failure) -> {
             if (failure == null) {
                 if (unreachable.compareAndSet(true, false)) {
                     LOG.info("Kafka answers again. reader={}", share);
                 }
-                submit(() -> assign(listings));
+                submit(() -> assign(ids));
             } else {
                 String why = AccessRefusal.explain(failure);
                 boolean first = unreachable.compareAndSet(false, true);
@@ -183,11 +184,9 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
         });
     }
 
-    private void assign(Collection<TopicListing> listings) {
+    private void assign(Map<String, Uuid> ids) {
         boolean first = assigned.partitions().isEmpty();
-        Set<TopicPartition> added = assigned.update(listings.stream()
-                .filter(listing -> share.has(listing.name()))
-                .collect(Collectors.toMap(TopicListing::name, TopicListing::topicId)));
+        Set<TopicPartition> added = assigned.update(ids);
         Map<TopicPartition, String> kept = InputPartitions.nonExpiring(added, "hot");
         if (first && kept.isEmpty()) {
             // no records existed at the start

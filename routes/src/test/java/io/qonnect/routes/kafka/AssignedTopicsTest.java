@@ -13,7 +13,7 @@ class AssignedTopicsTest {
     private static final Uuid FIRST = new Uuid(1, 1);
     private static final Uuid SECOND = new Uuid(2, 2);
 
-    private final AssignedTopics topics = new AssignedTopics();
+    private final AssignedTopics topics = new AssignedTopics(id -> id.equals(FIRST) ? 12 : 3);
 
     @Test
     void readsTopicFromStartOnce() {
@@ -56,5 +56,14 @@ class AssignedTopicsTest {
 
         assertThat(topics.update(Map.of(COMMANDS, FIRST))).isNotEmpty();
         assertThat(topics.clustersWithNewCommandTopic()).containsExactly("edge-a");
+    }
+
+    @Test
+    void followsTheNumberOfPartitionsOfATopicThatWasCreatedAgain() {
+        assertThat(topics.update(Map.of(Topics.APPLICATIONS, FIRST))).hasSize(12);
+
+        topics.update(Map.of(Topics.APPLICATIONS, SECOND));
+
+        assertThat(topics.partitions()).extracting(TopicPartition::partition).containsExactlyInAnyOrder(0, 1, 2);
     }
 }

@@ -17,7 +17,7 @@ class InputPartitionsTest {
         TopicPartition clusters = new TopicPartition(Topics.CLUSTERS, 0);
         TopicPartition orders = new TopicPartition(Topics.ORDERS, 0);
 
-        assertThat(InputPartitions.of(Topics.ORDERS)).containsExactly(orders);
+        assertThat(InputPartitions.of(Topics.ORDERS, topic -> 1)).containsExactly(orders);
         assertThat(InputPartitions.nonExpiring(Set.of(clusters, orders), "hot")).containsOnlyKeys(clusters);
     }
 }

@@ -53,7 +53,7 @@ public final class StreamsProcess implements AutoCloseable {
         Admin admin = Admin.create(
                 settings.kafka().client(Map.of(AdminClientConfig.CLIENT_ID_CONFIG, settings.name() + "-admin")));
         ClustersTopicReader clusters = new ClustersTopicReader(settings.kafka(), settings.name());
-        Prepared topics = prepareTopics(admin, clusters);
+        Prepared topics = prepareTopics(admin, settings.partitions(), clusters);
         Readiness readiness = new Readiness(settings.readyFile(), onFailure);
         Topology assess = AssessTopology.of(
                 settings.name(),
@@ -130,10 +130,10 @@ public final class StreamsProcess implements AutoCloseable {
         return all;
     }
 
-    private static Prepared prepareTopics(Admin admin, ClustersTopicReader clusters) {
+    private static Prepared prepareTopics(Admin admin, int partitions, ClustersTopicReader clusters) {
         try {
             TopicAdmin topics = new TopicAdmin(admin, TOPICS_WITHIN);
-            topics.ensure(Topics.shared());
+            topics.ensure(Topics.shared(partitions));
             topics.ensure(missing(topics.names(), clusters.read()));
             List<TopicFinding> findings = topics.check(Topics.shared());
             findings.forEach(f -> LOG.warn("A setting is not as it should be finding={}", f));

@@ -1,14 +1,16 @@
 package io.qonnect.streams.kafka;
 
+import io.qonnect.kb.access.EnvironmentReader;
 import io.qonnect.kb.access.TimeProfile;
 import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.topic.ApplicationPartitions;
 import io.qonnect.streams.assess.AssessSettings;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param kafka QONNECT_BOOTSTRAP_SERVERS, required, and QONNECT_KAFKA_CONFIG
  * @param name QONNECT_NAME, unique among the instances; default {@code streams-1}
  * @param profile QONNECT_PROFILE
+ * @param partitions number of {@link ApplicationPartitions} if the federation is new
  * @param stateDir QONNECT_STATE_DIR, a directory that no other instance uses
  * @param readyFile QONNECT_READY_FILE, a file that exists while both applications run; null = no file
  */
@@ -25,6 +28,7 @@ public record StreamsSettings(
         KafkaAccess kafka,
         String name,
         TimeProfile profile,
+        int partitions,
         Path stateDir,
         @Nullable Path readyFile) {
     /**
@@ -44,32 +48,20 @@ public record StreamsSettings(
     public static Read of(Map<String, String> environment) {
         List<String> problems = new ArrayList<>();
         KafkaAccess kafka = KafkaAccess.of(environment, problems);
-        String name = environment.getOrDefault("QONNECT_NAME", "streams-1");
-        if (!NAME.matcher(name).matches()) {
-            problems.add("QONNECT_NAME is \"" + name
-                    + "\"; it must be 1 to 128 letters, digits, dots, underscores and hyphens.");
-        }
+        EnvironmentReader reader = new EnvironmentReader(environment, problems);
+        String name = reader.parse(
+                        "QONNECT_NAME",
+                        "1 to 128 letters, digits, dots, underscores and hyphens",
+                        text -> Optional.of(text).filter(NAME.asMatchPredicate()))
+                .orElse("streams-1");
         TimeProfile profile = TimeProfile.of(environment, problems);
-        Path state = path(environment, "QONNECT_STATE_DIR", problems);
-        Path ready = path(environment, "QONNECT_READY_FILE", problems);
+        int partitions = ApplicationPartitions.configured(reader);
+        Path state = reader.path("QONNECT_STATE_DIR").orElse(Path.of("target", "qonnect-" + name));
+        Path ready = reader.readyFile();
         if (!problems.isEmpty()) {
             return new Read(null, problems);
         }
-        Path folder = state == null ? Path.of("target", "qonnect-" + name) : state;
-        return new Read(new StreamsSettings(kafka, name, profile, folder, ready), problems);
-    }
-
-    private static @Nullable Path path(Map<String, String> environment, String name, List<String> problems) {
-        String text = environment.get(name);
-        if (text == null || text.isBlank()) {
-            return null;
-        }
-        try {
-            return Path.of(text);
-        } catch (InvalidPathException invalid) {
-            problems.add(name + " is \"" + text + "\"; it must be a path.");
-            return null;
-        }
+        return new Read(new StreamsSettings(kafka, name, profile, partitions, state, ready), problems);
     }
 
     AssessSettings assess() {

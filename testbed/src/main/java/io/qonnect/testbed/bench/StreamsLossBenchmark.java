@@ -1,9 +1,11 @@
 package io.qonnect.testbed.bench;
 
+import io.qonnect.kb.access.kafka.KafkaAccess;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.kb.topic.Topics;
+import io.qonnect.kb.topic.kafka.TopicAdmin;
 import io.qonnect.testbed.bench.load.SmallAppWorkload;
 import io.qonnect.testbed.bench.load.SpecSender;
 import io.qonnect.testbed.bench.observe.MeasurementTimeout;
@@ -13,8 +15,10 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.utils.Utils;
 
 /**
@@ -29,12 +33,19 @@ public final class StreamsLossBenchmark {
     private final Faults faults;
     private final Consumer<String> progressLog;
     private final SmallAppWorkload smallApps = SmallAppWorkload.fresh(1);
+    private final int partitionCount;
     private volatile long generation;
 
     public StreamsLossBenchmark(BenchmarkTarget target, Faults faults, Consumer<String> progressLog) {
         this.target = target;
         this.faults = faults;
         this.progressLog = progressLog;
+        try (Admin admin =
+                Admin.create(KafkaAccess.open(target.bootstrapServers()).client(Map.of()))) {
+            partitionCount = Objects.requireNonNull(new TopicAdmin(admin, TIMEOUT)
+                    .partitions(Set.of(Topics.SCORE_SHEETS))
+                    .get(Topics.SCORE_SHEETS));
+        }
     }
 
     /** Runs the measurement, killing the instances in turn, and returns the report. */
@@ -42,8 +53,8 @@ public final class StreamsLossBenchmark {
         List<Integer> apps = onePerPartition();
         List<Long> nanos = new ArrayList<>();
         try (MeasurementConditions conditions = MeasurementConditions.of(target, progressLog);
-                TopicReader tail = new TopicReader(
-                        target.bootstrapServers(), Topics.SCORE_SHEETS, Topics.APPLICATION_PARTITIONS, false);
+                TopicReader tail =
+                        new TopicReader(target.bootstrapServers(), Topics.SCORE_SHEETS, partitionCount, false);
                 SpecSender specs = new SpecSender(target.bootstrapServers());
                 Ticker ticker = new Ticker(EVERY_MILLIS, turn -> {
                     for (int app : apps) {
@@ -75,10 +86,10 @@ public final class StreamsLossBenchmark {
     private List<Integer> onePerPartition() {
         List<Integer> apps = new ArrayList<>();
         Set<Integer> covered = new HashSet<>();
-        for (int i = 0; covered.size() < Topics.APPLICATION_PARTITIONS; i++) {
+        for (int i = 0; covered.size() < partitionCount; i++) {
             AppKey key = smallApps.key(i);
             byte[] bytes = key.toString().getBytes(StandardCharsets.UTF_8);
-            if (covered.add(Utils.toPositive(Utils.murmur2(bytes)) % Topics.APPLICATION_PARTITIONS)) {
+            if (covered.add(Utils.toPositive(Utils.murmur2(bytes)) % partitionCount)) {
                 apps.add(i);
             }
         }
@@ -92,7 +103,7 @@ public final class StreamsLossBenchmark {
     private long awaitScored(TopicReader tail, Ticker ticker, long above) {
         Set<Integer> partitions = new HashSet<>();
         long end = System.nanoTime() + TIMEOUT.toNanos();
-        while (partitions.size() < Topics.APPLICATION_PARTITIONS) {
+        while (partitions.size() < partitionCount) {
             ticker.check();
             if (System.nanoTime() - end > 0) {
                 throw new MeasurementTimeout("partitions with a new sheet after 60 s: " + partitions);

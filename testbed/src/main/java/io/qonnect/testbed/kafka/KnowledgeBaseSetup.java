@@ -1,5 +1,6 @@
 package io.qonnect.testbed.kafka;
 
+import io.qonnect.client.kafka.TopicMaker;
 import io.qonnect.kb.access.kafka.KafkaAccess;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.record.Json;
@@ -34,7 +35,7 @@ public final class KnowledgeBaseSetup {
         // a new topic has no partition leader for a moment, so use a short retry backoff
         Map<String, Object> settings = kafka.client(Map.of("retry.backoff.ms", 20));
         try (Admin admin = Admin.create(settings)) {
-            List<TopicSpec> topics = new ArrayList<>(Topics.shared());
+            List<TopicSpec> topics = new ArrayList<>(TopicMaker.sharedTopics(System.getenv()));
             clusters.forEach(cluster -> topics.addAll(Topics.ofCluster(cluster.name())));
             new TopicAdmin(admin, TIMEOUT).ensure(topics);
         }

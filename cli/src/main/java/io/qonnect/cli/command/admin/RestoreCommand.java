@@ -126,7 +126,7 @@ public final class RestoreCommand extends BaseCommand {
 
     /** Creates the topics, and registers the clusters that Kafka does not know. */
     private void register(Backup backup, FederationView known, RecordSender sender) {
-        List<TopicSpec> topics = new ArrayList<>(Topics.shared());
+        List<TopicSpec> topics = new ArrayList<>(TopicMaker.sharedTopics(System.getenv()));
         backup.clusters().forEach(cluster -> topics.addAll(Topics.ofCluster(cluster.name())));
         TopicMaker.ensure(connection.kafka(), topics);
         List<ClusterRegistration> clusters = backup.clusters().stream()

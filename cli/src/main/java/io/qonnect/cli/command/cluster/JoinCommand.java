@@ -177,7 +177,7 @@ public final class JoinCommand extends BaseCommand {
      * new Kafka where no lead and no Streams instance has run yet.
      */
     static List<TopicSpec> topics(String cluster) {
-        List<TopicSpec> all = new ArrayList<>(Topics.shared());
+        List<TopicSpec> all = new ArrayList<>(TopicMaker.sharedTopics(System.getenv()));
         all.addAll(Topics.ofCluster(cluster));
         return all;
     }

@@ -1,5 +1,6 @@
 package io.qonnect.gateway.vertx.login;
 
+import io.qonnect.kb.access.EnvironmentReader;
 import io.qonnect.kb.access.PemLoader;
 import io.qonnect.kb.access.TextFile;
 import io.vertx.core.http.HttpClientOptions;
@@ -25,10 +26,12 @@ final class LoginSettings {
 
     private final Map<String, String> environment;
     private final List<String> problems;
+    private final EnvironmentReader reader;
 
     LoginSettings(Map<String, String> environment, List<String> problems) {
         this.environment = environment;
         this.problems = problems;
+        reader = new EnvironmentReader(environment, problems);
     }
 
     void addProblem(String problem) {
@@ -36,7 +39,7 @@ final class LoginSettings {
     }
 
     Optional<String> optional(String variable) {
-        return Optional.of(environment.getOrDefault(variable, "").strip()).filter(value -> !value.isEmpty());
+        return reader.optional(variable);
     }
 
     /**
@@ -45,10 +48,7 @@ final class LoginSettings {
      * @param meaning describes the expected value; the problem message puts it after the words "it must be"
      */
     Optional<String> required(String variable, String meaning) {
-        if (optional(variable).isEmpty()) {
-            addProblem(variable + " is not set; it must be " + meaning + ".");
-        }
-        return optional(variable);
+        return reader.required(variable, meaning);
     }
 
     /** Returns the text of the file that a variable names, without the white space around it. */

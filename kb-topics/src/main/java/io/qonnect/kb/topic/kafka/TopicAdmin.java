@@ -1,6 +1,7 @@
 package io.qonnect.kb.topic.kafka;
 
 import io.qonnect.kb.access.kafka.AccessRefusal;
+import io.qonnect.kb.topic.ApplicationPartitions;
 import io.qonnect.kb.topic.ObservedTopic;
 import io.qonnect.kb.topic.TopicCheck;
 import io.qonnect.kb.topic.TopicFinding;
@@ -12,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
@@ -71,8 +73,12 @@ public final class TopicAdmin {
                 specs.stream().filter(s -> !existing.contains(s.name())).toList();
         if (!missing.isEmpty()) {
             short replication = replicationOfNew();
+            Set<String> keyed = new HashSet<>(existing);
+            keyed.retainAll(ApplicationPartitions.TOPICS);
             new TopicCreator(admin, timeout)
-                    .make(missing.stream().map(s -> newTopic(s, replication)).toList());
+                    .make(withPartitionsInUse(missing, describe(keyed)).stream()
+                            .map(s -> newTopic(s, replication))
+                            .toList());
         }
         awaitKnown(specs.stream().map(TopicSpec::name).collect(Collectors.toSet()), existing);
     }
@@ -105,11 +111,20 @@ public final class TopicAdmin {
      * @throws IllegalStateException when Kafka refuses or does not answer in time
      */
     public Map<String, Integer> partitions(Set<String> names) {
+        return partitions(describe(names));
+    }
+
+    private static Map<String, Integer> partitions(Map<String, TopicDescription> topics) {
         Map<String, Integer> partitions = new TreeMap<>();
-        describe(names)
-                .forEach(
-                        (name, topic) -> partitions.put(name, topic.partitions().size()));
+        topics.forEach((name, topic) -> partitions.put(name, topic.partitions().size()));
         return partitions;
+    }
+
+    /** Returns the definitions with the number of {@link ApplicationPartitions} that the federation already has. */
+    private static Collection<TopicSpec> withPartitionsInUse(
+            Collection<TopicSpec> specs, Map<String, TopicDescription> existing) {
+        Optional<Integer> inUse = ApplicationPartitions.inUse(partitions(existing));
+        return inUse.isPresent() ? ApplicationPartitions.applyTo(specs, inUse.get()) : specs;
     }
 
     /**
@@ -171,7 +186,7 @@ public final class TopicAdmin {
         DescribedConfigs topics = settings(ConfigResource.Type.TOPIC, described.keySet(), timeout);
         int replicas = Math.min(MOST_REPLICAS, brokers().size());
         List<TopicFinding> findings = new ArrayList<>(topics.hidden());
-        for (TopicSpec spec : specs) {
+        for (TopicSpec spec : withPartitionsInUse(specs, described)) {
             TopicDescription topic = described.get(spec.name());
             ObservedTopic observed =
                     topic == null ? null : observed(topic, topics.shown().get(spec.name()));
