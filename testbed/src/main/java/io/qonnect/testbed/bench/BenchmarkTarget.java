@@ -1,7 +1,9 @@
 package io.qonnect.testbed.bench;
 
+import io.qonnect.testbed.bench.proc.ProcessCategory;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -18,5 +20,12 @@ public record BenchmarkTarget(
     public BenchmarkTarget {
         kubeconfigs = Collections.unmodifiableMap(new TreeMap<>(kubeconfigs));
         pids = Collections.unmodifiableMap(new TreeMap<>(pids));
+    }
+
+    /** Returns the names of the processes of a category, sorted. */
+    public List<String> parts(ProcessCategory category) {
+        return pids.keySet().stream()
+                .filter(part -> ProcessCategory.of(part) == category)
+                .toList();
     }
 }

@@ -6,6 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Times at which each application first reached each stage. Thread safe. */
 final class HopTimes {
@@ -53,5 +55,23 @@ final class HopTimes {
                     new Percentiles(between(applications, stations[i - 1], stations[i])).summary());
         }
         return all;
+    }
+
+    /** Returns the longest time between two consecutive arrivals of the applications at a stage, in nanoseconds. */
+    long longestGap(List<String> applications, PipelineStage stage) {
+        long[] arrivals = applications.stream()
+                .map(application -> byApplication.getOrDefault(application, Map.of()))
+                .flatMap(hops -> {
+                    synchronized (hops) {
+                        return Stream.ofNullable(hops.get(stage));
+                    }
+                })
+                .mapToLong(Long::longValue)
+                .sorted()
+                .toArray();
+        return IntStream.range(1, arrivals.length)
+                .mapToLong(i -> arrivals[i] - arrivals[i - 1])
+                .max()
+                .orElse(0);
     }
 }

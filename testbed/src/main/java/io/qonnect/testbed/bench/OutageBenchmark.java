@@ -5,6 +5,7 @@ import io.qonnect.testbed.bench.observe.MeasurementTimeout;
 import io.qonnect.testbed.bench.proc.CpuUse;
 import io.qonnect.testbed.bench.proc.ProcessCategory;
 import io.qonnect.testbed.bench.proc.TcpConnectionCounter;
+import io.qonnect.testbed.process.ParallelSteps;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Takes down Kafka, the leads' etcd and all API servers for a while. Measures the CPU use of the product's processes
@@ -19,7 +21,6 @@ import java.util.function.Consumer;
  */
 public final class OutageBenchmark {
     private static final int IDLE_SECONDS = 10;
-    private static final List<String> SERVERS = List.of("broker", "etcd");
 
     private final BenchmarkTarget target;
     private final Faults faults;
@@ -38,16 +39,24 @@ public final class OutageBenchmark {
                 "while Kafka, etcd and all API servers are down: CPU time of each of our processes, in percent of one core, and"
                         + " TCP connections that the whole machine begins to open; then the time from the first sign of life"
                         + " of the last server until a new application exists");
+        List<String> servers = Stream.of(ProcessCategory.kafka, ProcessCategory.etcd)
+                .flatMap(category -> target.parts(category).stream())
+                .toList();
         try (MeasurementConditions conditions = MeasurementConditions.of(target, progressLog)) {
             awaitNewApplication(SmallAppWorkload.fresh(1));
             progressLog.accept("at rest for " + IDLE_SECONDS + " s");
             report.put("atRest", measure(IDLE_SECONDS));
             progressLog.accept("everything is down for " + seconds + " s");
             target.kubeconfigs().keySet().forEach(faults::killMember);
-            SERVERS.forEach(faults::kill);
+            servers.forEach(faults::kill);
             report.put("down", measure(seconds));
             progressLog.accept("everything starts again");
-            SERVERS.forEach(faults::restart);
+            // a server of a cluster becomes ready only together with the others
+            ParallelSteps.run(
+                    servers.stream()
+                            .<Runnable>map(server -> () -> faults.restart(server))
+                            .toList(),
+                    servers.size());
             target.kubeconfigs().keySet().forEach(faults::restartMember);
             long back = System.nanoTime();
             awaitNewApplication(SmallAppWorkload.fresh(1));

@@ -46,8 +46,7 @@ public final class Federation implements AutoCloseable {
     private final Map<String, MemberCluster> members = new ConcurrentHashMap<>();
     private final Map<String, ProductProcess> products = new ConcurrentHashMap<>();
     private final ConcurrentLinkedDeque<AutoCloseable> started = new ConcurrentLinkedDeque<>();
-    private @Nullable Broker broker;
-    private @Nullable Etcd etcd;
+    private @Nullable SharedServers shared;
     private @Nullable Etcd membersEtcd;
     private @Nullable SimProcess simulated;
     private @Nullable ProductLauncher launcher;
@@ -101,13 +100,13 @@ public final class Federation implements AutoCloseable {
             real = closeAtEnd(RealMemberClusters.create(options, distribution, progress));
         }
         ServerLocation place = real == null ? ServerLocation.LOOPBACK : real.core();
+        SharedServers core = new SharedServers(options, place, started::push);
+        shared = core;
         List<Runnable> servers = new ArrayList<>();
         if (externalKafka.isEmpty()) {
-            servers.add(() ->
-                    broker = closeAtEnd(Broker.start("broker", options.folder().resolve("broker"), place)));
+            servers.add(core::startKafka);
         }
-        servers.add(() -> etcd = closeAtEnd(
-                Etcd.start("etcd", etcdBinary, options.folder().resolve("etcd"), Etcd.Options.LEADS.at(place))));
+        servers.add(() -> core.startEtcd(etcdBinary));
         if (real != null) {
             servers.addAll(real.startTasks(clusters, members::put, progress));
         } else if (options.clusterKind() == ClusterKind.sim) {
@@ -215,7 +214,7 @@ public final class Federation implements AutoCloseable {
     }
 
     private Map<String, String> kafka() {
-        return externalKafka.isEmpty() ? Map.of(KafkaAccess.SERVERS, broker().bootstrapServers()) : externalKafka;
+        return externalKafka.isEmpty() ? Map.of(KafkaAccess.SERVERS, shared().bootstrapServers()) : externalKafka;
     }
 
     private KafkaAccess kafkaAccess() {
@@ -229,16 +228,21 @@ public final class Federation implements AutoCloseable {
 
     /** Returns the client URLs of the leads' etcd. */
     public String etcdEndpoints() {
-        return etcd().endpoint();
+        return shared().etcdEndpoints();
     }
 
+    private SharedServers shared() {
+        return requireStarted(shared, "the federation");
+    }
+
+    /** Returns the first broker. */
     public Broker broker() {
-        return requireStarted(broker, "broker");
+        return requireStarted(shared().brokers().stream().findFirst().orElse(null), "broker");
     }
 
-    /** Returns the etcd that the leads use for their election. The member clusters use a different etcd. */
+    /** Returns the first server of the etcd that the leads use for their election. The member clusters use a different etcd. */
     public Etcd etcd() {
-        return requireStarted(etcd, "etcd");
+        return shared().etcds().get(0);
     }
 
     /** Returns the etcd of the member clusters' API servers; only for clusters of kind {@code kube}. */
@@ -427,8 +431,9 @@ public final class Federation implements AutoCloseable {
         if (real != null) {
             parts.putAll(real.pods());
         }
-        parts.put("etcd", etcd());
-        for (ManagedProcess of : new @Nullable ManagedProcess[] {broker, membersEtcd, simulated}) {
+        Stream.<ManagedProcess>concat(shared().brokers().stream(), shared().etcds().stream())
+                .forEach(server -> parts.put(server.name(), server));
+        for (ManagedProcess of : new @Nullable ManagedProcess[] {membersEtcd, simulated}) {
             if (of != null) {
                 parts.put(of.name(), of);
             }

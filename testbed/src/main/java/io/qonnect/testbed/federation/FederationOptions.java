@@ -16,6 +16,7 @@ import java.nio.file.Path;
  * @param clusterKind kind of the member clusters
  * @param metrics whether every process serves its metrics
  * @param links whether clusters with real nodes are connected by the driver {@code service}
+ * @param servers number of Kafka brokers, and of servers in the leads' etcd
  */
 public record FederationOptions(
         Path folder,
@@ -27,7 +28,8 @@ public record FederationOptions(
         KubeOptions kube,
         ClusterKind clusterKind,
         boolean metrics,
-        boolean links) {
+        boolean links,
+        int servers) {
     public FederationOptions {
         if (members < 1 || leads < 0 || streams < 0) {
             throw new IllegalArgumentException("a federation needs a member, and no number may be negative");
@@ -37,41 +39,51 @@ public record FederationOptions(
 
     /** Returns the default federation: nine clusters, three leads and two Streams instances, in the fast profile. */
     public static FederationOptions paper(Path folder) {
-        return new FederationOptions(folder, 9, 3, 2, true, "fast", KubeOptions.TEST, ClusterKind.kube, false, true);
+        return new FederationOptions(folder, 9, 3, 2, true, "fast", KubeOptions.TEST, ClusterKind.kube, false, true, 1);
     }
 
     public FederationOptions withMembers(int n) {
-        return new FederationOptions(folder, n, leads, streams, agents, profile, kube, clusterKind, metrics, links);
+        return new FederationOptions(
+                folder, n, leads, streams, agents, profile, kube, clusterKind, metrics, links, servers);
     }
 
     public FederationOptions withLeads(int n) {
-        return new FederationOptions(folder, members, n, streams, agents, profile, kube, clusterKind, metrics, links);
+        return new FederationOptions(
+                folder, members, n, streams, agents, profile, kube, clusterKind, metrics, links, servers);
     }
 
     public FederationOptions withStreams(int n) {
-        return new FederationOptions(folder, members, leads, n, agents, profile, kube, clusterKind, metrics, links);
+        return new FederationOptions(
+                folder, members, leads, n, agents, profile, kube, clusterKind, metrics, links, servers);
     }
 
     public FederationOptions withProfile(String name) {
-        return new FederationOptions(folder, members, leads, streams, agents, name, kube, clusterKind, metrics, links);
+        return new FederationOptions(
+                folder, members, leads, streams, agents, name, kube, clusterKind, metrics, links, servers);
     }
 
     public FederationOptions withKube(KubeOptions options) {
         return new FederationOptions(
-                folder, members, leads, streams, agents, profile, options, clusterKind, metrics, links);
+                folder, members, leads, streams, agents, profile, options, clusterKind, metrics, links, servers);
     }
 
     public FederationOptions withClusterKind(ClusterKind other) {
-        return new FederationOptions(folder, members, leads, streams, agents, profile, kube, other, metrics, links);
+        return new FederationOptions(
+                folder, members, leads, streams, agents, profile, kube, other, metrics, links, servers);
     }
 
     public FederationOptions withMetrics(boolean served) {
         return new FederationOptions(
-                folder, members, leads, streams, agents, profile, kube, clusterKind, served, links);
+                folder, members, leads, streams, agents, profile, kube, clusterKind, served, links, servers);
     }
 
     public FederationOptions withoutLinks() {
         return new FederationOptions(
-                folder, members, leads, streams, agents, profile, kube, clusterKind, metrics, false);
+                folder, members, leads, streams, agents, profile, kube, clusterKind, metrics, false, servers);
+    }
+
+    public FederationOptions withServers(int n) {
+        return new FederationOptions(
+                folder, members, leads, streams, agents, profile, kube, clusterKind, metrics, links, n);
     }
 }

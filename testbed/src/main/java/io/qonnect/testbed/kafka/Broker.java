@@ -17,16 +17,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.jspecify.annotations.Nullable;
 
-/** One Kafka broker (KRaft, single node) in its own JVM. Restarts keep port and data. */
+/** One Kafka broker, which is also a KRaft controller, in its own JVM. Restarts keep port and data. */
 public final class Broker extends ChildProcessPart {
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
@@ -71,8 +74,41 @@ public final class Broker extends ChildProcessPart {
         return start(name, folder, false, null, Map.of(), place);
     }
 
+    /**
+     * Starts one Kafka cluster of several brokers, named {@code broker-1} and so on; returns when all answer. The
+     * brokers end with this JVM.
+     *
+     * @param launched receives each broker before it answers, so that the caller can end the broker after a failure
+     */
+    public static List<Broker> start(int count, Path folder, ServerLocation place, Consumer<Broker> launched) {
+        Quorum quorum = Quorum.of(count);
+        List<Broker> brokers = new ArrayList<>();
+        for (int nodeId = 1; nodeId <= count; nodeId++) {
+            String name = "broker-" + nodeId;
+            Broker broker = launch(new Node(name, quorum, nodeId), folder.resolve(name), false, null, Map.of(), place);
+            launched.accept(broker);
+            brokers.add(broker);
+        }
+        brokers.forEach(Broker::awaitReady);
+        return brokers;
+    }
+
     private static Broker start(
             String name,
+            Path folder,
+            boolean detached,
+            @Nullable KafkaUsers users,
+            Map<Integer, Integer> detours,
+            ServerLocation place) {
+        Broker broker = launch(new Node(name, Quorum.of(1), 1), folder, detached, users, detours, place);
+        broker.awaitReady();
+        return broker;
+    }
+
+    private record Node(String name, Quorum quorum, int id) {}
+
+    private static Broker launch(
+            Node node,
             Path folder,
             boolean detached,
             @Nullable KafkaUsers users,
@@ -82,27 +118,29 @@ public final class Broker extends ChildProcessPart {
         Path data = folder.resolve("data");
         Path settings = Folders.make(folder).resolve("server.properties");
         Path logging = folder.resolve("logback.xml");
-        write(settings, BrokerSettings.of(place.address(), port, PortAllocator.free(), data, users, detours));
+        write(settings, BrokerSettings.of(place.address(), port, node.quorum(), node.id(), data, users, detours));
         copyResource("logback.xml", logging);
         ChildProcess proc = ChildProcess.start(place.enter()
                 .apply(new ChildProcessSpec(
-                        name,
+                        node.name(),
                         // The heap has a fixed size, because each growth step needs a full collection. On busy cores
                         // such a collection takes most of a second, during which client sessions at the broker expire.
                         JvmCommand.of("-Xms384m", "-Xmx384m")
                                 .property("logback.configurationFile", logging.toString())
-                                .process(BrokerMain.class, settings.toString(), data.toString()),
+                                .process(
+                                        BrokerMain.class,
+                                        settings.toString(),
+                                        data.toString(),
+                                        node.quorum().clusterId().toString()),
                         Map.of(),
                         folder.resolve("broker.log"),
                         detached)));
         String servers = place.address() + ":" + port;
-        Broker broker = new Broker(
+        return new Broker(
                 proc,
                 place.address(),
                 port,
                 users == null ? KafkaAccess.open(servers) : users.access(servers, KafkaUsers.ADMIN));
-        broker.awaitReady();
-        return broker;
     }
 
     private static void write(Path file, Map<String, String> settings) {

@@ -4,7 +4,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import kafka.Kafka;
 import kafka.tools.StorageTool;
-import org.apache.kafka.common.Uuid;
 
 /**
  * Main class of the broker's process: formats the log folder if necessary, then runs Kafka's main class. Doing both in
@@ -13,10 +12,10 @@ import org.apache.kafka.common.Uuid;
 public final class BrokerMain {
     private BrokerMain() {}
 
-    /** Arguments: the properties file and the log folder. */
+    /** Arguments: the properties file, the log folder, and the id of the Kafka cluster. */
     public static void main(String[] args) {
         if (!Files.exists(Path.of(args[1]).resolve("meta.properties"))) {
-            String[] format = {"format", "--cluster-id", Uuid.randomUuid().toString(), "--config", args[0]};
+            String[] format = {"format", "--cluster-id", args[2], "--config", args[0]};
             int code = StorageTool.execute(format, System.out);
             if (code != 0) {
                 Runtime.getRuntime().exit(code);

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Server properties of a single broker that restarts fast. */
+/** Server properties of a broker that restarts fast. */
 final class BrokerSettings {
     private static final int LARGEST_RECORD = 5 * 1024 * 1024;
 
@@ -22,17 +22,18 @@ final class BrokerSettings {
     static Map<String, String> of(
             String address,
             int port,
-            int controllerPort,
+            Quorum quorum,
+            int nodeId,
             Path data,
             @Nullable KafkaUsers users,
             Map<Integer, Integer> detours) {
         Map<String, String> all = new TreeMap<>();
         all.put("process.roles", "broker,controller");
-        all.put("node.id", "1");
-        all.put("controller.quorum.voters", "1@127.0.0.1:" + controllerPort);
+        all.put("node.id", Integer.toString(nodeId));
+        all.put("controller.quorum.voters", quorum.voters());
         all.put("controller.listener.names", "CONTROLLER");
         StringBuilder listeners =
-                new StringBuilder("CLIENTS://" + address + ":" + port + ",CONTROLLER://127.0.0.1:" + controllerPort);
+                new StringBuilder("CLIENTS://" + address + ":" + port + ",CONTROLLER://" + quorum.controller(nodeId));
         StringBuilder advertised = new StringBuilder("CLIENTS://" + address + ":" + port);
         StringBuilder protocols =
                 new StringBuilder("CLIENTS:" + (users == null ? "PLAINTEXT" : "SASL_SSL") + ",CONTROLLER:PLAINTEXT");
@@ -60,7 +61,7 @@ final class BrokerSettings {
                 "replica.fetch.max.bytes", Integer.toString(LARGEST_RECORD)));
         all.putAll(Map.of(
                 "offsets.topic.num.partitions", "1",
-                "offsets.topic.replication.factor", "1",
+                "offsets.topic.replication.factor", Integer.toString(quorum.size()),
                 "transaction.state.log.num.partitions", "1",
                 "transaction.state.log.replication.factor", "1",
                 "transaction.state.log.min.isr", "1",
@@ -76,7 +77,7 @@ final class BrokerSettings {
                 "broker.session.timeout.ms", "3000",
                 "broker.heartbeat.interval.ms", "500"));
         all.putAll(Map.of(
-                // turns off the no-op records that show that a controller is alive: a single controller does not need
+                // turns off the no-op records that show that a controller is alive: the testbed does not monitor
                 // them, and each costs a disk write
                 "metadata.max.idle.interval.ms",
                 "0",

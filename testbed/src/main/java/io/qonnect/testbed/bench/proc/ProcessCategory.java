@@ -17,10 +17,9 @@ public enum ProcessCategory {
         if (part.startsWith("lead-") || part.startsWith("streams-") || part.startsWith("agent-")) {
             return qonnect;
         }
-        return switch (part) {
-            case "broker" -> kafka;
-            case "etcd" -> etcd;
-            default -> members;
-        };
+        if (part.matches("broker(-[0-9]+)?")) {
+            return kafka;
+        }
+        return part.matches("etcd(-[0-9]+)?") ? etcd : members;
     }
 }

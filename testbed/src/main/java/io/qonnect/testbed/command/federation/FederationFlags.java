@@ -5,6 +5,7 @@ import io.qonnect.testbed.federation.ClusterKind;
 import io.qonnect.testbed.federation.FederationOptions;
 import io.qonnect.testbed.tools.Tools;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -45,7 +46,17 @@ public final class FederationFlags {
     @Nullable
     String profile;
 
-    private int streams = 2;
+    @Option(names = "--streams", paramLabel = "N", description = "Number of Streams instances; default 2.")
+    @Nullable
+    Integer streams;
+
+    @Option(
+            names = "--servers",
+            paramLabel = "N",
+            description = "Number of Kafka brokers, and of etcd servers: 1 (default), or 3 to survive the loss of one. "
+                    + "Not with real clusters.")
+    @Nullable
+    Integer servers;
 
     /**
      * Returns the options of the requested federation.
@@ -56,20 +67,43 @@ public final class FederationFlags {
         ClusterKind clusterKind = clusterKind(hint);
         between("--members", members(), 1, maxMembers(clusterKind));
         between("--leads", leads(), 1, clusterKind == ClusterKind.real ? members() : 9);
+        between("--streams", streams(), 1, 9);
+        if (servers() != 1 && (servers() != 3 || clusterKind == ClusterKind.real)) {
+            throw RequestFailed.usage(
+                    "--servers is " + servers() + "; it must be 1, or 3 with --clusters sim or kube.");
+        }
         if (!profile().equals("fast") && !profile().equals("default")) {
             throw RequestFailed.usage("--profile is \"" + profile() + "\"; it must be fast or default.");
         }
         return FederationOptions.paper(folder)
                 .withMembers(members())
                 .withLeads(leads())
-                .withStreams(streams)
+                .withStreams(streams())
+                .withServers(servers())
                 .withProfile(profile())
                 .withClusterKind(clusterKind);
     }
 
     /** Selects a single Streams instance, which is enough for a command that injects no fault into Streams. */
     public void useOneStreamsInstance() {
-        streams = 1;
+        streams = Objects.requireNonNullElse(streams, 1);
+    }
+
+    /** Makes three brokers, etcd servers and Streams instances the default, and rejects fewer brokers. */
+    public void requireReplicas() {
+        servers = Objects.requireNonNullElse(servers, 3);
+        streams = Objects.requireNonNullElse(streams, 3);
+        if (servers < 3 || streams < 2) {
+            throw RequestFailed.usage("This needs --servers 3, and at least 2 Streams instances.");
+        }
+    }
+
+    private int streams() {
+        return Objects.requireNonNullElse(streams, 2);
+    }
+
+    private int servers() {
+        return Objects.requireNonNullElse(servers, 1);
     }
 
     private static int maxMembers(ClusterKind clusterKind) {

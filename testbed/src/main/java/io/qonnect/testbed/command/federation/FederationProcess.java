@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The arguments are, in order: context name, folder, members, leads, profile, cluster kind, whether to start the
  * watchdog, whether to serve metrics, the file of sources or an empty text, whether to add Camel K, whether to start
- * the gateway, whether to start a hub.
+ * the gateway, whether to start a hub, Streams instances, servers.
  */
 public final class FederationProcess {
     private final String name;
@@ -70,6 +70,8 @@ public final class FederationProcess {
         FederationOptions options = FederationOptions.paper(folder)
                 .withMembers(Integer.parseInt(args[2]))
                 .withLeads(Integer.parseInt(args[3]))
+                .withStreams(Integer.parseInt(args[12]))
+                .withServers(Integer.parseInt(args[13]))
                 .withProfile(args[4])
                 .withClusterKind(ClusterKind.valueOf(args[5]))
                 .withMetrics(Boolean.parseBoolean(args[7]));

@@ -44,6 +44,8 @@ public record RunningFederationOptions(FederationContext context) {
                 "--members",
                 Integer.toString(context.content().path("kubeconfigs").size()));
         options.put("--leads", Long.toString(parts("lead-")));
+        options.put("--streams", Long.toString(parts("streams-")));
+        options.put("--servers", Long.toString(parts("broker")));
         options.put("--profile", context.text("profile"));
         options.put("--signals", context.content().path("signals").asText());
         options.put(

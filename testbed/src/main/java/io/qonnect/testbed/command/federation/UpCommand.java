@@ -197,7 +197,9 @@ public final class UpCommand extends LaboratoryCommand.Up {
                 signals == null ? "" : signals.toAbsolutePath().normalize().toString(),
                 Boolean.toString(camelK.isSet(flags)),
                 Boolean.toString(!noGateway),
-                Boolean.toString(hub)));
+                Boolean.toString(hub),
+                Integer.toString(options.streams()),
+                Integer.toString(options.servers())));
         return new ProcessBuilder(command)
                 .redirectInput(new File("/dev/null"))
                 .redirectOutput(log.toFile())
