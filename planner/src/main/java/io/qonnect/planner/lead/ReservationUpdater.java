@@ -127,7 +127,7 @@ final class ReservationUpdater {
     }
 
     private static void reserve(CapacityLedger ledger, AppKey key, @Nullable Copy before, Copy now) {
-        if (before == null || !hasPods(before)) {
+        if (before == null || !before.state().runs() || startsAgain(before, now)) {
             // The node reports already include the pods of a copy that is first seen as Serving (when this process
             // replays the log).
             if (now.state() == CopyState.Preparing) {
@@ -139,9 +139,11 @@ final class ReservationUpdater {
         }
     }
 
-    /** Whether a copy may occupy nodes. The watchdog has stopped the pods of an exclusive copy that is Stranded. */
-    private static boolean hasPods(Copy copy) {
-        return copy.state().runs() && !(copy.state() == CopyState.Stranded && copy.graceSeconds() != null);
+    /** Whether an exclusive copy starts again after its cluster was lost. Its watchdog has stopped its earlier pods. */
+    private static boolean startsAgain(Copy before, Copy now) {
+        return before.state() == CopyState.Stranded
+                && before.graceSeconds() != null
+                && now.state() == CopyState.Preparing;
     }
 
     /**

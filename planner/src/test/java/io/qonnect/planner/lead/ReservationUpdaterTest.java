@@ -66,17 +66,27 @@ class ReservationUpdaterTest {
     @Test
     void reservesTheWholeRequestOfAStrandedExclusiveCopyThatStartsAgain() {
         ledger.node("a", "i", 1, new NodeReport("n", true, true, true, cpu(1_000), cpu(100), Map.of(), Map.of()));
-        follow(exclusive(CopyState.Stranded, new Stamp(5, 1)));
+        follow(exclusive(CopyState.Stranded, new Stamp(5, 1), 300));
 
-        follow(exclusive(CopyState.Preparing, new Stamp(6, 1)));
+        follow(exclusive(CopyState.Preparing, new Stamp(6, 1), 300));
 
         assertThat(free()).isEqualTo(600);
     }
 
-    private static Decision exclusive(CopyState state, Stamp stamp) {
-        return of(state, stamp, 300)
+    @Test
+    void reservesTheGrowthOfAStrandedExclusiveCopyWhosePodsSurvived() {
+        ledger.node("a", "i", 1, new NodeReport("n", true, true, true, cpu(1_000), cpu(100), Map.of(), Map.of()));
+        follow(exclusive(CopyState.Stranded, new Stamp(5, 1), 100));
+
+        follow(exclusive(CopyState.Serving, new Stamp(6, 1), 300));
+
+        assertThat(free()).isEqualTo(700);
+    }
+
+    private static Decision exclusive(CopyState state, Stamp stamp, long millis) {
+        return of(state, stamp, millis)
                 .copies(List.of(Copy.builder("web", "a", state, stamp)
-                        .size(1, cpu(300))
+                        .size(1, cpu(millis))
                         .exclusive(30, null)
                         .build()))
                 .build();
