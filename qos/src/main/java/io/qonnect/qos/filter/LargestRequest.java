@@ -13,6 +13,13 @@ import io.qonnect.kb.cluster.Resources;
  * @param onOneNode maximum over the requests of single pods
  */
 public record LargestRequest(Resources inSum, Resources onOneNode) {
+    public static final LargestRequest NONE = new LargestRequest(Resources.ZERO, Resources.ZERO);
+
+    /** Returns the maximum of both requests. */
+    public LargestRequest most(LargestRequest other) {
+        return new LargestRequest(inSum.most(other.inSum), onOneNode.most(other.onOneNode));
+    }
+
     /** Computes the maximum over the components of an application. */
     public static LargestRequest of(ApplicationSpec spec) {
         Resources inSum = Resources.ZERO;

@@ -82,6 +82,14 @@ public final class ProfileChange {
     }
 
     /**
+     * Whether only the capacity differs, and the request fits both before and after. Such a change concerns no
+     * application that requests at most that much.
+     */
+    public boolean onlyChangesSpareCapacity(LargestRequest request) {
+        return !ofTraits && metrics.isEmpty() && request.fitsIn(before.capacity()) && request.fitsIn(after.capacity());
+    }
+
+    /**
      * Whether the change can affect the score sheet of an application. This method runs for every application on every
      * change, so it must be fast in the common case that the application fits as before.
      */

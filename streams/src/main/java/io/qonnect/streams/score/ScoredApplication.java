@@ -3,7 +3,6 @@ package io.qonnect.streams.score;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.score.Candidate;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.Offers;
@@ -29,8 +28,7 @@ final class ScoredApplication {
     ScoredApplication(Wish wish) {
         this.wish = wish;
         ApplicationSpec spec = wish.spec();
-        this.largestRequest =
-                spec == null ? new LargestRequest(Resources.ZERO, Resources.ZERO) : LargestRequest.of(spec);
+        this.largestRequest = spec == null ? LargestRequest.NONE : LargestRequest.of(spec);
     }
 
     Wish wish() {

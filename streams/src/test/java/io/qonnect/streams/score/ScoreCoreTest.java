@@ -169,6 +169,17 @@ class ScoreCoreTest {
     }
 
     @Test
+    void exhaustedCapacityMarksRestoredApplication() throws UnreadableRecord {
+        testbed();
+        run(core.wish(Bookinfo.wish(7, Objective.energy)));
+        ScoreCore restarted = restarted();
+
+        restarted.profile(withRequested("fog-energy", new Resources(6000, 0, 0, 1)), 200);
+
+        assertThat(restarted.isMarked()).isTrue();
+    }
+
+    @Test
     void exhaustedCapacityMarksApplication() {
         testbed();
         run(core.wish(Bookinfo.wish(7, Objective.energy)));
