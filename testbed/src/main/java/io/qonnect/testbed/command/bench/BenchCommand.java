@@ -27,6 +27,7 @@ import picocli.CommandLine.Option;
             UserImpactCommand.class,
             ServiceCallsCommand.class,
             MovesCommand.class,
+            GrowthCommand.class,
             ServerLossCommand.class,
             WhatIfTrialCommand.class
         },

@@ -36,7 +36,7 @@ public final class ClusterFactory {
      * Returns a registration with a unique gateway address. Because the addresses differ, binding a consumer to another
      * cluster causes a new roll-out of the consumer.
      */
-    static ClusterRegistration registration(ClusterProfile profile) {
+    public static ClusterRegistration registration(ClusterProfile profile) {
         return ClusterRegistration.open(
                 profile.cluster(),
                 profile.tier(),

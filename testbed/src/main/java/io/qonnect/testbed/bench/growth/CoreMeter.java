@@ -1,0 +1,39 @@
+package io.qonnect.testbed.bench.growth;
+
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** Adds up the CPU time that the calling thread spends in each core. Measured calls must not be nested. */
+final class CoreMeter {
+    private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
+
+    enum Core {
+        intake,
+        assess,
+        score,
+        lead
+    }
+
+    private final Map<Core, Long> nanos = new EnumMap<>(Core.class);
+
+    <T> T measure(Core core, Supplier<T> work) {
+        long begun = THREADS.getCurrentThreadCpuTime();
+        T result = work.get();
+        nanos.merge(core, THREADS.getCurrentThreadCpuTime() - begun, Long::sum);
+        return result;
+    }
+
+    void reset() {
+        nanos.clear();
+    }
+
+    /** Returns the mean milliseconds of each core that has worked since the last reset. */
+    Map<Core, Double> millisPer(int events) {
+        Map<Core, Double> millis = new EnumMap<>(Core.class);
+        nanos.forEach((core, sum) -> millis.put(core, Math.round(sum / 1e3 / events) / 1e3));
+        return millis;
+    }
+}

@@ -1,0 +1,52 @@
+package io.qonnect.testbed.bench.growth;
+
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.report.Heartbeat;
+import io.qonnect.kb.report.Report;
+import io.qonnect.testbed.simulation.model.SimNode;
+import java.time.Instant;
+import java.util.List;
+
+/** An agent whose cluster has one large node, on which every copy is Available at once. */
+final class ModelledAgent {
+    private static final Resources NODE = new Resources(1_000_000, 1L << 42, 1L << 42, 100_000);
+
+    private final SimNode node;
+    private long sequence;
+    private Resources requested = Resources.ZERO;
+
+    ModelledAgent(ClusterProfile like) {
+        node = new SimNode(like, NODE);
+    }
+
+    Report heartbeat() {
+        return Report.of("model", ++sequence, new Heartbeat(1_000, true, false, null, null, true, null));
+    }
+
+    Report node(Instant now) {
+        return Report.of("model", ++sequence, node.report(requested, now));
+    }
+
+    /** Starts or stops a copy, and returns the reports of the copy and of the node. */
+    List<Report> carryOut(ComponentKey component, Copy copy, Instant now) {
+        boolean runs = copy.state().runs();
+        int pods = runs ? copy.replicas() : 0;
+        requested = runs ? requested.plus(copy.request()) : requested.minus(copy.request());
+        ComponentReport report = new ComponentReport(
+                component,
+                copy.stamp(),
+                copy.generation(),
+                runs ? CopyCondition.Available : CopyCondition.Gone,
+                runs,
+                pods,
+                pods,
+                null,
+                null);
+        return List.of(Report.of("model", ++sequence, report), node(now));
+    }
+}

@@ -1,0 +1,5 @@
+/** Measures how the CPU time of the production cores grows with the number of clusters and applications. */
+@NullMarked
+package io.qonnect.testbed.bench.growth;
+
+import org.jspecify.annotations.NullMarked;
