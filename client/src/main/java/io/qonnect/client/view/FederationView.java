@@ -196,6 +196,12 @@ public final class FederationView {
         }
     }
 
+    /** Adds an effective decision whose content is not needed, because a later decision replaces it. */
+    void acceptSuperseded(long offset, Decision header) {
+        verdicts.merge(fold.accept(offset, header), 1L, Long::sum);
+        terms.accept(header);
+    }
+
     private void store(String cluster, TopicRecord entry, Report report) {
         lastReports.merge(cluster, entry.timestamp(), Math::max);
         network.accept(cluster, entry.key(), report);

@@ -209,9 +209,7 @@ public final class GetCommand extends BaseCommand {
         Predicate<T> filter =
                 byNamespace.and(item -> names.isEmpty() || names.stream().anyMatch(n -> isNamed.test(item, n)));
         FederationView view = new FederationView();
-        try (TopicFollower follower =
-                connection.follow(view, what.kind().parts().toArray(Part[]::new))) {
-            connection.readCurrentState(follower);
+        try (TopicFollower follower = connection.followPresent(view, what.kind().parts())) {
             List<T> items = listing.items().apply(view).stream().filter(filter).toList();
             List<String> missing = names.stream()
                     .filter(n -> items.stream().noneMatch(item -> isNamed.test(item, n)))

@@ -10,6 +10,7 @@ import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.publish.NewestSpecFinder;
 import io.qonnect.client.text.Texts;
 import io.qonnect.client.versions.VersionCollector;
+import io.qonnect.client.view.DecisionLogSkimmer;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.access.kafka.KafkaAccess;
@@ -205,6 +206,25 @@ public final class ConnectionOptions {
         return follower;
     }
 
+    /**
+     * Reads the present state of these topics into a view, without the history of moves. Returns a follower for what
+     * comes afterwards, which the caller closes.
+     */
+    public TopicFollower followPresent(FederationView view, List<Part> parts) {
+        DecisionLogSkimmer skimmer = new DecisionLogSkimmer(view);
+        TopicFollower follower =
+                new TopicFollower(kafka(), topic -> parts.stream().anyMatch(part -> part.has(topic)), skimmer);
+        follower.onRecordsLost(skimmer::onRecordsLost);
+        try {
+            readCurrentState(follower);
+        } catch (RuntimeException failed) {
+            follower.close();
+            throw failed;
+        }
+        skimmer.finish();
+        return follower;
+    }
+
     /** Reads these topics to their ends. */
     public FederationView view(Part... parts) {
         FederationView view = new FederationView();
@@ -259,7 +279,7 @@ public final class ConnectionOptions {
     }
 
     /** Reads like {@link #readToEnd}, but skips superseded records, for a command that shows only the current state. */
-    public void readCurrentState(TopicFollower follower) {
+    private void readCurrentState(TopicFollower follower) {
         withSpinner(follower::readToEndCompacted);
     }
 

@@ -1,0 +1,133 @@
+package io.qonnect.client.view;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.DecisionFold;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.topic.Topics;
+import java.io.IOException;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes records to a view that needs the present state but no history of moves. Of the log of decisions, only the
+ * newest decision of each application is decoded whole, so a long log costs little more than a short one. Not thread
+ * safe.
+ */
+public final class DecisionLogSkimmer implements Consumer<TopicRecord> {
+    /** The fields that decide whether a record is effective. Leads write these fields first. */
+    private static final Set<String> HEADER =
+            Set.of("kind", "epoch", "seq", "term", "systemId", "at", "lead", "application");
+
+    private final FederationView view;
+    private final List<Held> log = new ArrayList<>();
+    private final Map<AppKey, Held> newest = new HashMap<>();
+    private DecisionFold fold = new DecisionFold();
+    private boolean finished;
+
+    /** A record of the log. The body is dropped when a later decision supersedes the record. */
+    private static final class Held {
+        final long offset;
+        final @Nullable Decision header;
+
+        @Nullable
+        TopicRecord whole;
+
+        Held(TopicRecord whole, @Nullable Decision header) {
+            this.offset = whole.offset();
+            this.header = header;
+            this.whole = whole;
+        }
+    }
+
+    public DecisionLogSkimmer(FederationView view) {
+        this.view = view;
+    }
+
+    @Override
+    public void accept(TopicRecord record) {
+        byte[] value = record.value();
+        if (finished || !record.topic().equals(Topics.DECISIONS)) {
+            view.accept(record);
+            return;
+        }
+        Optional<Decision> header = value == null ? Optional.empty() : headerOfChange(value);
+        Held held = new Held(record, header.orElse(null));
+        log.add(held);
+        header.or(() -> Optional.ofNullable(value).flatMap(json -> Json.tryRead(json, Decision.class)))
+                .filter(decision -> fold.accept(record.offset(), decision) == DecisionFold.Verdict.Effective)
+                .map(Decision::application)
+                .map(application -> newest.put(application, held))
+                .filter(superseded -> superseded.header != null)
+                .ifPresent(superseded -> superseded.whole = null);
+    }
+
+    /** Handles a topic whose records were deleted before they were read, as {@link FederationView#onRecordsLost}. */
+    public void onRecordsLost(String topic) {
+        view.onRecordsLost(topic);
+        if (topic.equals(Topics.DECISIONS)) {
+            log.clear();
+            newest.clear();
+            fold = new DecisionFold();
+        }
+    }
+
+    /** Passes the log to the view. Records that arrive afterwards are passed on at once. */
+    public void finish() {
+        finished = true;
+        for (Held held : log) {
+            if (held.whole != null) {
+                view.accept(held.whole);
+            } else if (held.header != null) {
+                view.acceptSuperseded(held.offset, held.header);
+            }
+        }
+        log.clear();
+        newest.clear();
+    }
+
+    /** Returns a decision without copies; empty = the record is no change of an application in the usual form. */
+    private static Optional<Decision> headerOfChange(byte[] json) {
+        Map<String, String> fields = new HashMap<>();
+        try (JsonParser in = Json.mapper().createParser(json)) {
+            in.nextToken();
+            for (int i = 0; i < HEADER.size() && in.nextToken() == JsonToken.FIELD_NAME; i++) {
+                String name = in.currentName();
+                if (HEADER.contains(name) && in.nextToken().isScalarValue()) {
+                    fields.put(name, in.getText());
+                }
+            }
+            boolean change = fields.size() == HEADER.size()
+                    && Set.of(Decision.Kind.Change.name(), Decision.Kind.Refresh.name())
+                            .contains(fields.get("kind"));
+            return change ? Optional.of(decision(name -> Objects.requireNonNull(fields.get(name)))) : Optional.empty();
+        } catch (IOException | IllegalArgumentException | DateTimeException decodedWholeInstead) {
+            return Optional.empty();
+        }
+    }
+
+    private static Decision decision(UnaryOperator<String> field) {
+        Stamp stamp = new Stamp(Long.parseLong(field.apply("epoch")), Long.parseLong(field.apply("seq")));
+        return Decision.change(
+                        stamp,
+                        field.apply("term"),
+                        field.apply("systemId"),
+                        Instant.parse(field.apply("at")),
+                        field.apply("lead"))
+                .application(AppKey.parse(field.apply("application")), 0)
+                .build();
+    }
+}
