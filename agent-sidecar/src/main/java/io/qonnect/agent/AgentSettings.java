@@ -3,6 +3,7 @@ package io.qonnect.agent;
 import io.qonnect.kb.access.EnvironmentReader;
 import io.qonnect.kb.access.TimeProfile;
 import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.name.DnsLabel;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +42,7 @@ record AgentSettings(
         @Nullable InetSocketAddress probeAddress,
         @Nullable Path readyFile) {
     private static final String CLUSTER = "QONNECT_CLUSTER";
+    private static final String JOINED_NAME = "the name that the cluster joined with, a DNS label";
     private static final Pattern ADDRESS = Pattern.compile("([^\\s:/]+|\\[[0-9a-fA-F:.]+]):([1-9][0-9]{0,4})");
 
     /** The settings, or a list of all problems found in them. */
@@ -50,8 +52,9 @@ record AgentSettings(
         List<String> problems = new ArrayList<>();
         KafkaAccess kafka = KafkaAccess.of(environment, problems);
         EnvironmentReader reader = new EnvironmentReader(environment, problems);
-        String cluster = reader.required(CLUSTER, "the name that the cluster joined with, a DNS label")
-                .flatMap(set -> reader.dnsLabel(CLUSTER))
+        String cluster = reader.required(CLUSTER, JOINED_NAME)
+                .flatMap(set -> reader.parse(
+                        CLUSTER, JOINED_NAME, text -> Optional.of(text).filter(DnsLabel::is)))
                 .orElse("");
         TimeProfile profile = TimeProfile.of(environment, problems);
         String systemId = reader.systemId();

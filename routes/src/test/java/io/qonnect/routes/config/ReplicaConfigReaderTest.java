@@ -35,6 +35,6 @@ class ReplicaConfigReaderTest {
         ReplicaConfigReader environment = environment("QONNECT_LOG_RECORDS", "0");
         assertThat(environment.replica()).isEmpty();
         assertThat(environment.problems())
-                .containsExactly("QONNECT_LOG_RECORDS is \"0\"; it must be a number of records, at least 1.");
+                .containsExactly("QONNECT_LOG_RECORDS is \"0\"; it must be a whole number from 1 to 999999999999.");
     }
 }
