@@ -22,8 +22,7 @@ class AgentSettingsTest {
                                 + " commas.",
                         "QONNECT_CLUSTER is \"Edge 7\"; it must be the name that the cluster joined with, a DNS label.",
                         "QONNECT_PROFILE is \"quick\"; it must be default or fast.",
-                        "QONNECT_NAMESPACE_STAYS_SECONDS is \"a while\"; it must be a whole number of seconds, at most"
-                                + " 99999.");
+                        "QONNECT_NAMESPACE_STAYS_SECONDS is \"a while\"; it must be a whole number from 0 to 99999.");
     }
 
     @Test

@@ -5,12 +5,9 @@ import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.ComponentEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.BatchWorkFinder;
-import io.qonnect.agent.observe.EntryAddressFinder;
-import io.qonnect.agent.observe.JobCompletionEvaluator;
 import io.qonnect.agent.observe.NodeView;
 import io.qonnect.agent.observe.ObjectOwner;
 import io.qonnect.agent.observe.ObservedCluster;
-import io.qonnect.agent.observe.PodView;
 import io.qonnect.agent.operators.OperatedKinds;
 import io.qonnect.agent.reconcile.CommandOutcome;
 import io.qonnect.agent.reconcile.CommandOutcome.Phase;
@@ -32,7 +29,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.locks.Lock;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,9 +52,7 @@ public final class AgentLoop {
     private final InventoryCleanup inventoryCleanup;
     private final ComponentReporter reporter;
     private final JobResultRecorder jobResults;
-    private final BlockingPodRemover blockingPods;
-    private final ScaleToZeroController sleeps;
-    private final OperatorDetailReader operators;
+    private final ComponentInspector inspector;
     private final Map<AppKey, AppInventory> inventories = new TreeMap<>();
     private final Map<ComponentKey, ComponentState> components = new TreeMap<>();
     private ApplicationListener listener = application -> {};
@@ -84,12 +78,15 @@ public final class AgentLoop {
         this.inventoryCleanup = new InventoryCleanup(reconciler, threads, clock, inventories, this::forgotten);
         this.reporter = new ComponentReporter(threads, reports, nodes, this::reportIfChanged);
         this.jobResults = new JobResultRecorder(reconciler, threads, observed, inventories);
-        this.blockingPods = new BlockingPodRemover(reconciler, threads, observed);
-        this.sleeps =
-                new ScaleToZeroController(reconciler, threads, clock, observed, inventories, this::reportIfChanged);
-        this.operators =
-                new OperatorDetailReader(reconciler.api(), threads, observed, this::reportIfChanged, this::putBack);
         this.drift = new DriftCorrector(observed, threads, clock, this::putBack, this::reportIfChanged);
+        this.inspector = new ComponentInspector(
+                observed,
+                clock,
+                drift,
+                jobResults,
+                new BlockingPodRemover(reconciler, threads, observed),
+                new ScaleToZeroController(reconciler, threads, clock, observed, inventories, this::reportIfChanged),
+                new OperatorDetailReader(reconciler.api(), threads, observed, this::reportIfChanged, this::putBack));
         this.droppedObjects = new DroppedObjectCleanup(threads, clock, drift, this::reportIfChanged, this::putBack);
     }
 
@@ -241,7 +238,7 @@ public final class AgentLoop {
         if (outcome.phase() == Phase.Applied || outcome.phase() == Phase.ObjectsGone) {
             drift.applied(command, outcome);
         }
-        if (outcome.phase() == Phase.ObjectsGone && !isGone(key, outcome)) {
+        if (outcome.phase() == Phase.ObjectsGone && !inspector.isGone(key, outcome)) {
             threads.later(PhaseTimeout.DELETION_MILLIS, () -> reportIfChanged(key));
         }
         if (state.rerunRequested
@@ -341,72 +338,18 @@ public final class AgentLoop {
             return;
         }
         ComponentEntry entry = inventory(key.application()).components().get(key.component());
-        CommandOutcome outcome = state.outcome;
-        ComponentReport seen = outcome == null
-                ? null
-                : ComponentReportFactory.forUnrecordedCommand(key, state.tried, outcome, entry, observed);
-        if (seen == null && entry != null) {
-            seen = reportFromInventory(key, state, entry);
+        if (entry != null && inspector.hasJustGone(key, state, entry)) {
+            recordGone(key, state); // the component is reported once the inventory records it as gone
+            return;
         }
-        if (seen != null && entry != null) {
-            ObjectOwner owner = ObjectLabels.owner(key);
-            seen = seen.withWork(
-                    entry.action() == Command.Action.Run
-                            ? BatchWorkFinder.running(
-                                    observed, owner, entry, state.command == null ? List.of() : state.command.keep())
-                            : BatchWorkFinder.stopped(observed, owner));
-            if (BatchWorkFinder.isSettling(observed, entry)) {
-                reporter.checkLater(key, state);
-            }
+        ComponentReport seen = inspector.inspect(key, state, entry);
+        if (seen != null && entry != null && BatchWorkFinder.isSettling(observed, entry)) {
+            reporter.checkLater(key, state);
         }
         if (seen != null) {
             reporter.report(state, seen);
             droppedObjects.seen(state, entry, seen);
         }
-    }
-
-    /**
-     * Returns the report for a component, based on its inventory entry; null = the component has just been removed, and
-     * is reported only after the inventory records it as gone.
-     */
-    private @Nullable ComponentReport reportFromInventory(
-            ComponentKey key, ComponentState state, ComponentEntry entry) {
-        CommandOutcome outcome = state.outcome;
-        if (entry.action() != Command.Action.Stop) {
-            ComponentEntry there = drift.expected(key, entry);
-            ComponentReport seen =
-                    ComponentReportFactory.running(key, state.command, outcome, there, observed, drift.note(key));
-            jobResults.note(key, entry, there.objects());
-            blockingPods.replace(key, there.objects());
-            seen = JobCompletionEvaluator.noted(seen, entry.objects(), there.objects(), observed)
-                    .withEntries(EntryAddressFinder.of(there.objects(), state.command, observed));
-            return operators.follow(sleeps.judge(state, entry, seen), entry, state.command);
-        }
-        if (entry.goneSince() == null && isGone(key, outcome)) {
-            recordGone(key, state);
-            return null;
-        }
-        boolean stays = entry.goneSince() == null && outcome != null && outcome.phase() == Phase.ObjectsGone;
-        return stays && state.phaseTimeout.isOver(clock.millis())
-                ? ComponentReportFactory.staying(key, entry, observed)
-                : ComponentReportFactory.stopped(key, outcome, entry, observed);
-    }
-
-    private boolean isGone(ComponentKey key, @Nullable CommandOutcome outcome) {
-        if (outcome == null || outcome.phase() != Phase.ObjectsGone) {
-            return false;
-        }
-        ComponentEntry entry = outcome.inventory().components().get(key.component());
-        ObjectOwner owner = ObjectLabels.owner(key);
-        boolean operated = entry != null
-                && !entry.orphaned()
-                && OperatedKinds.podOwners(entry.objects()).stream()
-                        .anyMatch(pods -> !observed.podsOf(pods).isEmpty());
-        return !operated
-                && Stream.concat(
-                                observed.podsOf(owner).stream().map(PodView::workload),
-                                observed.workloadsOf(owner).stream())
-                        .allMatch(workload -> entry != null && entry.gaveUp(workload));
     }
 
     private void recordGone(ComponentKey key, ComponentState state) {

@@ -7,14 +7,12 @@ import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.ComponentEntry;
 import io.qonnect.agent.inventory.CreatedJob;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.operators.OperatedKinds;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.FenceMark;
 import io.qonnect.agent.reconcile.api.MemberApi;
 import io.qonnect.agent.reconcile.api.MemberApi.Written;
 import io.qonnect.agent.reconcile.api.ObjectLabels;
 import io.qonnect.agent.reconcile.api.UpdateApi;
-import io.qonnect.agent.reconcile.claims.ClaimApplier;
 import io.qonnect.agent.reconcile.claims.VolumeClaimManager;
 import io.qonnect.agent.reconcile.handover.AdoptedPodTemplate;
 import io.qonnect.agent.reconcile.handover.InheritedPodTemplate;
@@ -26,7 +24,6 @@ import io.qonnect.agent.reconcile.jobs.JobRunPolicy;
 import io.qonnect.agent.reconcile.links.LinkedServices;
 import io.qonnect.agent.reconcile.links.OwnServiceAliases;
 import io.qonnect.agent.reconcile.replace.ObjectReplacer;
-import io.qonnect.agent.reconcile.replace.StaleServerDefaults;
 import io.qonnect.agent.reconcile.replace.UpdatePreparation;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
@@ -41,8 +38,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Applies the objects of components that should run. */
 final class ComponentApplier {
-    private static final String STAYS = " stays as it is and cannot be made as the command says: ";
-
     private final MemberApi api;
     private final ObjectLabels objectLabels;
     private final ExclusiveStartGuard exclusive;
@@ -87,6 +82,7 @@ final class ComponentApplier {
         private final List<String> kept = new ArrayList<>();
         private final ObjectAdopter adoption;
         private final UpdatePreparation preparation;
+        private final ObjectWriter writer;
         private AppInventory inventory;
         private boolean foundNothing;
 
@@ -100,6 +96,7 @@ final class ComponentApplier {
             ObjectReplacer replacing = new ObjectReplacer(api, updateApi, objectLabels, this::noted, this::mayExist);
             this.preparation =
                     new UpdatePreparation(api, updateApi, objectLabels, exclusive, replacing, autoscaled, command);
+            this.writer = new ObjectWriter(api, adoption, preparation, found, kept);
         }
 
         /** Returns the application's inventory as stored now. */
@@ -338,12 +335,12 @@ final class ComponentApplier {
             if (again) {
                 left.put(
                         ref,
-                        ObjectFingerprint.of(applySameStamp(
+                        ObjectFingerprint.of(writer.applySameStamp(
                                 new JobApplier(api, marked, live.get(), hadItsRun), marked, live.get())));
                 return Optional.empty();
             }
             JsonNode there = live.orElse(null);
-            JsonNode stored = applyNewStamp(new JobApplier(api, marked, there, hadItsRun), marked, there);
+            JsonNode stored = writer.applyNewStamp(new JobApplier(api, marked, there, hadItsRun), marked, there);
             left.put(ref, ObjectFingerprint.of(there == null ? preparation.begin(marked, stored) : stored));
             return Optional.empty();
         }
@@ -368,100 +365,6 @@ final class ComponentApplier {
                     && live.filter(there -> JobRunPolicy.isOfThisWish(there, object)
                                     || objectLabels.isAt(there, command.stamp()))
                             .isPresent();
-        }
-
-        /**
-         * Applies an object with a new stamp. If the server refuses the update but would create the object, the object
-         * is deleted and recreated. A volume claim with data is not recreated: it keeps the current values of its
-         * immutable fields, so that the data survives.
-         */
-        private JsonNode applyNewStamp(JobApplier apply, ObjectNode marked, @Nullable JsonNode live) throws ApiFailure {
-            ObjectRef ref = ObjectRef.of(marked);
-            try {
-                return apply.apply(true);
-            } catch (ApiFailure failure) {
-                if (live == null || JobRunPolicy.isJob(ref) || adoption.shouldAdopt(live)) {
-                    throw failure;
-                }
-                if (VolumeClaimManager.isClaim(ref) && !VolumeClaimManager.holdsData(live) && failure.isInvalid()) {
-                    // the claim can be recreated: it never got a volume, for example because its storage class does not
-                    // exist
-                    api.changes().dryRunCreate(ObjectReplacer.asNew(marked, live));
-                    api.delete(ref, live);
-                    throw ApiFailure.stillTerminating(ref.text());
-                }
-                if (VolumeClaimManager.isClaim(ref)) {
-                    JsonNode stored = new ClaimApplier(api, marked, live).applyKeepingSpec(failure);
-                    kept.add(ref.text() + STAYS + failure.getMessage());
-                    return stored;
-                }
-                Optional<JsonNode> now = preparation.prepareRetry(marked, live, failure);
-                marked.withObject("/metadata").remove(List.of("uid", "resourceVersion"));
-                now.ifPresent(there -> ObjectLabels.expect(marked, there));
-                return api.apply(marked, true);
-            }
-        }
-
-        /**
-         * Applies an object that already has the command's stamp. Any difference from the command was made by somebody
-         * else, and the attempt's result names who made it.
-         */
-        private JsonNode applySameStamp(JobApplier apply, ObjectNode marked, JsonNode live) throws ApiFailure {
-            ObjectRef ref = ObjectRef.of(marked);
-            String changed;
-            try {
-                JsonNode stored = apply.apply(false);
-                if (ObjectFingerprint.version(stored) != ObjectFingerprint.version(live)
-                        && OperatedKinds.hasReusedImage(live) == OperatedKinds.hasReusedImage(marked)) {
-                    found.add("something of " + ref.text() + " had been taken away");
-                }
-                return stored;
-            } catch (ApiFailure failure) {
-                if (!failure.isFieldManagerConflict() && !isContradicted(live, failure)) {
-                    return keepAsIs(live, ref.text() + STAYS, failure);
-                }
-                changed = ref.text() + " had been changed (" + failure.getMessage() + ")";
-            }
-            try {
-                JsonNode stored = putBack(apply, marked, live);
-                found.add(changed);
-                return stored;
-            } catch (ApiFailure failure) {
-                return keepAsIs(live, changed + " and cannot be put back: ", failure);
-            }
-        }
-
-        /**
-         * Returns whether the server refuses the wished object because of fields that others added to the live object,
-         * for example a different number for a port.
-         */
-        private boolean isContradicted(JsonNode live, ApiFailure failure) {
-            return failure.isInvalid() && StaleServerDefaults.hasFieldsOfOthers(live);
-        }
-
-        private JsonNode putBack(JobApplier apply, ObjectNode marked, JsonNode live) throws ApiFailure {
-            try {
-                return apply.apply(true);
-            } catch (ApiFailure failure) {
-                if (!isContradicted(live, failure)) {
-                    throw failure;
-                }
-                ObjectLabels.expect(marked, preparation.takeOverFields(marked, live));
-                return api.apply(marked, true);
-            }
-        }
-
-        /**
-         * Leaves a previously applied object unchanged when the server refuses to accept it again, for example a claim
-         * that was enlarged or an object that a newer policy forbids. The refusal is reported but does not make the
-         * component fail. An internal server error is handled like such a refusal.
-         */
-        private JsonNode keepAsIs(JsonNode live, String what, ApiFailure failure) throws ApiFailure {
-            if ((failure.isRetriable() && !failure.isServerError()) || !failure.isAnswer()) {
-                throw failure;
-            }
-            kept.add(what + failure.getMessage());
-            return live;
         }
     }
 }

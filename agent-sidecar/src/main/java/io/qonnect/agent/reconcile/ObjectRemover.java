@@ -9,7 +9,7 @@ import io.qonnect.agent.reconcile.api.MemberApi;
 import io.qonnect.agent.reconcile.api.ObjectLabels;
 import io.qonnect.agent.reconcile.claims.VolumeClaimManager;
 import io.qonnect.agent.reconcile.handover.ObjectHandover;
-import io.qonnect.kb.application.ResourcePolicy;
+import io.qonnect.kb.application.manifest.ResourcePolicy;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.AppKey;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import io.qonnect.agent.reconcile.Reconciler;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberApi;
 import io.qonnect.agent.reconcile.api.ObjectLabels;
-import io.qonnect.kb.application.ResourcePolicy;
+import io.qonnect.kb.application.manifest.ResourcePolicy;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import java.util.ArrayList;

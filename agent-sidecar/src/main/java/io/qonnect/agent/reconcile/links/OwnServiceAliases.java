@@ -10,7 +10,7 @@ import io.qonnect.agent.reconcile.api.MemberApi;
 import io.qonnect.agent.reconcile.api.ObjectLabels;
 import io.qonnect.agent.reconcile.jobs.JobRunPolicy;
 import io.qonnect.kb.application.MentionedHosts;
-import io.qonnect.kb.application.ServiceSelectorMatcher;
+import io.qonnect.kb.application.manifest.ServiceSelectorMatcher;
 import io.qonnect.kb.application.reading.manifest.Kind;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.link.LinkKind;

@@ -8,7 +8,7 @@ import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberApi;
 import io.qonnect.agent.reconcile.api.ObjectLabels;
 import io.qonnect.agent.reconcile.handover.AdoptedPodTemplate;
-import io.qonnect.kb.application.ConfigReferences;
+import io.qonnect.kb.application.manifest.ConfigReferences;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.record.Sha256;
 import java.nio.charset.StandardCharsets;

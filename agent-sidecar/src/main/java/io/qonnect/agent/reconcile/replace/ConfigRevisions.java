@@ -8,7 +8,7 @@ import io.qonnect.agent.inventory.ComponentEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.DroppedObjects;
 import io.qonnect.agent.reconcile.api.ObjectLabels;
-import io.qonnect.kb.application.ConfigReferences;
+import io.qonnect.kb.application.manifest.ConfigReferences;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.Stamp;
 import java.util.ArrayList;

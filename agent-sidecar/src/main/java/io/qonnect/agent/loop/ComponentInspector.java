@@ -1,0 +1,121 @@
+package io.qonnect.agent.loop;
+
+import io.qonnect.agent.inventory.ComponentEntry;
+import io.qonnect.agent.observe.BatchWorkFinder;
+import io.qonnect.agent.observe.EntryAddressFinder;
+import io.qonnect.agent.observe.JobCompletionEvaluator;
+import io.qonnect.agent.observe.ObjectOwner;
+import io.qonnect.agent.observe.ObservedCluster;
+import io.qonnect.agent.observe.PodView;
+import io.qonnect.agent.operators.OperatedKinds;
+import io.qonnect.agent.reconcile.CommandOutcome;
+import io.qonnect.agent.reconcile.CommandOutcome.Phase;
+import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.kb.command.Command;
+import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.report.ComponentReport;
+import java.time.Clock;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds the report of a component from its inventory entry, the outcome of its last command, and what the watches
+ * show. Also starts the work that the observed state calls for, such as recording a Job's result. Used only by the
+ * loop's thread.
+ */
+final class ComponentInspector {
+    private final ObservedCluster observed;
+    private final Clock clock;
+    private final DriftCorrector drift;
+    private final JobResultRecorder jobResults;
+    private final BlockingPodRemover blockingPods;
+    private final ScaleToZeroController scaleToZero;
+    private final OperatorDetailReader operators;
+
+    ComponentInspector(
+            ObservedCluster observed,
+            Clock clock,
+            DriftCorrector drift,
+            JobResultRecorder jobResults,
+            BlockingPodRemover blockingPods,
+            ScaleToZeroController scaleToZero,
+            OperatorDetailReader operators) {
+        this.observed = observed;
+        this.clock = clock;
+        this.drift = drift;
+        this.jobResults = jobResults;
+        this.blockingPods = blockingPods;
+        this.scaleToZero = scaleToZero;
+        this.operators = operators;
+    }
+
+    /** Returns the present report of a component; null = nothing is known of the component. */
+    @Nullable
+    ComponentReport inspect(ComponentKey key, ComponentState state, @Nullable ComponentEntry entry) {
+        ComponentReport unrecorded = unrecordedCommand(key, state, entry);
+        if (entry == null) {
+            return unrecorded;
+        }
+        if (entry.action() == Command.Action.Stop) {
+            return (unrecorded == null ? stopped(key, state, entry) : unrecorded)
+                    .withWork(BatchWorkFinder.stopped(observed, ObjectLabels.owner(key)));
+        }
+        List<String> kept = state.command == null ? List.of() : state.command.keep();
+        return (unrecorded == null ? running(key, state, entry) : unrecorded)
+                .withWork(BatchWorkFinder.running(observed, ObjectLabels.owner(key), entry, kept));
+    }
+
+    /** Whether a stopped component is gone, and its inventory entry does not say so yet. */
+    boolean hasJustGone(ComponentKey key, ComponentState state, ComponentEntry entry) {
+        return entry.action() == Command.Action.Stop
+                && entry.goneSince() == null
+                && isGone(key, state.outcome)
+                && unrecordedCommand(key, state, entry) == null;
+    }
+
+    private @Nullable ComponentReport unrecordedCommand(
+            ComponentKey key, ComponentState state, @Nullable ComponentEntry entry) {
+        CommandOutcome outcome = state.outcome;
+        return outcome == null
+                ? null
+                : ComponentReportFactory.forUnrecordedCommand(key, state.tried, outcome, entry, observed);
+    }
+
+    private ComponentReport running(ComponentKey key, ComponentState state, ComponentEntry entry) {
+        ComponentEntry expected = drift.expected(key, entry);
+        ComponentReport report =
+                ComponentReportFactory.running(key, state.command, state.outcome, expected, observed, drift.note(key));
+        jobResults.note(key, entry, expected.objects());
+        blockingPods.replace(key, expected.objects());
+        report = JobCompletionEvaluator.noted(report, entry.objects(), expected.objects(), observed)
+                .withEntries(EntryAddressFinder.of(expected.objects(), state.command, observed));
+        return operators.follow(scaleToZero.judge(state, entry, report), entry, state.command);
+    }
+
+    private ComponentReport stopped(ComponentKey key, ComponentState state, ComponentEntry entry) {
+        CommandOutcome outcome = state.outcome;
+        boolean podsRemain = entry.goneSince() == null && outcome != null && outcome.phase() == Phase.ObjectsGone;
+        return podsRemain && state.phaseTimeout.isOver(clock.millis())
+                ? ComponentReportFactory.staying(key, entry, observed)
+                : ComponentReportFactory.stopped(key, outcome, entry, observed);
+    }
+
+    /** Whether the objects of a stopped component were deleted, and the watches show none of its pods any more. */
+    boolean isGone(ComponentKey key, @Nullable CommandOutcome outcome) {
+        if (outcome == null || outcome.phase() != Phase.ObjectsGone) {
+            return false;
+        }
+        ComponentEntry entry = outcome.inventory().components().get(key.component());
+        ObjectOwner owner = ObjectLabels.owner(key);
+        boolean operated = entry != null
+                && !entry.orphaned()
+                && OperatedKinds.podOwners(entry.objects()).stream()
+                        .anyMatch(pods -> !observed.podsOf(pods).isEmpty());
+        return !operated
+                && Stream.concat(
+                                observed.podsOf(owner).stream().map(PodView::workload),
+                                observed.workloadsOf(owner).stream())
+                        .allMatch(workload -> entry != null && entry.gaveUp(workload));
+    }
+}
