@@ -3,7 +3,6 @@ package io.qonnect.streams.score;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.cluster.Capacity;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
@@ -12,10 +11,6 @@ import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecord;
 import io.qonnect.kb.score.RescoreRequest;
 import io.qonnect.kb.score.ScoreSheet;
-import io.qonnect.qos.filter.Feasibility;
-import io.qonnect.qos.filter.FilterInput;
-import io.qonnect.qos.filter.Filters;
-import io.qonnect.qos.filter.LargestRequest;
 import io.qonnect.qos.filter.ProfileChange;
 import io.qonnect.qos.sheet.ScoreRequest;
 import io.qonnect.qos.sheet.Scorer;
@@ -27,12 +22,9 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Scores the applications of one task against all clusters. A new generation is scored at once. When a profile changes,
@@ -65,13 +57,7 @@ public final class ScoreCore {
     private final RescoreThrottle sweep = new RescoreThrottle();
 
     private final MetricChangeTracker changes = new MetricChangeTracker();
-
-    /** The applications for which the lead has found clusters full. */
-    private final Set<AppKey> withFullClusters = new TreeSet<>();
-
-    /** At least the largest request of every application. The value shrinks only when all applications are visited. */
-    private LargestRequest largestRequest = LargestRequest.NONE;
-
+    private final ProfileChangeMatcher matcher = new ProfileChangeMatcher(applications, copyLocations);
     private Instant now = Instant.EPOCH;
     private long profileOffset = -1;
 
@@ -130,9 +116,8 @@ public final class ScoreCore {
             deleted.remove(key);
             ScoredApplication scored = new ScoredApplication(wish);
             applications.put(key, scored);
-            largestRequest = largestRequest.most(scored.largestRequest());
+            matcher.added(scored);
         }
-        withFullClusters.remove(key);
     }
 
     /** Handles a profile, given its offset in the task's own partition. */
@@ -148,61 +133,11 @@ public final class ScoreCore {
         List<Effect> effects = new ArrayList<>();
         changes.add(profile.cluster(), change == null ? List.of() : change.newValues(), now);
         effects.add(keep(profile, offset));
-        if (before == null || hasMoreRoom(before.capacity(), profile.capacity())) {
-            markWaitingFor(profile.cluster());
-        }
-        // most changes are pods that started or ended in a cluster with room to spare, and cost nothing per application
-        if (change == null || !change.onlyChangesSpareCapacity(largestRequest)) {
-            markConcerned(change).stream()
-                    .filter(scored -> before != null && becameInfeasible(scored.wish(), before, profile))
-                    .forEach(scored -> effects.addAll(score(scored.wish().application(), false)));
-        }
+        ProfileChangeMatcher.Affected affected = matcher.match(before, profile, sweep::has);
+        marked.addAll(affected.soon());
+        affected.byReadings().forEach(sweep::add);
+        affected.atOnce().forEach(key -> effects.addAll(score(key, false)));
         return effects;
-    }
-
-    private static boolean hasMoreRoom(Capacity before, Capacity now) {
-        return !now.free().fitsIn(before.free()) || !now.freeWhenGrown().fitsIn(before.freeWhenGrown());
-    }
-
-    /** Marks the applications for which the lead found the cluster full. */
-    private void markWaitingFor(String cluster) {
-        for (AppKey key : withFullClusters) {
-            if (Objects.requireNonNull(applications.get(key)).removeFromFull(cluster)) {
-                marked.add(key);
-            }
-        }
-    }
-
-    /**
-     * Marks and returns the applications that a change concerns. An application that only changed readings concern is
-     * left to the next sweep.
-     *
-     * @param change null = the cluster is new, which concerns every application
-     */
-    private List<ScoredApplication> markConcerned(@Nullable ProfileChange change) {
-        ProfileChange withoutReadings = change == null ? null : change.withoutReadings();
-        List<ScoredApplication> concerned = new ArrayList<>();
-        largestRequest = LargestRequest.NONE;
-        applications.forEach((key, scored) -> {
-            largestRequest = largestRequest.most(scored.largestRequest());
-            if (withoutReadings == null || concerns(withoutReadings, scored)) {
-                marked.add(key);
-                concerned.add(scored);
-            } else if (change != null && !sweep.has(key) && concerns(change, scored)) {
-                sweep.add(key);
-            }
-        });
-        return concerned;
-    }
-
-    private boolean concerns(ProfileChange change, ScoredApplication scored) {
-        ApplicationSpec spec = scored.wish().spec();
-        return spec != null
-                && !change.isUnchanged()
-                && change.concerns(
-                        spec,
-                        scored.largestRequest(),
-                        copyLocations.of(scored.wish().application()));
     }
 
     private Effect keep(ClusterProfile profile, long offset) {
@@ -258,7 +193,7 @@ public final class ScoreCore {
             return List.of();
         }
         scored.setFull(rescore.full());
-        withFullClusters.add(rescore.application());
+        matcher.foundFullClusters(rescore.application());
         return score(rescore.application(), true);
     }
 
@@ -303,27 +238,6 @@ public final class ScoreCore {
         if (applications.containsKey(application)) {
             marked.add(application);
         }
-    }
-
-    private boolean becameInfeasible(Wish wish, ClusterProfile before, ClusterProfile after) {
-        ApplicationSpec spec = wish.spec();
-        if (spec == null) {
-            return false;
-        }
-        Map<String, Set<String>> present = copyLocations.of(wish.application());
-        for (ComponentSpec component : spec.components()) {
-            boolean here = present.getOrDefault(component.name(), Set.of()).contains(after.cluster());
-            if (here && isFeasible(spec, component, before) && !isFeasible(spec, component, after)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private static boolean isFeasible(ApplicationSpec spec, ComponentSpec component, ClusterProfile profile) {
-        return Filters.check(new FilterInput(component, spec.qos(), profile, true))
-                .feasibility()
-                .equals(Feasibility.FEASIBLE);
     }
 
     /** Scores an application. The sheet is published if it changed, or if {@code always} is set. */

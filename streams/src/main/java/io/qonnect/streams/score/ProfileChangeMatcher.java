@@ -1,0 +1,139 @@
+package io.qonnect.streams.score;
+
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.cluster.Capacity;
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.qos.filter.Feasibility;
+import io.qonnect.qos.filter.FilterInput;
+import io.qonnect.qos.filter.Filters;
+import io.qonnect.qos.filter.LargestRequest;
+import io.qonnect.qos.filter.ProfileChange;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the applications that a changed cluster profile affects. Most changes are pods that started or ended in a
+ * cluster with room to spare, and such a change costs nothing per application.
+ */
+final class ProfileChangeMatcher {
+    private final Map<AppKey, ScoredApplication> applications;
+    private final CopyLocations copyLocations;
+
+    /** The applications for which the lead may have found clusters full. */
+    private final Set<AppKey> withFullClusters = new TreeSet<>();
+
+    /** At least the largest request of every application. The value shrinks only when all applications are visited. */
+    private LargestRequest largestRequest = LargestRequest.NONE;
+
+    /**
+     * The applications to score again.
+     *
+     * @param soon those whose sheets may have changed
+     * @param atOnce those among them that have a copy in the cluster, which has become infeasible for that copy
+     * @param byReadings those that only changed readings affect
+     */
+    record Affected(Set<AppKey> soon, List<AppKey> atOnce, List<AppKey> byReadings) {}
+
+    /** Creates a matcher on live views of the task's applications and their copies. */
+    ProfileChangeMatcher(Map<AppKey, ScoredApplication> applications, CopyLocations copyLocations) {
+        this.applications = applications;
+        this.copyLocations = copyLocations;
+    }
+
+    void added(ScoredApplication scored) {
+        largestRequest = largestRequest.most(scored.largestRequest());
+    }
+
+    void foundFullClusters(AppKey application) {
+        withFullClusters.add(application);
+    }
+
+    /**
+     * Returns the applications that a new profile affects.
+     *
+     * @param before null = the cluster is new, which affects every application
+     * @param awaitsSweep selects the applications that are scored for changed readings anyway
+     */
+    Affected match(@Nullable ClusterProfile before, ClusterProfile after, Predicate<AppKey> awaitsSweep) {
+        Affected affected = new Affected(new TreeSet<>(), new ArrayList<>(), new ArrayList<>());
+        if (before == null || hasMoreRoom(before.capacity(), after.capacity())) {
+            reopen(after.cluster(), affected.soon());
+        }
+        if (before == null) {
+            affected.soon().addAll(applications.keySet());
+            return affected;
+        }
+        ProfileChange change = new ProfileChange(before, after);
+        if (change.onlyChangesSpareCapacity(largestRequest)) {
+            return affected;
+        }
+        ProfileChange withoutReadings = change.withoutReadings();
+        largestRequest = LargestRequest.NONE;
+        applications.forEach((key, scored) -> {
+            added(scored);
+            if (concerns(withoutReadings, scored)) {
+                affected.soon().add(key);
+                if (becameInfeasible(scored.wish(), before, after)) {
+                    affected.atOnce().add(key);
+                }
+            } else if (!affected.soon().contains(key) && !awaitsSweep.test(key) && concerns(change, scored)) {
+                affected.byReadings().add(key);
+            }
+        });
+        return affected;
+    }
+
+    private static boolean hasMoreRoom(Capacity before, Capacity now) {
+        return !now.free().fitsIn(before.free()) || !now.freeWhenGrown().fitsIn(before.freeWhenGrown());
+    }
+
+    /** Makes the cluster a candidate again for the applications for which the lead found the cluster full. */
+    private void reopen(String cluster, Set<AppKey> reopened) {
+        withFullClusters.removeIf(key -> !applications.containsKey(key));
+        for (AppKey key : withFullClusters) {
+            if (Objects.requireNonNull(applications.get(key)).removeFromFull(cluster)) {
+                reopened.add(key);
+            }
+        }
+    }
+
+    private boolean concerns(ProfileChange change, ScoredApplication scored) {
+        ApplicationSpec spec = scored.wish().spec();
+        return spec != null
+                && !change.isUnchanged()
+                && change.concerns(
+                        spec,
+                        scored.largestRequest(),
+                        copyLocations.of(scored.wish().application()));
+    }
+
+    private boolean becameInfeasible(Wish wish, ClusterProfile before, ClusterProfile after) {
+        ApplicationSpec spec = wish.spec();
+        if (spec == null) {
+            return false;
+        }
+        Map<String, Set<String>> present = copyLocations.of(wish.application());
+        for (ComponentSpec component : spec.components()) {
+            boolean here = present.getOrDefault(component.name(), Set.of()).contains(after.cluster());
+            if (here && isFeasible(spec, component, before) && !isFeasible(spec, component, after)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isFeasible(ApplicationSpec spec, ComponentSpec component, ClusterProfile profile) {
+        return Filters.check(new FilterInput(component, spec.qos(), profile, true))
+                .feasibility()
+                .equals(Feasibility.FEASIBLE);
+    }
+}
