@@ -2,7 +2,7 @@ package io.qonnect.client.publish;
 
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
-import io.qonnect.kb.application.EntryObjects;
+import io.qonnect.kb.application.manifest.EntryObjects;
 import java.util.List;
 import java.util.stream.Collectors;
 

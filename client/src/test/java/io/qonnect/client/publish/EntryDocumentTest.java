@@ -8,7 +8,7 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Entry;
-import io.qonnect.kb.application.EntryObjects;
+import io.qonnect.kb.application.manifest.EntryObjects;
 import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.ReadResult;

@@ -2,7 +2,7 @@ package io.qonnect.it.federation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.testbed.bench.StreamsLossBenchmark;
+import io.qonnect.testbed.bench.faults.StreamsLossBenchmark;
 import io.qonnect.testbed.command.federation.FederationFaultInjector;
 import io.qonnect.testbed.federation.Federation;
 import org.assertj.core.api.InstanceOfAssertFactories;

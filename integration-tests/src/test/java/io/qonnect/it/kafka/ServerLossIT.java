@@ -2,7 +2,7 @@ package io.qonnect.it.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.testbed.bench.ServerLossBenchmark;
+import io.qonnect.testbed.bench.faults.ServerLossBenchmark;
 import io.qonnect.testbed.command.federation.FederationFaultInjector;
 import io.qonnect.testbed.federation.ClusterKind;
 import io.qonnect.testbed.federation.Distribution;

@@ -1,6 +1,7 @@
 package io.qonnect.kb.application;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.application.manifest.EntryObjects;
 import io.qonnect.kb.cluster.Resources;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
-import io.qonnect.kb.application.ResourcePolicy;
+import io.qonnect.kb.application.manifest.ResourcePolicy;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package io.qonnect.planner.connectivity;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.kb.application.ExternalDns;
+import io.qonnect.kb.application.manifest.ExternalDns;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;

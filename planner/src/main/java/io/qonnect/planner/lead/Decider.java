@@ -13,6 +13,7 @@ import io.qonnect.planner.copies.PlanningResult;
 import io.qonnect.planner.copies.draft.ClusterFacts;
 import io.qonnect.planner.copies.draft.CopyLimits;
 import io.qonnect.planner.copies.draft.PlanningInput;
+import io.qonnect.planner.lead.events.DecisionEvents;
 import io.qonnect.planner.leadership.Leadership;
 import java.time.Duration;
 import java.time.Instant;

@@ -9,6 +9,8 @@ import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.reading.ServiceReading;
+import io.qonnect.planner.lead.events.DecisionEvents;
+import io.qonnect.planner.lead.events.LivenessEvents;
 import io.qonnect.planner.leadership.Leadership;
 import io.qonnect.planner.leadership.Leadership.Phase;
 import io.qonnect.planner.leadership.TermEnd;

@@ -3,6 +3,7 @@ package io.qonnect.planner.lead;
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.planner.lead.events.DecisionEvents;
 import io.qonnect.planner.leadership.Leadership;
 import io.qonnect.planner.trimming.TrimPlanner;
 import java.time.Instant;

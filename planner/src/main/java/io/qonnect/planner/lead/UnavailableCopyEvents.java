@@ -8,6 +8,7 @@ import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.planner.lead.events.DecisionEvents;
 import io.qonnect.planner.liveness.Deadlines;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -95,7 +95,7 @@ public final class LeadFixture {
      * Creates the leader that takes over after {@code dead} has died. The new leader is a fresh process without any
      * state.
      */
-    LeadFixture(LeadFixture dead) {
+    public LeadFixture(LeadFixture dead) {
         this(dead, record -> true);
     }
 
@@ -103,7 +103,7 @@ public final class LeadFixture {
      * Creates the leader that takes over after {@code dead} has died. The new leader reads the records that match
      * {@code first} before the decisions, and the other records afterwards.
      */
-    LeadFixture(LeadFixture dead, Predicate<Input> first) {
+    public LeadFixture(LeadFixture dead, Predicate<Input> first) {
         settings = dead.settings;
         core = new LeadCore(settings);
         now = dead.now;
@@ -134,7 +134,7 @@ public final class LeadFixture {
     }
 
     /** Starts a term and completes reading all inputs. */
-    void lead(long epoch, String term) {
+    public void lead(long epoch, String term) {
         give(new Input.TermGranted(epoch, term));
         give(new Input.LeaseRenewed(Long.MAX_VALUE));
         give(new Input.SharedCaughtUp());
@@ -186,7 +186,7 @@ public final class LeadFixture {
         cluster(name, NODE);
     }
 
-    void cluster(String name, Resources node) {
+    public void cluster(String name, Resources node) {
         register(name, null, false);
         give(new Input.ReportsCaughtUp(name));
         beating.add(name);
@@ -209,7 +209,7 @@ public final class LeadFixture {
     }
 
     /** Removes the registration of a cluster. */
-    void remove(String name) {
+    public void remove(String name) {
         give(new Input.RegistrationRead(name, null));
         drain();
     }
@@ -274,7 +274,7 @@ public final class LeadFixture {
         drain();
     }
 
-    void report(String cluster, Report report) {
+    public void report(String cluster, Report report) {
         give(new Input.ReportRead(cluster, report));
     }
 
@@ -456,12 +456,12 @@ public final class LeadFixture {
     }
 
     /** Reports the copy at its present stamp, with a reason code and a message. */
-    void says(String component, String cluster, CopyCondition condition, String reason, String message) {
+    public void says(String component, String cluster, CopyCondition condition, String reason, String message) {
         report(cluster, body(component, cluster, condition, 0, reason, message));
     }
 
     /** Reports the copy as starting, with a paused start deadline. */
-    void pauses(String component, String cluster, String reason) {
+    public void pauses(String component, String cluster, String reason) {
         ComponentReport body = body(component, cluster, CopyCondition.Progressing, 0, reason, reason + " goes on");
         report(cluster, body.withDeadlinePaused());
     }
@@ -589,7 +589,7 @@ public final class LeadFixture {
     }
 
     @Nullable
-    Copy copy(String component, String cluster) {
+    public Copy copy(String component, String cluster) {
         return decision().copies().stream()
                 .filter(c -> c.component().equals(component) && c.cluster().equals(cluster))
                 .findFirst()
@@ -611,11 +611,11 @@ public final class LeadFixture {
                 .toList();
     }
 
-    CopyState state(String component, String cluster) {
+    public CopyState state(String component, String cluster) {
         return the(component, cluster).state();
     }
 
-    List<String> eventCodes() {
+    public List<String> eventCodes() {
         return events.stream().map(Event::reason).toList();
     }
 
@@ -623,7 +623,7 @@ public final class LeadFixture {
         return Duration.ofNanos(settings.copies().startDeadline());
     }
 
-    Duration progressDeadline() {
+    public Duration progressDeadline() {
         return Duration.ofNanos(settings.copies().progressDeadline());
     }
 

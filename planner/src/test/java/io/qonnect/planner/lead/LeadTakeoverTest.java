@@ -14,6 +14,7 @@ import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Report;
+import io.qonnect.planner.lead.events.DecisionEvents;
 import io.qonnect.planner.leadership.Leadership.Phase;
 import io.qonnect.planner.leadership.TermEnd;
 import io.qonnect.planner.liveness.Liveness;

@@ -33,7 +33,7 @@ public final class ShopWishes {
                 .only(Objective.energy);
     }
 
-    static SpecBuilder one(long cpuMillis) {
+    public static SpecBuilder one(long cpuMillis) {
         return new SpecBuilder()
                 .component(requesting(cpuMillis, Bookinfo.component("front", Tier.edge)))
                 .only(Objective.energy);

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  * Publishes small applications at a fixed rate without waiting for earlier ones (open loop). Also watches their
  * Deployments being created, and removes the applications again.
  */
-final class ApplicationLoad implements AutoCloseable {
+public final class ApplicationLoad implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final SmallAppWorkload apps;
@@ -24,7 +24,7 @@ final class ApplicationLoad implements AutoCloseable {
     private final MemberWatcher members;
     private final OpenLoopPublisher loop;
 
-    ApplicationLoad(BenchmarkTarget target, SmallAppWorkload apps, Consumer<String> progressLog)
+    public ApplicationLoad(BenchmarkTarget target, SmallAppWorkload apps, Consumer<String> progressLog)
             throws InterruptedException {
         this.apps = apps;
         this.progressLog = progressLog;
@@ -37,23 +37,23 @@ final class ApplicationLoad implements AutoCloseable {
         members.awaitListed(Duration.ofSeconds(30));
     }
 
-    HopTimes times() {
+    public HopTimes times() {
         return times;
     }
 
-    List<String> keys(int first, int count) {
+    public List<String> keys(int first, int count) {
         return IntStream.range(first, first + count)
                 .mapToObj(i -> apps.key(i).toString())
                 .toList();
     }
 
-    void publish(int first, int count, double rate) throws InterruptedException {
+    public void publish(int first, int count, double rate) throws InterruptedException {
         expect(first, count);
         loop.publish(first, count, rate);
     }
 
     /** Publishes applications while the condition holds; returns how many were published. */
-    int publishWhile(int first, IntPredicate wished, double rate) throws InterruptedException {
+    public int publishWhile(int first, IntPredicate wished, double rate) throws InterruptedException {
         return loop.publishWhile(
                         first,
                         i -> {
@@ -72,7 +72,7 @@ final class ApplicationLoad implements AutoCloseable {
      *
      * @throws NotMeasured if some applications are not created in time, since no measurement is possible then
      */
-    WarmUpPlan warmUp(double rate, int most) throws InterruptedException {
+    public WarmUpPlan warmUp(double rate, int most) throws InterruptedException {
         WarmUpPlan ramp = new WarmUpPlan(rate, most);
         while (ramp.hasNext()) {
             int first = ramp.published();
@@ -99,12 +99,12 @@ final class ApplicationLoad implements AutoCloseable {
                 .forEach(i -> arrivals.expect(apps.key(i).toString(), apps.deployments(i)));
     }
 
-    int failedSends() {
+    public int failedSends() {
         return loop.failures();
     }
 
     /** Waits until every Deployment of the published applications was created; returns false on timeout. */
-    boolean awaitCreated() throws InterruptedException {
+    public boolean awaitCreated() throws InterruptedException {
         return members.await(TIMEOUT, () -> arrivals.outstanding() == 0);
     }
 
@@ -124,12 +124,12 @@ final class ApplicationLoad implements AutoCloseable {
     }
 
     /** Returns the number of applications with Deployments that were not created yet. */
-    int outstanding() {
+    public int outstanding() {
         return arrivals.outstanding();
     }
 
     /** Deletes applications and waits until their Deployments are gone. */
-    void remove(int first, int count) throws InterruptedException {
+    public void remove(int first, int count) throws InterruptedException {
         progressLog.accept("removing " + count + " applications");
         keys(first, count).forEach(arrivals::forget);
         loop.delete(first, count);

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Map;
 
 /** Helpers that build the parts which all benchmark reports share. */
-final class BenchmarkReports {
+public final class BenchmarkReports {
     private BenchmarkReports() {}
 
     /** Returns a new report with its name and a description of what it measures. */
-    static Map<String, Object> begin(String bench, String measures) {
+    public static Map<String, Object> begin(String bench, String measures) {
         Map<String, Object> report = new LinkedHashMap<>();
         report.put("bench", bench);
         report.put("measures", measures);
@@ -17,7 +17,7 @@ final class BenchmarkReports {
     }
 
     /** Returns the report of repeated runs. */
-    static Map<String, Object> ofRuns(
+    public static Map<String, Object> ofRuns(
             String bench, String measures, List<Long> nanos, MeasurementConditions conditions) {
         Map<String, Object> report = begin(bench, measures);
         report.putAll(new Percentiles(nanos).summary());
@@ -27,12 +27,12 @@ final class BenchmarkReports {
     }
 
     /** Rounds to three decimals. */
-    static double rounded(double value) {
+    public static double rounded(double value) {
         return Math.round(value * 1e3) / 1e3;
     }
 
     /** Returns the seconds between two {@link System#nanoTime()} values. */
-    static double seconds(long fromNanos, long toNanos) {
+    public static double seconds(long fromNanos, long toNanos) {
         return rounded((toNanos - fromNanos) / 1e9);
     }
 }

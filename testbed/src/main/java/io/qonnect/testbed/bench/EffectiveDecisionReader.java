@@ -12,21 +12,21 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  * Reads {@code decisions} from its start and passes the effective decisions to a sink. Barriers, which only open a
  * term, are skipped.
  */
-final class EffectiveDecisionReader implements AutoCloseable {
+public final class EffectiveDecisionReader implements AutoCloseable {
     /** Receives a decision and its arrival time as {@link System#nanoTime()}. */
-    interface Sink {
+    public interface Sink {
         void take(Decision decision, long atNanos);
     }
 
     private final TopicReader tail;
     private final DecisionFold fold = new DecisionFold();
 
-    EffectiveDecisionReader(String bootstrap) {
+    public EffectiveDecisionReader(String bootstrap) {
         tail = new TopicReader(bootstrap, Topics.DECISIONS, 1, true);
     }
 
     /** Polls for records for at most the given time and passes the decisions of the first batch to the sink. */
-    void poll(Duration atMost, Sink sink) {
+    public void poll(Duration atMost, Sink sink) {
         tail.poll(atMost, record -> take(record, sink));
     }
 

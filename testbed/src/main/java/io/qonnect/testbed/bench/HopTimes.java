@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Times at which each application first reached each stage. Thread safe. */
-final class HopTimes {
+public final class HopTimes {
     private final Map<String, Map<PipelineStage, Long>> byApplication = new ConcurrentHashMap<>();
 
     /** Records the time of a stage; later calls for the same stage are ignored. */
@@ -30,7 +30,7 @@ final class HopTimes {
     }
 
     /** Returns the durations between two stages in nanoseconds, for the applications that reached both. */
-    List<Long> between(List<String> applications, PipelineStage from, PipelineStage to) {
+    public List<Long> between(List<String> applications, PipelineStage from, PipelineStage to) {
         List<Long> nanos = new ArrayList<>();
         for (String application : applications) {
             Map<PipelineStage, Long> hops = byApplication.getOrDefault(application, Map.of());
@@ -58,7 +58,7 @@ final class HopTimes {
     }
 
     /** Returns the longest time between two consecutive arrivals of the applications at a stage, in nanoseconds. */
-    long longestGap(List<String> applications, PipelineStage stage) {
+    public long longestGap(List<String> applications, PipelineStage stage) {
         long[] arrivals = applications.stream()
                 .map(application -> byApplication.getOrDefault(application, Map.of()))
                 .flatMap(hops -> {

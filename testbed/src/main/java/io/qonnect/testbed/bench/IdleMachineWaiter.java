@@ -10,7 +10,7 @@ import java.util.function.Consumer;
  * Waits until the machine is mostly idle. Processes that a run killed are restarted on the same machine, and a starting
  * control plane uses all cores for some seconds, which would distort the next run.
  */
-final class IdleMachineWaiter {
+public final class IdleMachineWaiter {
     private static final double MAX_SHARE = 0.6;
     private static final int IDLE_SECONDS = 3;
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -18,7 +18,7 @@ final class IdleMachineWaiter {
     private final Consumer<String> progressLog;
     private final List<Double> shares = new ArrayList<>();
 
-    IdleMachineWaiter(Consumer<String> progressLog) {
+    public IdleMachineWaiter(Consumer<String> progressLog) {
         this.progressLog = progressLog;
     }
 
@@ -26,7 +26,7 @@ final class IdleMachineWaiter {
      * Returns after three consecutive seconds with at most 60 % of the cores in use. Gives up after 30 s and reports
      * that.
      */
-    void await() throws InterruptedException {
+    public void await() throws InterruptedException {
         long end = System.nanoTime() + TIMEOUT.toNanos();
         CoreTicks before = CoreTicks.now();
         double share = 1;
@@ -46,7 +46,7 @@ final class IdleMachineWaiter {
     }
 
     /** Returns the share of all cores in use just before each run. */
-    List<Double> shares() {
+    public List<Double> shares() {
         return List.copyOf(shares);
     }
 }

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /** The conditions needed to interpret a measurement's figures: latency floors, load, hiccups, versions and hardware. */
-final class MeasurementConditions implements AutoCloseable {
+public final class MeasurementConditions implements AutoCloseable {
     private final BenchmarkTarget target;
     private final String loadBefore = MachineDescription.load();
     private final Map<String, Object> floors;
@@ -18,7 +18,7 @@ final class MeasurementConditions implements AutoCloseable {
     }
 
     /** Measures the latency floors, which takes some seconds, and starts recording hiccups. */
-    static MeasurementConditions of(BenchmarkTarget target, Consumer<String> say) throws InterruptedException {
+    public static MeasurementConditions of(BenchmarkTarget target, Consumer<String> say) throws InterruptedException {
         say.accept("floors: one append, one hop, one API write, one fsync");
         return new MeasurementConditions(target, LatencyFloors.measure(target));
     }
@@ -30,7 +30,7 @@ final class MeasurementConditions implements AutoCloseable {
     }
 
     /** Adds the conditions to a report. */
-    void addTo(Map<String, Object> report) {
+    public void addTo(Map<String, Object> report) {
         report.put("floors", floors);
         Map<String, Object> load = new LinkedHashMap<>();
         load.put("before", loadBefore);

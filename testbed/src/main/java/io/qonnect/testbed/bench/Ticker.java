@@ -5,9 +5,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Repeats a task in its own thread until closed. */
-final class Ticker implements AutoCloseable {
+public final class Ticker implements AutoCloseable {
     /** The task to repeat. {@code turn} is the number of the run, counted from 0. */
-    interface Tick {
+    public interface Tick {
         void tick(int turn) throws InterruptedException;
     }
 
@@ -15,7 +15,7 @@ final class Ticker implements AutoCloseable {
     private final Thread thread;
     private volatile @Nullable RuntimeException failure;
 
-    Ticker(long everyMillis, Tick tick) {
+    public Ticker(long everyMillis, Tick tick) {
         thread = new Thread(
                 () -> {
                     try {
@@ -34,7 +34,7 @@ final class Ticker implements AutoCloseable {
     }
 
     /** Throws the exception of a failed run, if there was one. */
-    void check() {
+    public void check() {
         RuntimeException problem = failure;
         if (problem != null) {
             throw problem;

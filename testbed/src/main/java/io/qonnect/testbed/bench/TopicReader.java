@@ -15,10 +15,10 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
  * Reads one topic from its start or end, in the caller's thread. The caller passes the number of partitions, so that
  * the reader can wait for a newly created topic that the broker does not list yet.
  */
-final class TopicReader implements AutoCloseable {
+public final class TopicReader implements AutoCloseable {
     private final KafkaConsumer<byte[], byte[]> consumer;
 
-    TopicReader(String bootstrap, String topic, int partitionCount, boolean fromStart) {
+    public TopicReader(String bootstrap, String topic, int partitionCount, boolean fromStart) {
         Map<String, Object> config = new HashMap<>();
         config.put("bootstrap.servers", bootstrap);
         config.put("enable.auto.commit", false);
@@ -39,7 +39,7 @@ final class TopicReader implements AutoCloseable {
     }
 
     /** Polls for records for at most the given time and passes the first batch to the sink. */
-    void poll(Duration atMost, Consumer<ConsumerRecord<byte[], byte[]>> sink) {
+    public void poll(Duration atMost, Consumer<ConsumerRecord<byte[], byte[]>> sink) {
         consumer.poll(atMost).forEach(sink);
     }
 

@@ -8,7 +8,7 @@ import java.util.Map;
  * Starting at the full rate would build up a backlog, because cold JVMs need several times the CPU time of warm ones.
  * Does no I/O; not thread safe.
  */
-final class WarmUpPlan {
+public final class WarmUpPlan {
     static final double LOWEST = 5;
 
     private static final int MIN_ROUND_SIZE = 50;
@@ -51,7 +51,7 @@ final class WarmUpPlan {
     }
 
     /** Returns the number of applications of all rounds so far. */
-    int published() {
+    public int published() {
         return published;
     }
 

@@ -3,7 +3,7 @@ package io.qonnect.planner.copies.entry;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Entry;
 import io.qonnect.kb.application.EntrySplitter;
-import io.qonnect.kb.application.ExternalDns;
+import io.qonnect.kb.application.manifest.ExternalDns;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.planner.copies.draft.ClusterFacts;
 import io.qonnect.planner.copies.draft.CopyDraft;

@@ -1,7 +1,7 @@
 package io.qonnect.testbed.command.bench;
 
 import io.qonnect.client.RequestFailed;
-import io.qonnect.testbed.bench.ServerLossBenchmark;
+import io.qonnect.testbed.bench.faults.ServerLossBenchmark;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

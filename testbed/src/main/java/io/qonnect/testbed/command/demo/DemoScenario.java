@@ -6,7 +6,7 @@ import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.testbed.bench.BenchmarkTarget;
-import io.qonnect.testbed.bench.Faults;
+import io.qonnect.testbed.bench.faults.Faults;
 import io.qonnect.testbed.bench.observe.AvailabilityHistory;
 import io.qonnect.testbed.bench.observe.MemberWatcher;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.qonnect.testbed.command.federation;
 
 import io.qonnect.testbed.ManagedProcess;
 import io.qonnect.testbed.bench.BenchmarkTarget;
-import io.qonnect.testbed.bench.Faults;
+import io.qonnect.testbed.bench.faults.Faults;
 import io.qonnect.testbed.federation.Federation;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.qonnect.testbed.bench;
+package io.qonnect.testbed.bench.faults;
 
 import java.util.List;
 

@@ -1,4 +1,4 @@
-package io.qonnect.planner.lead;
+package io.qonnect.planner.lead.events;
 
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.Event.Severity;
@@ -7,10 +7,10 @@ import io.qonnect.planner.liveness.LivenessChange;
 import java.time.Instant;
 
 /** Creates events from liveness changes. */
-final class LivenessEvents {
+public final class LivenessEvents {
     private LivenessEvents() {}
 
-    static Event of(DecisionEvents decisionEvents, Instant at, LivenessChange change) {
+    public static Event of(DecisionEvents decisionEvents, Instant at, LivenessChange change) {
         String reason = switch (change.kind()) {
             case Appeared -> EventReasons.CLUSTER_APPEARED;
             case Suspected -> EventReasons.CLUSTER_SUSPECTED;

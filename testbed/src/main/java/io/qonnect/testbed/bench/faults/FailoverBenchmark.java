@@ -1,7 +1,11 @@
-package io.qonnect.testbed.bench;
+package io.qonnect.testbed.bench.faults;
 
 import static java.util.Objects.requireNonNull;
 
+import io.qonnect.testbed.bench.BenchmarkReports;
+import io.qonnect.testbed.bench.BenchmarkTarget;
+import io.qonnect.testbed.bench.IdleMachineWaiter;
+import io.qonnect.testbed.bench.MeasurementConditions;
 import io.qonnect.testbed.bench.load.SmallAppWorkload;
 import io.qonnect.testbed.bench.load.SpecSender;
 import io.qonnect.testbed.bench.observe.MeasurementTimeout;

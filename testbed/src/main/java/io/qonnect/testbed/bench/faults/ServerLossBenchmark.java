@@ -1,5 +1,11 @@
-package io.qonnect.testbed.bench;
+package io.qonnect.testbed.bench.faults;
 
+import io.qonnect.testbed.bench.ApplicationLoad;
+import io.qonnect.testbed.bench.BenchmarkReports;
+import io.qonnect.testbed.bench.BenchmarkTarget;
+import io.qonnect.testbed.bench.MeasurementConditions;
+import io.qonnect.testbed.bench.Percentiles;
+import io.qonnect.testbed.bench.PipelineStage;
 import io.qonnect.testbed.bench.load.SmallAppWorkload;
 import io.qonnect.testbed.bench.proc.ProcessCategory;
 import java.util.ArrayList;

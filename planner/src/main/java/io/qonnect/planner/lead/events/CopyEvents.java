@@ -1,4 +1,4 @@
-package io.qonnect.planner.lead;
+package io.qonnect.planner.lead.events;
 
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.Event.Severity;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Creates events from agents' reports: manual changes to managed objects, and problems that keep a copy from being
  * Available. Agents write only reports, so the leader emits the events.
  */
-final class CopyEvents {
+public final class CopyEvents {
     private static final Set<String> DRIFT =
             Set.of(EventReasons.DRIFT_CORRECTED, EventReasons.CONTESTED, EventReasons.NOT_PUT_BACK);
 
@@ -36,7 +36,7 @@ final class CopyEvents {
      */
     private final Map<String, String> reported = new HashMap<>();
 
-    CopyEvents(DecisionEvents decisionEvents) {
+    public CopyEvents(DecisionEvents decisionEvents) {
         this.decisionEvents = decisionEvents;
     }
 
@@ -45,7 +45,7 @@ final class CopyEvents {
      *
      * @param before previous report of the copy; null = none
      */
-    Optional<Event> of(Instant at, String cluster, @Nullable ComponentReport before, ComponentReport now) {
+    public Optional<Event> of(Instant at, String cluster, @Nullable ComponentReport before, ComponentReport now) {
         String reason = now.reason();
         String message = now.message();
         String place = cluster + "/" + now.component();

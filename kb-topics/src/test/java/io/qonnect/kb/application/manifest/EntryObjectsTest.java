@@ -1,9 +1,10 @@
-package io.qonnect.kb.application;
+package io.qonnect.kb.application.manifest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.application.EntrySplitter;
 import io.qonnect.kb.reader.StrictReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,8 +1,14 @@
-package io.qonnect.testbed.bench;
+package io.qonnect.testbed.bench.faults;
 
 import static java.util.Objects.requireNonNull;
 
 import io.qonnect.kb.application.ClusterAffinity;
+import io.qonnect.testbed.bench.ApplicationLoad;
+import io.qonnect.testbed.bench.BenchmarkReports;
+import io.qonnect.testbed.bench.BenchmarkTarget;
+import io.qonnect.testbed.bench.EffectiveDecisionReader;
+import io.qonnect.testbed.bench.MeasurementConditions;
+import io.qonnect.testbed.bench.Percentiles;
 import io.qonnect.testbed.bench.load.OpenLoopPublisher;
 import io.qonnect.testbed.bench.load.SmallAppWorkload;
 import io.qonnect.testbed.bench.observe.AgentWriteFingerprints;

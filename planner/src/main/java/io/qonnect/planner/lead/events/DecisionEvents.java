@@ -1,4 +1,4 @@
-package io.qonnect.planner.lead;
+package io.qonnect.planner.lead.events;
 
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Copy;
@@ -21,14 +21,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Describes the difference between two consecutive decisions as events. */
-final class DecisionEvents {
+public final class DecisionEvents {
     private final String source;
 
-    DecisionEvents(String source) {
+    public DecisionEvents(String source) {
         this.source = source;
     }
 
-    List<Event> eventsBetween(@Nullable Decision old, Decision next) {
+    public List<Event> eventsBetween(@Nullable Decision old, Decision next) {
         AppKey key = next.application();
         List<Event> events = new ArrayList<>();
         if (key == null) {
@@ -185,7 +185,7 @@ final class DecisionEvents {
         }
     }
 
-    Event event(
+    public Event event(
             Instant at,
             Severity severity,
             String reason,
@@ -209,7 +209,7 @@ final class DecisionEvents {
      *
      * @param application the resumed application; null = the command ended the mass-failure stop
      */
-    List<Event> resumed(Instant at, @Nullable AppKey application, @Nullable String author) {
+    public List<Event> resumed(Instant at, @Nullable AppKey application, @Nullable String author) {
         if (author == null) {
             return List.of();
         }

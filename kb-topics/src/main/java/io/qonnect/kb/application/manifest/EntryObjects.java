@@ -1,4 +1,4 @@
-package io.qonnect.kb.application;
+package io.qonnect.kb.application.manifest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;

@@ -1,5 +1,9 @@
-package io.qonnect.testbed.bench;
+package io.qonnect.testbed.bench.faults;
 
+import io.qonnect.testbed.bench.ApplicationLoad;
+import io.qonnect.testbed.bench.BenchmarkReports;
+import io.qonnect.testbed.bench.BenchmarkTarget;
+import io.qonnect.testbed.bench.MeasurementConditions;
 import io.qonnect.testbed.bench.load.SmallAppWorkload;
 import io.qonnect.testbed.bench.observe.MeasurementTimeout;
 import io.qonnect.testbed.bench.proc.CpuUse;

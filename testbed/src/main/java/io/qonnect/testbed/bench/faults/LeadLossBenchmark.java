@@ -1,7 +1,12 @@
-package io.qonnect.testbed.bench;
+package io.qonnect.testbed.bench.faults;
 
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.testbed.bench.BenchmarkReports;
+import io.qonnect.testbed.bench.BenchmarkTarget;
+import io.qonnect.testbed.bench.EffectiveDecisionReader;
+import io.qonnect.testbed.bench.MeasurementConditions;
+import io.qonnect.testbed.bench.Ticker;
 import io.qonnect.testbed.bench.load.SmallAppWorkload;
 import io.qonnect.testbed.bench.load.SpecSender;
 import io.qonnect.testbed.bench.observe.MeasurementTimeout;

@@ -1,10 +1,12 @@
-package io.qonnect.planner.lead;
+package io.qonnect.planner.lead.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.planner.lead.LeadFixture;
+import io.qonnect.planner.lead.ShopWishes;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -1,4 +1,4 @@
-package io.qonnect.testbed.bench;
+package io.qonnect.testbed.bench.faults;
 
 import io.qonnect.kb.access.kafka.KafkaAccess;
 import io.qonnect.kb.name.AppKey;
@@ -6,6 +6,11 @@ import io.qonnect.kb.record.Json;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.kb.topic.kafka.TopicAdmin;
+import io.qonnect.testbed.bench.BenchmarkReports;
+import io.qonnect.testbed.bench.BenchmarkTarget;
+import io.qonnect.testbed.bench.MeasurementConditions;
+import io.qonnect.testbed.bench.Ticker;
+import io.qonnect.testbed.bench.TopicReader;
 import io.qonnect.testbed.bench.load.SmallAppWorkload;
 import io.qonnect.testbed.bench.load.SpecSender;
 import io.qonnect.testbed.bench.observe.MeasurementTimeout;

@@ -1,4 +1,4 @@
-package io.qonnect.testbed.bench;
+package io.qonnect.testbed.bench.faults;
 
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.testbed.bench.load.BenchmarkProducerFactory;
