@@ -48,8 +48,6 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
     /** Delay before a failed request for end offsets is repeated. */
     private static final long RETRY_MILLIS = 200;
 
-    private static final long STANDBY_DELAY_MILLIS = 250;
-
     /** The topics that a reader is responsible for. */
     public enum Share {
         /**
@@ -77,6 +75,7 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
 
     private final Share share;
     private final KafkaConsumer<byte[], byte[]> consumer;
+    private final long standbyDelayMillis;
     private final Admin admin;
     private final TopicLister lister;
     private final Mailbox mailbox;
@@ -100,7 +99,9 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
     private @Nullable CatchUpTracker<Input> term;
     private CatchUpTracker<Input> silences = new CatchUpTracker<>();
     private long epoch = -1;
-    private boolean receivedRecords;
+
+    /** Whether the last poll returned records, and left none waiting. */
+    private boolean receivedFewRecords;
 
     /**
      * Creates a reader that does not read yet. Closing the reader does not close the admin client.
@@ -111,6 +112,7 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
         this.share = share;
         this.mailbox = mailbox;
         this.admin = admin;
+        standbyDelayMillis = settings.standbyDelay().toMillis();
         this.fatal = fatal;
         lister = new TopicLister(admin, share::has);
         assigned = new AssignedTopics(lister::partitionCount);
@@ -276,10 +278,10 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
      * longer delay, because no request depends on a standby.
      */
     private void waitForMore() throws InterruptedException {
-        if (!receivedRecords || !hot.isDone() || isCatchingUp()) {
+        if (!receivedFewRecords || !hot.isDone() || isCatchingUp()) {
             return;
         }
-        Runnable task = tasks.poll(epoch < 0 ? STANDBY_DELAY_MILLIS : share.delayMillis, TimeUnit.MILLISECONDS);
+        Runnable task = tasks.poll(epoch < 0 ? standbyDelayMillis : share.delayMillis, TimeUnit.MILLISECONDS);
         if (task != null) {
             task.run();
         }
@@ -308,11 +310,11 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
         try {
             records = consumer.poll(POLL);
         } catch (WakeupException e) {
-            receivedRecords = false;
+            receivedFewRecords = false;
             return;
         }
-        receivedRecords = !records.isEmpty();
-        if (receivedRecords) {
+        receivedFewRecords = !records.isEmpty() && records.count() < KafkaSettings.RECORDS_PER_POLL;
+        if (!records.isEmpty()) {
             mailbox.putRecords(decode(records));
         }
         records.nextOffsets().forEach((partition, next) -> positions.put(partition, next.offset()));

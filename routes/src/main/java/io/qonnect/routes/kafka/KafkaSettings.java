@@ -43,6 +43,8 @@ public record KafkaSettings(KafkaAccess access, String name, Duration silence, T
      */
     public static final int CONNECT_TIMEOUT_MILLIS = 2_000;
 
+    static final int RECORDS_PER_POLL = 500;
+
     private static final int BACKOFF_MILLIS = 20;
     private static final int LONGEST_BACKOFF_MILLIS = 500;
 
@@ -51,6 +53,11 @@ public record KafkaSettings(KafkaAccess access, String name, Duration silence, T
      */
     Duration topicListInterval() {
         return profile.choose(Duration.ofSeconds(5), Duration.ofSeconds(2));
+    }
+
+    /** Returns how long a standby lets records collect. One fetch then brings the heartbeats of all clusters. */
+    Duration standbyDelay() {
+        return profile.choose(Duration.ofSeconds(1), Duration.ofMillis(250));
     }
 
     private Map<String, Object> common(String use) {
@@ -90,7 +97,7 @@ public record KafkaSettings(KafkaAccess access, String name, Duration silence, T
         config.put(ConsumerConfig.FETCH_MIN_BYTES_CONFIG, 1);
         config.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, (int)
                 profile.fetchWait().toMillis());
-        config.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, 500);
+        config.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, RECORDS_PER_POLL);
         return config;
     }
 

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class StreamsLagGauges implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StreamsLagGauges.class);
-    private static final long INTERVAL_SECONDS = 5;
+    private static final long INTERVAL_SECONDS = 15;
 
     private final Admin admin;
     private final Stage intake = new Stage("intake");
