@@ -1388,7 +1388,7 @@ components:
         moves: {type: array, items: {$ref: "#/components/schemas/PredictedMove"}}
         unplaced: {type: array, items: {$ref: "#/components/schemas/UnplacedComponent"}, description: "components that would have no cluster, or would have to leave theirs and find no other"}
         blocked: {type: array, items: {$ref: "#/components/schemas/BlockedComponent"}, description: what would be left in a drained cluster}
-        contested: {type: array, items: {type: string}, description: clusters that more components want than fit; which of them get the room is a race}
+        contested: {type: array, items: {type: string}, description: clusters that more components want than fit; which of them get the room can be a race}
         before: {$ref: "#/components/schemas/Consumption", description: what all components use per hour without the change}
         after: {$ref: "#/components/schemas/Consumption", description: what they would use per hour with the change}
         change: {$ref: "#/components/schemas/Consumption", description: "the difference, over the components for which both amounts are known"}

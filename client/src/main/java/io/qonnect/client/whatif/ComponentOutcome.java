@@ -63,8 +63,8 @@ record ComponentOutcome(
         List<String> contested = contested(all);
         if (!contested.isEmpty()) {
             remarks.add(
-                    "More components want " + String.join(", ", contested) + " than fit there. The lead serves them as"
-                            + " their scores arrive, so others than those listed may get the last room.");
+                    "More components want " + String.join(", ", contested) + " than fit there. The lead serves them by"
+                            + " name, but if scores are late, others than those listed may get the last room.");
         }
         long anyway = all.stream().filter(ComponentOutcome::movesAnyway).count();
         if (anyway > 0) {

@@ -11,6 +11,7 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.kb.topic.kafka.ProducerOrderingConfig;
+import io.qonnect.testbed.command.federation.ClusterReadinessWaiter;
 import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.federation.Federation;
 import io.qonnect.testbed.federation.FederationOptions;
@@ -89,6 +90,10 @@ final class Fleet {
             Federation federation = Federation.start(
                     options(folder), Distribution.find(), line -> System.out.println("[fleet] " + line));
             Runtime.getRuntime().addShutdownHook(new Thread(() -> end(federation, folder), "fleet-end"));
+            int members = federation.clusters().size();
+            assertThat(ClusterReadinessWaiter.await(federation.bootstrapServers(), members, PATIENCE))
+                    .as("ready clusters")
+                    .isEqualTo(members);
             fleet = new Fleet(federation);
             shared = fleet;
         }

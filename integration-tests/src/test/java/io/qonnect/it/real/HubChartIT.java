@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -100,34 +101,58 @@ class HubChartIT {
         assertThat(kubectl("explain", "qapp.spec.qos.algorithm")).contains("Proportional");
     }
 
-    /** Measures the time from the request that changes the resource until its status describes that generation. */
+    /** Measures edits of an application that is Ready, and then edits that follow each other without a pause. */
     private void followsEdits() throws IOException, InterruptedException {
-        List<Long> nanos = new ArrayList<>();
-        for (int edit = 1; edit <= 40; edit++) {
-            long begun = System.nanoTime();
-            JsonNode generation = hub.view()
-                    .patch(
-                            LocalHub.APPLICATIONS,
-                            "bookinfo",
-                            "bookinfo",
-                            Json.mapper()
-                                    .readTree("{\"spec\": {\"rescheduling\": {\"minImprovementPercent\": " + (5 + edit)
-                                            + "}}}"))
-                    .at("/metadata/generation");
-            Awaitility.await()
-                    .atMost(RealFederation.PATIENCE)
-                    .pollInterval(Duration.ofMillis(20))
-                    .until(() -> hub.view()
-                            .get(LocalHub.APPLICATIONS, "bookinfo", "bookinfo")
-                            .orElseThrow()
-                            .at("/status/observedGeneration")
-                            .equals(generation));
-            nanos.add(System.nanoTime() - begun);
+        int threshold = 5;
+        for (boolean fromRest : List.of(true, false)) {
+            List<Long> admitted = new ArrayList<>();
+            List<Long> reported = new ArrayList<>();
+            for (int edit = 0; edit < 40; edit++) {
+                long begun = System.nanoTime();
+                JsonNode generation = edit(++threshold);
+                admitted.add(System.nanoTime() - begun);
+                awaitResource(
+                        resource -> resource.at("/status/observedGeneration").equals(generation));
+                reported.add(System.nanoTime() - begun);
+                if (fromRest) {
+                    awaitResource(HubChartIT::isReady);
+                }
+            }
+            System.out.println("[hub] edits " + (fromRest ? "when Ready" : "without a pause") + ": stored after "
+                    + summary(admitted) + "; status after " + summary(reported) + "; load "
+                    + ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
         }
-        Percentiles times = new Percentiles(nanos);
-        System.out.println("[hub] edit to status: p50 " + times.millis(50) + " ms, p95 " + times.millis(95)
-                + " ms, load " + ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
         kubectl("-n", "bookinfo", "wait", "--for=condition=Ready", "qapp/bookinfo", WAIT);
+    }
+
+    /** Changes the resource, and returns its new generation. */
+    private JsonNode edit(int threshold) {
+        ObjectNode patch = Json.mapper().createObjectNode();
+        patch.withObject("/spec/rescheduling").put("minImprovementPercent", threshold);
+        return hub.view()
+                .patch(LocalHub.APPLICATIONS, "bookinfo", "bookinfo", patch)
+                .at("/metadata/generation");
+    }
+
+    private void awaitResource(Predicate<JsonNode> condition) {
+        Awaitility.await()
+                .atMost(RealFederation.PATIENCE)
+                .pollInterval(Duration.ofMillis(40))
+                .until(() -> condition.test(hub.view()
+                        .get(LocalHub.APPLICATIONS, "bookinfo", "bookinfo")
+                        .orElseThrow()));
+    }
+
+    private static boolean isReady(JsonNode resource) {
+        return resource.at("/status/conditions")
+                .valueStream()
+                .anyMatch(condition -> condition.path("type").asText().equals("Ready")
+                        && condition.path("status").asText().equals("True"));
+    }
+
+    private static String summary(List<Long> nanos) {
+        Percentiles times = new Percentiles(nanos);
+        return "p50 " + times.millis(50) + " ms, p95 " + times.millis(95) + " ms";
     }
 
     private void outlivesTheChart() throws IOException, InterruptedException {

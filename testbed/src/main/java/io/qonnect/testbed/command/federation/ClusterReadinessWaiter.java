@@ -11,7 +11,7 @@ import java.time.Duration;
  * Waits for clusters to become ready. If a spec were published earlier, it would be placed on the best of the clusters
  * that are ready so far, which may not be the best of all.
  */
-final class ClusterReadinessWaiter {
+public final class ClusterReadinessWaiter {
     private static final Duration STEP = Duration.ofMillis(50);
 
     private ClusterReadinessWaiter() {}
@@ -20,7 +20,7 @@ final class ClusterReadinessWaiter {
      * Waits until the given number of clusters is ready; returns the number of ready clusters, which is lower on
      * timeout.
      */
-    static long await(String bootstrapServers, int wanted, Duration atMost) {
+    public static long await(String bootstrapServers, int wanted, Duration atMost) {
         FederationView view = new FederationView();
         long end = System.nanoTime() + atMost.toNanos();
         try (TopicFollower follower =
