@@ -216,8 +216,7 @@ public final class LinkReconciler {
         LinkedApplication application = applications.getOrDefault(key, new LinkedApplication());
         List<Copy> copies = application.copies();
         List<ExternalCaller> guests = new ArrayList<>();
-        boolean known =
-                application.hasReadDecidedWish() && copies.stream().allMatch(copy -> isKnown(application, copy));
+        boolean known = application.knowsDecidedWish() && copies.stream().allMatch(copy -> isKnown(application, copy));
         if (application.isCalledByOthers() && !unreadWishes.isEmpty()) {
             postponed.add(key); // postpone: a wish that is not read yet may belong to an application that calls this
             // application

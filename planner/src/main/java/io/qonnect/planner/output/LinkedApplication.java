@@ -91,8 +91,17 @@ final class LinkedApplication {
     }
 
     /** Whether the wish that the newest decision cites has been read. */
-    boolean hasReadDecidedWish() {
+    private boolean hasReadDecidedWish() {
         return decision == null || newestWish >= decision.generation();
+    }
+
+    /**
+     * Whether the wish that the newest decision cites is at hand. Compaction may have replaced that wish by a newer
+     * one, whose components need not match the decision's copies. A decision on the newer wish follows in that case.
+     */
+    boolean knowsDecidedWish() {
+        return hasReadDecidedWish()
+                && (decision == null || decision.deleted() || wishes.containsKey(decision.generation()));
     }
 
     /** Whether copies are running while the wish of the newest decision has not been read. */

@@ -36,21 +36,29 @@ class LinkReconcilerTest {
 
     @BeforeEach
     void callerInAAndProviderInB() {
-        for (String cluster : List.of("a", "b")) {
-            links.registration(
-                    cluster,
-                    ClusterRegistration.open(cluster, Tier.fog, null, null, Map.of(), Map.of())
-                            .withConnectivity(new Connectivity(null, "flat", null, Map.of())));
-            heartbeat(cluster, true);
-            links.caughtUp(cluster);
-        }
+        join(links);
         links.wish(new SpecBuilder().components(Bookinfo.unconnected()).wish(Bookinfo.KEY, 1));
         links.decision(LinkFixture.decision("productpage@a:Serving", "reviews@b:Serving"));
         reviewsAt("10.2.0.5");
     }
 
+    private static void join(LinkReconciler links) {
+        for (String cluster : List.of("a", "b")) {
+            links.registration(
+                    cluster,
+                    ClusterRegistration.open(cluster, Tier.fog, null, null, Map.of(), Map.of())
+                            .withConnectivity(new Connectivity(null, "flat", null, Map.of())));
+            links.report(cluster, heartbeat(true));
+            links.caughtUp(cluster);
+        }
+    }
+
+    private static Report heartbeat(boolean takesLinks) {
+        return Report.of("i", 1, new Heartbeat(1000, true, false, null, null, takesLinks, null));
+    }
+
     private void heartbeat(String cluster, boolean takesLinks) {
-        links.report(cluster, Report.of("i", 1, new Heartbeat(1000, true, false, null, null, takesLinks, null)));
+        links.report(cluster, heartbeat(takesLinks));
     }
 
     private void reviewsAt(String address) {
@@ -122,6 +130,21 @@ class LinkReconcilerTest {
                 .singleElement()
                 .asString()
                 .contains("10.2.0.6");
+    }
+
+    @Test
+    void keepsLinksWhileTheDecidedWishIsCompactedAway() {
+        List<LinkRecord> sent = next();
+        LinkReconciler restarted = new LinkReconciler();
+        join(restarted);
+        sent.forEach(record -> restarted.tail(record.cluster(), record.recordKey(), record.value()));
+
+        restarted.wish(new SpecBuilder()
+                .components(Bookinfo.unconnected().subList(0, 1))
+                .wish(Bookinfo.KEY, 2));
+        restarted.decision(LinkFixture.decision("productpage@a:Serving", "reviews@b:Serving"));
+
+        assertThat(restarted.next(100)).extracting(LinkRecord::recordKey).doesNotContain(KEY);
     }
 
     @Test
