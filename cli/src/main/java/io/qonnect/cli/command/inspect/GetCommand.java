@@ -227,8 +227,8 @@ public final class GetCommand extends BaseCommand {
             } else if (!missing.isEmpty()) {
                 throw RequestFailed.notAccepted(missing);
             }
+            suggestNext(items.isEmpty());
         }
-        suggestNext();
     }
 
     private String singular() {
@@ -336,9 +336,9 @@ public final class GetCommand extends BaseCommand {
         };
     }
 
-    private void suggestNext() {
+    private void suggestNext(boolean nothingListed) {
         switch (what.kind()) {
-            case apps -> console().suggestNext("describe app " + app());
+            case apps -> console().suggestNext(nothingListed ? "publish -f FILE" : "describe app " + app());
             case components -> console().suggestNext("explain " + app());
             case clusters -> console().suggestNext("describe cluster " + (names.isEmpty() ? "CLUSTER" : names.get(0)));
             case tenants -> console().suggestNext("get apps");

@@ -1,6 +1,7 @@
 package io.qonnect.testbed.command.federation;
 
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.kafka.TopicMaker;
 import io.qonnect.testbed.federation.ClusterKind;
 import io.qonnect.testbed.federation.FederationOptions;
 import io.qonnect.testbed.tools.Tools;
@@ -46,7 +47,10 @@ public final class FederationFlags {
     @Nullable
     String profile;
 
-    @Option(names = "--streams", paramLabel = "N", description = "Number of Streams instances; default 2.")
+    @Option(
+            names = "--streams",
+            paramLabel = "N",
+            description = "Number of Streams instances; default 2. Not with real clusters.")
     @Nullable
     Integer streams;
 
@@ -67,11 +71,9 @@ public final class FederationFlags {
         ClusterKind clusterKind = clusterKind(hint);
         between("--members", members(), 1, maxMembers(clusterKind));
         between("--leads", leads(), 1, clusterKind == ClusterKind.real ? members() : 9);
-        between("--streams", streams(), 1, 9);
-        if (servers() != 1 && (servers() != 3 || clusterKind == ClusterKind.real)) {
-            throw RequestFailed.usage(
-                    "--servers is " + servers() + "; it must be 1, or 3 with --clusters sim or kube.");
-        }
+        checkReplicas(clusterKind);
+        // reject a wrong number of partitions before anything starts
+        var unused = TopicMaker.sharedTopics(System.getenv());
         if (!profile().equals("fast") && !profile().equals("default")) {
             throw RequestFailed.usage("--profile is \"" + profile() + "\"; it must be fast or default.");
         }
@@ -95,6 +97,16 @@ public final class FederationFlags {
         streams = Objects.requireNonNullElse(streams, 3);
         if (servers < 3 || streams < 2) {
             throw RequestFailed.usage("This needs --servers 3, and at least 2 Streams instances.");
+        }
+    }
+
+    private void checkReplicas(ClusterKind clusterKind) {
+        between("--streams", streams(), 1, 9);
+        if (servers() != 1 && servers() != 3) {
+            throw RequestFailed.usage("--servers is " + servers() + "; it must be 1 or 3.");
+        }
+        if (clusterKind == ClusterKind.real && (streams != null || servers() != 1)) {
+            throw RequestFailed.usage("--streams and --servers need --clusters sim or kube.");
         }
     }
 
