@@ -1,14 +1,11 @@
 package io.qonnect.client.view;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionFold;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
-import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,6 +28,8 @@ public final class DecisionLogSkimmer implements Consumer<TopicRecord> {
     /** The fields that decide whether a record is effective. Leads write these fields first. */
     private static final Set<String> HEADER =
             Set.of("kind", "epoch", "seq", "term", "systemId", "at", "lead", "application");
+
+    private static final Set<String> CHANGES = Set.of(Decision.Kind.Change.name(), Decision.Kind.Refresh.name());
 
     private final FederationView view;
     private final List<Held> log = new ArrayList<>();
@@ -101,20 +100,13 @@ public final class DecisionLogSkimmer implements Consumer<TopicRecord> {
 
     /** Returns a decision without copies; empty = the record is no change of an application in the usual form. */
     private static Optional<Decision> headerOfChange(byte[] json) {
-        Map<String, String> fields = new HashMap<>();
-        try (JsonParser in = Json.mapper().createParser(json)) {
-            in.nextToken();
-            for (int i = 0; i < HEADER.size() && in.nextToken() == JsonToken.FIELD_NAME; i++) {
-                String name = in.currentName();
-                if (HEADER.contains(name) && in.nextToken().isScalarValue()) {
-                    fields.put(name, in.getText());
-                }
-            }
-            boolean change = fields.size() == HEADER.size()
-                    && Set.of(Decision.Kind.Change.name(), Decision.Kind.Refresh.name())
-                            .contains(fields.get("kind"));
-            return change ? Optional.of(decision(name -> Objects.requireNonNull(fields.get(name)))) : Optional.empty();
-        } catch (IOException | IllegalArgumentException | DateTimeException decodedWholeInstead) {
+        Map<String, String> fields = Json.leadingFields(json, HEADER.size());
+        if (!fields.keySet().equals(HEADER) || !CHANGES.contains(fields.get("kind"))) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(decision(name -> Objects.requireNonNull(fields.get(name))));
+        } catch (IllegalArgumentException | DateTimeException decodedWholeInstead) {
             return Optional.empty();
         }
     }

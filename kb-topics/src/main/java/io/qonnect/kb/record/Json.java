@@ -1,7 +1,9 @@
 package io.qonnect.kb.record;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -12,6 +14,8 @@ import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.qonnect.kb.reader.SafeText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -93,6 +97,25 @@ public final class Json {
             return Optional.of(read(bytes, type));
         } catch (UnreadableRecord e) {
             return Optional.empty();
+        }
+    }
+
+    /**
+     * Returns the first fields of a JSON object as text, without decoding the rest. Fewer fields are returned if one of
+     * them is not a scalar, and none if the JSON up to there is malformed.
+     */
+    public static Map<String, String> leadingFields(byte[] bytes, int count) {
+        Map<String, String> fields = new HashMap<>();
+        try (JsonParser in = MAPPER.createParser(bytes)) {
+            in.nextToken();
+            while (fields.size() < count
+                    && in.nextToken() == JsonToken.FIELD_NAME
+                    && in.nextToken().isScalarValue()) {
+                fields.put(in.currentName(), in.getText());
+            }
+            return fields;
+        } catch (IOException malformed) {
+            return Map.of();
         }
     }
 
