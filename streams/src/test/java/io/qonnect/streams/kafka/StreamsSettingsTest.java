@@ -25,7 +25,7 @@ class StreamsSettingsTest {
                                 + " commas.",
                         "QONNECT_NAME is \"a b\"; it must be 1 to 128 letters, digits, dots, underscores and hyphens.",
                         "QONNECT_PROFILE is \"quick\"; it must be default or fast.",
-                        "QONNECT_STATE_DIR is \"\0\"; it must be a path.");
+                        "QONNECT_STATE_DIR is \"\\u0000\"; it must be a path.");
     }
 
     @Test
