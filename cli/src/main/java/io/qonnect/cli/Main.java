@@ -26,7 +26,7 @@ public final class Main {
 
     public static void main(String[] args) {
         if (System.getProperty("qonnect.log") == null) {
-            // nothing is logged without that property, and configuring Logback takes a sixth of a short command
+            // nothing is logged without that property, so a command need not spend time on configuring Logback
             System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
             System.setProperty("slf4j.internal.verbosity", "WARN");
         }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.client.rights.AgentRights;
+import io.qonnect.kb.topic.ApplicationPartitions;
 import io.qonnect.kb.topic.Topics;
 import java.io.File;
 import java.io.IOException;
@@ -52,6 +53,26 @@ class UmbrellaTest {
     void lintFindsNothing() {
         var found = chart.lint();
         assertThat(found.isFailed()).as(found.getMessages().toString()).isFalse();
+    }
+
+    @Test
+    void givesTheNumberOfPartitionsToEveryoneWhoCreatesTopics() {
+        List<JsonNode> objects =
+                render(Map.of("control.partitions", "24", "kafka.strimzi", "true", "strimzi.topics", "true"));
+
+        assertThat(objects)
+                .filteredOn(object -> object.at("/spec/partitions").asInt() > 1)
+                .extracting(topic -> topic.at("/metadata/name").asText() + "=" + topic.at("/spec/partitions"))
+                .containsExactlyInAnyOrderElementsOf(ApplicationPartitions.TOPICS.stream()
+                        .map(topic -> topic + "=24")
+                        .toList());
+        assertThat(objects.stream()
+                        .flatMap(object -> object.at("/spec/template/spec/containers/0/env")
+                                .valueStream())
+                        .filter(variable -> variable.path("name").asText().equals("QONNECT_PARTITIONS"))
+                        .map(variable -> variable.path("value").asText()))
+                .as("lead, Streams and the Job that joins")
+                .containsExactly("24", "24", "24");
     }
 
     @Test

@@ -14,11 +14,11 @@ import java.util.Set;
  * federation. Afterwards the topics themselves give it, because another number would move keys to other partitions.
  */
 public final class ApplicationPartitions {
-    public static final String VARIABLE = "QONNECT_PARTITIONS";
+    private static final String VARIABLE = "QONNECT_PARTITIONS";
     public static final int DEFAULT = 12;
 
     /** Every partition gets its own copy of every cluster profile, so the cost of a profile grows with this number. */
-    public static final int MAX = 256;
+    private static final int MAX = 256;
 
     /** The topics that must have the same number of partitions, because a task of Score uses one partition of each. */
     public static final Set<String> TOPICS = Set.of(

@@ -7,6 +7,7 @@ import io.qonnect.kb.application.CalledAddress;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ForeignService;
 import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.application.WishHash;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.decision.Decision;
@@ -142,6 +143,19 @@ class LinkReconcilerTest {
         restarted.wish(new SpecBuilder()
                 .components(Bookinfo.unconnected().subList(0, 1))
                 .wish(Bookinfo.KEY, 2));
+        restarted.decision(LinkFixture.decision("productpage@a:Serving", "reviews@b:Serving"));
+
+        assertThat(restarted.next(100)).extracting(LinkRecord::recordKey).doesNotContain(KEY);
+    }
+
+    @Test
+    void keepsLinksUntilADeletionThatReplacedTheDecidedWishIsDecided() {
+        List<LinkRecord> sent = next();
+        LinkReconciler restarted = new LinkReconciler();
+        join(restarted);
+        sent.forEach(record -> restarted.tail(record.cluster(), record.recordKey(), record.value()));
+
+        restarted.wish(new Wish(Bookinfo.KEY, 2, WishHash.DELETED, true, null));
         restarted.decision(LinkFixture.decision("productpage@a:Serving", "reviews@b:Serving"));
 
         assertThat(restarted.next(100)).extracting(LinkRecord::recordKey).doesNotContain(KEY);

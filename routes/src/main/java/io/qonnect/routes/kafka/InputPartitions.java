@@ -21,15 +21,15 @@ final class InputPartitions {
     private InputPartitions() {}
 
     /** The topics of which the leader reads every partition. */
-    static final Set<String> READ_WHOLE = Set.of(Topics.APPLICATIONS, Topics.SCORE_SHEETS, Topics.PLACEMENTS);
+    static final Set<String> PARTITIONED_TOPICS = Set.of(Topics.APPLICATIONS, Topics.SCORE_SHEETS, Topics.PLACEMENTS);
 
     /**
      * Returns the partitions of a topic that must be read; empty = the leader does not read the topic.
      *
-     * @param partitionCount is asked only for the topics in {@link #READ_WHOLE}
+     * @param partitionCount is asked only for the topics in {@link #PARTITIONED_TOPICS}
      */
     static Set<TopicPartition> of(String topic, ToIntFunction<String> partitionCount) {
-        if (READ_WHOLE.contains(topic)) {
+        if (PARTITIONED_TOPICS.contains(topic)) {
             return IntStream.range(0, partitionCount.applyAsInt(topic))
                     .mapToObj(partition -> new TopicPartition(topic, partition))
                     .collect(Collectors.toSet());

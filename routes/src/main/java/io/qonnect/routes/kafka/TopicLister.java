@@ -13,7 +13,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TopicListing;
 import org.apache.kafka.common.Uuid;
 
-/** Lists the topics, and asks once for the number of partitions of each topic that the leader reads whole. */
+/** Lists the topics, and asks once for the number of partitions of each partitioned topic that the leader reads. */
 final class TopicLister {
     private final Admin admin;
     private final Predicate<String> wanted;
@@ -32,7 +32,7 @@ final class TopicLister {
             Map<String, Uuid> ids = listings.stream()
                     .filter(listing -> wanted.test(listing.name()))
                     .collect(Collectors.toMap(TopicListing::name, TopicListing::topicId));
-            List<String> unknown = InputPartitions.READ_WHOLE.stream()
+            List<String> unknown = InputPartitions.PARTITIONED_TOPICS.stream()
                     .filter(topic -> ids.containsKey(topic) && !partitionCounts.containsKey(ids.get(topic)))
                     .toList();
             return unknown.isEmpty() ? CompletableFuture.completedFuture(ids) : describe(unknown, ids);

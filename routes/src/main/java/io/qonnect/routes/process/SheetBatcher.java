@@ -10,7 +10,7 @@ import java.util.List;
  * which application gets the last room in a cluster, and a what-if answer could not predict that.
  */
 final class SheetBatcher {
-    /** A batch ends when no sheet has arrived for this time. Score's tasks read a changed profile within two ticks. */
+    /** A batch ends when no sheet has arrived for this time, which covers two ticks of Score's timers. */
     static final Duration QUIET = Duration.ofMillis(250);
 
     /** A batch ends after this time at the latest, so that a steady flow of sheets cannot hold up decisions. */

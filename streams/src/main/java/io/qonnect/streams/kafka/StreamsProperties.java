@@ -70,7 +70,7 @@ final class StreamsProperties {
         p.put(
                 StreamsConfig.COMMIT_INTERVAL_MS_CONFIG,
                 settings.commitInterval(followsReports).toMillis());
-        // timers run between polls. While work is pending, PollPace shortens the polls further
+        // timers run between polls. While work is pending, PollTimeoutPolicy shortens the polls further
         p.put(StreamsConfig.POLL_MS_CONFIG, settings.assessTick().toMillis());
         // no cache: the cores already keep their state in memory, and a cache would delay changelog writes until a
         // commit

@@ -2,16 +2,14 @@ package io.qonnect.testbed.command.bench;
 
 import io.qonnect.cli.Console;
 import io.qonnect.cli.ExitCode;
+import io.qonnect.cli.command.BaseCommand;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.text.Texts;
 import io.qonnect.testbed.bench.growth.GrowthBenchmark;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Runs {@link GrowthBenchmark}. */
 @Command(
@@ -19,17 +17,7 @@ import picocli.CommandLine.Spec;
         description = "Measures the CPU time of one wish, one heartbeat and one reading as a federation grows. Runs the"
                 + " production cores in this process, with modelled agents and without Kafka.",
         footer = {"", "Example:", "  qonnect bench growth --members 10,100 --applications 100,1000"})
-final class GrowthCommand implements Callable<Integer> {
-    @Spec
-    @SuppressWarnings("NullAway.Init") // picocli injects the field before it runs the command
-    CommandSpec spec;
-
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            description = "Show this help.")
-    boolean help;
-
+final class GrowthCommand extends BaseCommand {
     @Option(
             names = "--members",
             paramLabel = "N",
@@ -57,7 +45,7 @@ final class GrowthCommand implements Callable<Integer> {
         if (Collections.min(members) < MeasurementRunner.ALL_TIERS) {
             throw RequestFailed.usage("--members must be at least 3, one for each tier.");
         }
-        Console console = Console.of(spec);
+        Console console = console();
         console.raw(Texts.json(new GrowthBenchmark(line -> console.message("  " + line)).run(members, applications)));
         return ExitCode.OK;
     }
