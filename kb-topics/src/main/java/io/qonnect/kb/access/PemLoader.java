@@ -42,7 +42,10 @@ public final class PemLoader {
         return trust;
     }
 
-    /** Creates a key manager from a certificate chain, the own certificate first, and its private key. */
+    /**
+     * Creates a key manager from a certificate chain and a private key. The chain must begin with the certificate that
+     * belongs to the key.
+     */
     public static KeyManagerFactory identity(byte[] certificates, byte[] key)
             throws IOException, GeneralSecurityException {
         Certificate[] chain = certificates(certificates).toArray(Certificate[]::new);

@@ -199,10 +199,8 @@ public record ComponentSpec(
     public Resources onOneNode() {
         Resources pod = largestPod == null ? request : largestPod;
         if (replicas == 0) {
-            return requestOnce == null
-                    ? Resources.ZERO
-                    : pod.least(
-                            requestOnce); // with zero replicas, only the pods that do not scale with the replicas run
+            // with zero replicas, only the pods that do not scale with the replicas run
+            return requestOnce == null ? Resources.ZERO : pod.least(requestOnce);
         }
         return pod;
     }

@@ -17,7 +17,8 @@ public final class WishHash {
 
     public static String of(ApplicationSpec spec) {
         JsonNode tree = Json.mapper().valueToTree(spec);
-        // these fields are derived from the manifests; leaving them out keeps the hashes of earlier versions valid
+        // Leave out the fields that are derived from the manifests. They add no information, and the hash must match
+        // the hashes that QONNECT versions without these fields have stored.
         tree.path("components").forEach(component -> ((ObjectNode) component).remove(DERIVED));
         return JsonHash.of(tree);
     }

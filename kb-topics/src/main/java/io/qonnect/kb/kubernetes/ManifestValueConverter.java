@@ -99,10 +99,8 @@ public final class ManifestValueConverter {
         if (!text) {
             return word.kubectlValue();
         }
-        return word.isText()
-                ? TextNode.valueOf(word.textValue())
-                : word; // a number in a string field is not converted; validation rejects it later with a specific
-        // message
+        // a number in a string field is not converted; validation rejects it later with a specific message
+        return word.isText() ? TextNode.valueOf(word.textValue()) : word;
     }
 
     private static JsonNode number(long value) {

@@ -42,8 +42,8 @@ public final class SecretDetector {
     }
 
     /**
-     * Whether a key has the syntax of a valid key. In {@code {password:hunter2}}, which lacks a space, the value is
-     * part of the key.
+     * Whether a key is well-formed, and therefore safe to quote in a message. A malformed key may contain a secret:
+     * YAML reads {@code {password:hunter2}} as a single key, because no space follows the colon.
      */
     static boolean isKey(String key) {
         return KEY.matcher(key).matches();

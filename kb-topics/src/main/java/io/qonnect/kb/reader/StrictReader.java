@@ -121,9 +121,8 @@ public final class StrictReader {
         if (mayGrow) {
             long out = 0;
             int counted = 0;
-            while (counted < documents.size()
-                    && out <= LIMIT) { // stop counting at the size limit, because aliases can expand every single
-                // document up to that limit
+            // stop counting at the size limit, because aliases can expand every single document up to that limit
+            while (counted < documents.size() && out <= LIMIT) {
                 out += size(documents.get(counted++).value());
             }
             if (out > LIMIT) {

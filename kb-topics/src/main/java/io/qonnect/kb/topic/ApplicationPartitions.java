@@ -10,14 +10,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The number of partitions of the topics that are partitioned by application. A setting gives the number for a new
- * federation. Afterwards the topics themselves give it, because another number would move keys to other partitions.
+ * Determines the partition count of the topics that are partitioned by application. A new federation uses the
+ * configured count. An existing federation keeps the count that its topics have, because a different count would move
+ * keys to other partitions.
  */
 public final class ApplicationPartitions {
     private static final String VARIABLE = "QONNECT_PARTITIONS";
     public static final int DEFAULT = 12;
 
-    /** Every partition gets its own copy of every cluster profile, so the cost of a profile grows with this number. */
+    /** Maximum partition count. The count is limited because every cluster profile is written to every partition. */
     private static final int MAX = 256;
 
     /** The topics that must have the same number of partitions, because a task of Score uses one partition of each. */
@@ -26,16 +27,17 @@ public final class ApplicationPartitions {
 
     private ApplicationPartitions() {}
 
-    /** Returns the number that the environment sets for a new federation. */
+    /** Returns the partition count that the environment sets for a new federation. */
     public static int configured(EnvironmentReader environment) {
         return (int) environment.number(VARIABLE, 1, MAX, DEFAULT);
     }
 
     /**
-     * Returns the number that most of the {@link #TOPICS} have; empty = there is no majority, as in a new federation.
-     * A single topic does not decide, because a broker may have created that topic with its own defaults.
+     * Returns the partition count that more than half of the {@link #TOPICS} have; empty = there is no majority, as in
+     * a new federation. A majority is required because a broker may have auto-created a single topic with its default
+     * count.
      *
-     * @param existing the number of partitions of each topic that exists
+     * @param existing the partition count of each existing topic
      */
     public static Optional<Integer> inUse(Map<String, Integer> existing) {
         List<Integer> counts =

@@ -45,8 +45,9 @@ public final class CapacityLedger {
     }
 
     /**
-     * Applies a heartbeat: removes nodes that left while no agent was running, and ends reservations of copies that
-     * were shown as scheduled some heartbeats ago. Returns whether a reservation ended.
+     * Applies a heartbeat, and returns whether a reservation ended. Nodes that left while no agent was running are
+     * removed. A copy's reservation ends at the third heartbeat after its pods were reported as scheduled, unless a
+     * node report has ended the reservation earlier.
      */
     public boolean heartbeat(String cluster, String incarnation) {
         return room(cluster).heartbeat(incarnation);
@@ -86,9 +87,9 @@ public final class CapacityLedger {
     }
 
     /**
-     * Releases the capacity of a copy that missed its start deadline and keeps running for lack of a better cluster.
-     * The copy's unscheduled pods then no longer block other components. Returns whether the cluster has more free
-     * capacity than before.
+     * Ends the reservation of a copy that missed its start deadline but stays because no better cluster exists.
+     * Otherwise pods that may never be scheduled would block capacity that other components could use. Returns whether
+     * a reservation ended.
      */
     public boolean giveUp(String cluster, ComponentKey component) {
         return room(cluster).reservations().giveUp(component);
@@ -100,9 +101,10 @@ public final class CapacityLedger {
     }
 
     /**
-     * Ends the reservation of a copy that has run for so long that the node reports certainly include its pods.
-     * Normally a node report after the copy's report ends the reservation. In a quiet cluster there may be no such node
-     * report, because compaction keeps only the copy's last report.
+     * Ends the reservation of a long-running copy, whose pods are certainly included in the node reports.
+     *
+     * <p>Normally a reservation ends with the first node report that follows the copy's report. A lead that replays the
+     * compacted topic may never see that order, because the copy's last report may be newer than all node reports.
      */
     public void markCounted(String cluster, ComponentKey component) {
         room(cluster).reservations().counted(component);

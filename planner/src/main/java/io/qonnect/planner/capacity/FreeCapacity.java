@@ -21,9 +21,12 @@ public record FreeCapacity(Resources sum, Resources largestNode, int nodes, Elas
     }
 
     /**
-     * Returns the capacity that is left after pods with the given total request are scheduled, without knowing on which
-     * nodes. For each resource, the free capacity of the largest node is estimated as the larger of two lower bounds:
-     * that node's free capacity minus the whole request, and the mean free capacity left per node.
+     * Returns the capacity that is left after pods with the given total request are scheduled. The pods' nodes are
+     * unknown, so the free capacity of the largest node is estimated for each resource. The estimate assumes that all
+     * pods go to that node, but is never below the mean free capacity per node.
+     *
+     * <p>For example, two nodes have 4 free CPUs each, and the pods request 3 CPUs. The estimate is the mean, 2.5 CPUs,
+     * because the mean is greater than 4 - 3.
      */
     public FreeCapacity minus(Resources taken) {
         Resources left = sum.minus(taken);

@@ -95,7 +95,7 @@ final class OpenReservations {
         return expected.remove(component) != null;
     }
 
-    /** Returns the capacity that a copy whose pods lost their nodes will need in addition to its open reservations. */
+    /** Returns the part of a copy's total request that its open reservations do not cover. */
     private Resources unreserved(ComponentKey component) {
         Resources reserved =
                 open.getOrDefault(component, new TreeMap<>()).values().stream().reduce(Resources.ZERO, Resources::plus);
@@ -198,9 +198,9 @@ final class OpenReservations {
     }
 
     /**
-     * Whether all pods of the copy have lost their nodes after being scheduled at the report's stamp, because a
-     * watchdog stopped the pods or their node left. The roll-out of a newer stamp does not count, because the older
-     * pods keep their nodes meanwhile.
+     * Whether a report shows that a copy's pods were scheduled but no longer have nodes, because the watchdog stopped
+     * the pods or their node left. Pods that a roll-out has not scheduled yet do not count, because the old pods still
+     * occupy their nodes.
      */
     private boolean hasLostItsNodes(ComponentReport report) {
         LastReport at = scheduledReports.get(report.component());
@@ -214,8 +214,8 @@ final class OpenReservations {
     }
 
     /**
-     * Applies a node report. The report is taken to include the pods of every copy that an earlier report showed as
-     * scheduled.
+     * Applies a node report, which ends the reservations of all copies whose pods were reported as scheduled before the
+     * node report. From now on, the requests of those pods are counted in the node reports.
      */
     void node(String incarnation, long sequence) {
         count(at -> sequence > at.sequence || !incarnation.equals(at.incarnation));

@@ -29,8 +29,9 @@ final class CallTargetRanking {
     }
 
     /**
-     * Returns the Preparing copies, for a caller that can reach none of the ranked copies. Without this fallback,
-     * components that move together into another network could not start.
+     * Returns the Preparing copies without volume claims, as a fallback for a caller that can reach no other copy. For
+     * example, a frontend and its backend move together into another network. The new frontend cannot reach the old
+     * backend, so the frontend can start only by calling the new backend.
      */
     static List<Copy> lastResort(List<Copy> copies) {
         return copies.stream()

@@ -72,7 +72,10 @@ public final class CallWarnings {
         return sentences;
     }
 
-    /** Whether a component still reaches a Service: by a link, by its own pods, or by a placeholder. */
+    /**
+     * Whether a component can still call a Service in the new version. The component must list the Service, run the
+     * Service's pods, have a cross-cluster link to the Service, or read the Service's address from a placeholder.
+     */
     private static boolean stillReaches(CallGraph next, String caller, Optional<ProvidedService> service) {
         return service.filter(one -> one.component().name().equals(caller)
                         || next.providers(one).contains(caller)

@@ -60,9 +60,8 @@ public final class ConnectivityDrivers {
             ServiceLink link, ServiceEndpoints atProvider, ServiceEndpoints atCaller, int servingCopies) {
         return switch (link.way()) {
             case CLUSTER_SET -> McsDriver.whyNotImported(link, atProvider, atCaller, servingCopies);
-            case MESH ->
-                Optional.empty(); // assume that the path works: no Kubernetes object shows from which clusters istiod
-            // has read endpoints
+            // assume that the path works: no Kubernetes object shows from which clusters istiod has read endpoints
+            case MESH -> Optional.empty();
             case LOCAL ->
                 of(link.to()).filter(ConnectivityDriver::findsEndpoints).isPresent()
                         ? Optional.empty()

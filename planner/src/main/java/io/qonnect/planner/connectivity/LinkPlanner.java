@@ -63,7 +63,8 @@ public final class LinkPlanner {
                         .thenComparing(copy -> -copy.generation()))
                 .flatMap(copy -> facts.calls(copy.generation()).servicesOf(copy.component()).stream())
                 .forEach(service -> services.putIfAbsent(service.name(), service));
-        // add Services that the newest wish gives to a component without a copy, while an old copy still has their pods
+        // A new version may give a Service to a component that has no copy yet. Keep that Service linked while an old
+        // copy still runs its pods.
         facts.calls(decision.generation()).services().stream()
                 .filter(service -> !services.containsKey(service.name()))
                 .filter(service ->

@@ -60,8 +60,8 @@ public record ReachabilityCheck(Map<String, LinkReport> reports, Function<String
 
     /** Returns why calls over an applied route would not arrive; empty = no known obstacle. */
     public Optional<String> whyUnreachable(ProvidedService service, String from, Route route, int serving) {
-        // a local route with endpoints needs no check: pods in the caller's own cluster are exported, and so reported,
-        // only during a move
+        // Trust a route within the caller's own cluster unless the route is known to be empty. The agent reports the
+        // endpoints of local pods only during a move, so there is usually nothing to check.
         Optional<String> why = route.cluster().equals(from) && !route.empty()
                 ? Optional.empty()
                 : whyUnreachable(service, from, route.cluster(), serving);

@@ -104,9 +104,10 @@ final class ScoreSimulator {
     }
 
     /**
-     * Returns the sheets that are due.
+     * Computes the score sheets of the applications that must be scored again.
      *
-     * @param all false = moves are in progress, and a backlog of sheets may wait until they finish
+     * @param all false = if more than {@link #AT_ONCE} applications are due, skip those for which only the free
+     *     capacity of a cluster has changed
      */
     List<ScoreSheet> takeSheets(boolean all) {
         List<ScoredApplication> due = due();

@@ -105,8 +105,8 @@ final class ScoredApplication {
         }
         if (!next.equals(present)) {
             for (String component : needs.keySet()) {
-                // also rescore components without a copy, because their sheet lists the clusters of the other
-                // components
+                // Rescore a component whose clusters changed. Also rescore a component without a copy, because its
+                // score sheet must list the clusters in which the other components run.
                 if (!next.containsKey(component) || !next.get(component).equals(present.get(component))) {
                     mark(component, false);
                 }
@@ -216,8 +216,8 @@ final class ScoredApplication {
     }
 
     /**
-     * Whether the application needs a new score sheet. A stable application for which no cluster can be an offer needs
-     * none, unless the values in the lead's current sheet are outdated.
+     * Whether the application needs a new score sheet. To save time, scoring is skipped if no component is pending or
+     * could move to a better cluster, unless the values in the lead's current sheet are outdated.
      */
     boolean isDue(OfferPrefilter screen, Map<String, ClusterProfile> profiles) {
         if (due.isEmpty() || unchanged) {

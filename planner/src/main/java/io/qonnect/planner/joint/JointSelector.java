@@ -108,8 +108,9 @@ public final class JointSelector {
             boolean free = member.freedom() == Freedom.ForScore;
             long unlisted = free && present.newWish() ? PlacementCost.ALL_TIERS : 0;
             options.add(new PlacementOption(here, now == null ? unlisted : cost(now), true, true));
-            // if the component may not move for a better score, make a move so expensive that only ending a violation
-            // justifies the move
+            // Add a penalty to every move. If the component may move for a better score, the penalty is the minimum
+            // improvement. Otherwise the penalty is so high that a move pays off only if it ends a violation, such as
+            // that of a Required latency limit.
             long price = free
                     ? PlacementCost.of(now == null ? 0 : minImprovement * now.total())
                     : PlacementCost.ALL_TIERS * 2;
@@ -133,9 +134,8 @@ public final class JointSelector {
     }
 
     /**
-     * Returns a component's options in the search for an offer. The value of a move is its gain minus the minimum
-     * improvement, capped at the increase in score. Each move of an offer therefore gains enough, and the total score
-     * rises, so a later offer cannot reverse this offer.
+     * Returns a component's options in the search for a better placement: staying, or moving to another candidate. The
+     * cost of each move is reduced by its benefit, as computed by {@link #worth}.
      */
     private List<PlacementOption> offers(JointComponent member, PlacementOption due) {
         Candidate now = due.proper() ? member.candidate(name(due)) : null;
@@ -149,8 +149,12 @@ public final class JointSelector {
     }
 
     /**
-     * Returns the value of a move. If Score has evaluated the moves, a move that Score does not offer gets a negative
-     * value. A move that Score offers gets at least a small positive value, even for a tie.
+     * Returns the benefit of a move on the scale of {@link PlacementCost}; negative = the move is not worthwhile by
+     * itself. The benefit is the gain minus the minimum improvement: a gain of 15 % with a minimum of 10 % leaves 5 %.
+     * The benefit is capped at the increase of the total score, so that components do not move back and forth.
+     *
+     * <p>If the score sheet lists the worthwhile moves, that list decides the sign: a listed move is always positive,
+     * and any other move is negative.
      */
     private long worth(JointComponent member, Candidate offer, Candidate now) {
         long worth = PlacementCost.of(Math.min(gain(offer, now) - minImprovement, offer.total() - now.total()));
@@ -166,8 +170,9 @@ public final class JointSelector {
     }
 
     /**
-     * Returns the gain of a move, -1 to 1. A score sheet has values only for its best clusters. If only one of the two
-     * clusters has values, the gain is at most 0.
+     * Returns the gain of a move, from -1 to 1. The gain is computed from raw values such as prices, which a score
+     * sheet includes only for some clusters. If neither cluster has raw values, the gain is the difference of the total
+     * scores. If only one cluster has raw values, that difference is capped at 0.
      */
     private static double gain(Candidate offer, Candidate now) {
         double byScore = offer.total() - now.total();

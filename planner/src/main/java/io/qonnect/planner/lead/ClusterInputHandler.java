@@ -270,8 +270,8 @@ final class ClusterInputHandler {
     /** Evaluates all timeouts up to the arrival's time. */
     List<Event> advance(InputArrival arrival) {
         unregisteredClusters.removeIf(this::hasNoCopies);
-        // losses that another leader declared are applied only here, because decisions and reports are read in no fixed
-        // order
+        // Apply the cluster losses that another leader declared now, after the whole batch of inputs. Decisions and
+        // reports come from different topics, so a report from before a loss may be read after the decision.
         lostElsewhere.forEach(clusters::lostElsewhere);
         lostElsewhere.clear();
         if (clusters.distances().advance(arrival.nanos())) {

@@ -118,8 +118,9 @@ final class ClusterReports {
     }
 
     /**
-     * Marks all reports as unreliable because another leader declared the cluster Lost. Unlike {@link #lost()}, this
-     * method allows for reports that the other leader has read and this replica has not.
+     * Marks all reports as unreliable because another leader declared the cluster Lost. This replica may lag behind
+     * that leader, so the next reports may also date from before the loss. Reports therefore stay unreliable at least
+     * until the topic has been read up to the time {@code nanos}.
      */
     void lostElsewhere(long nanos) {
         lost();

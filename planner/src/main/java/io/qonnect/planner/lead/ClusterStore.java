@@ -208,9 +208,9 @@ final class ClusterStore implements ClusterFacts {
     }
 
     /**
-     * Removes the Gone report of a copy that the decision with the given stamp dropped. A report with that stamp or a
-     * later stamp is kept. A report whose condition is not Gone is also kept, because its cluster was given up and may
-     * return without sending a new report.
+     * Removes the Gone report of a copy after the decision with the given stamp has dropped the copy. Only a report
+     * that is older than that decision is removed. A report with another condition is kept: the copy may still run in a
+     * lost cluster, which may return without reporting the copy again.
      */
     void forget(String cluster, ComponentKey component, Stamp stamp) {
         ClusterReports of = reports.get(cluster);

@@ -33,8 +33,9 @@ final class IncomingCopyCounter {
     }
 
     /**
-     * Returns how many incoming copies of an application count against each {@link Turn}. Every move counts against the
-     * turn for offers. A move out of a draining cluster also counts against the turn for drains.
+     * Counts an application's incoming copies by destination and {@link MoveReason}, for the limit on simultaneous
+     * moves. Every move is counted under Offer, and a move out of a draining cluster is also counted under Drain.
+     * Drains can thus delay moves to better clusters, but not the other way round.
      *
      * @param failures clusters on which components failed, with the reason, by component
      */
@@ -97,8 +98,9 @@ final class IncomingCopyCounter {
     }
 
     /**
-     * Whether a copy waits for an image, a build, a node or a person, or is finishing its last runs. Such a wait may be
-     * long and may hold up the application's other copies. The application therefore occupies no turn meanwhile.
+     * Whether a copy waits for an image pull, a build, a new node or a paused roll-out, or is finishing its last Jobs.
+     * Such a wait may be long and may hold up the application's other copies. Meanwhile the application does not count
+     * towards the limit on simultaneous moves, so that other applications can move.
      */
     private boolean isPaused(Copy copy) {
         ObservedCopy observed = seen(copy);

@@ -42,7 +42,8 @@ final class MoveLimiter {
     }
 
     /**
-     * Sets how many incoming copies of an application count against each turn, as computed by {@link IncomingCopyCounter}.
+     * Sets the number of an application's incoming copies for each destination and move reason, as computed by
+     * {@link IncomingCopyCounter}.
      */
     void update(AppKey key, Map<Turn, Integer> copies) {
         Map<Turn, Integer> before = copies.isEmpty() ? incoming.remove(key) : incoming.put(key, copies);
@@ -75,7 +76,9 @@ final class MoveLimiter {
         return queues.computeIfAbsent(turn, t -> new Queue());
     }
 
-    /** Sets the turns for which an application waits. */
+    /**
+     * Sets the queues in which an application waits for permission to move, one for each destination and move reason.
+     */
     void setWaiting(AppKey key, Set<Turn> turns) {
         Set<Turn> before = turns.isEmpty() ? awaited.remove(key) : awaited.put(key, Set.copyOf(turns));
         if (before != null) {

@@ -86,8 +86,8 @@ public final class Liveness {
             member.hasSentHeartbeat = true;
             member.heard = nanos;
             deadlines.set(cluster, deadline(member, nanos));
-            // never shorten the wait: a cluster that is added late may have heartbeats that were read before those of
-            // other clusters
+            // Use the maximum, because calls are not ordered by time: when the monitoring of a cluster starts, its
+            // earlier heartbeats are replayed with the times at which they were read.
             unsureUntil = Math.max(unsureUntil, nanos + times.suspectedAfter());
         }
     }

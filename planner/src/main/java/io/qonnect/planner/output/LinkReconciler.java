@@ -218,8 +218,8 @@ public final class LinkReconciler {
         List<ExternalCaller> guests = new ArrayList<>();
         boolean known = application.knowsDecidedWish() && copies.stream().allMatch(copy -> isKnown(application, copy));
         if (application.isCalledByOthers() && !unreadWishes.isEmpty()) {
-            postponed.add(key); // postpone: a wish that is not read yet may belong to an application that calls this
-            // application
+            // wait, because an unread wish may belong to one of the calling applications
+            postponed.add(key);
             return;
         }
         for (AppKey caller : guestIndex.guestsOf(key)) {
@@ -237,8 +237,9 @@ public final class LinkReconciler {
     }
 
     /**
-     * Whether the endpoints of a copy are known, or do not matter. The endpoints of a Stranded copy matter until a
-     * replacement serves, unless its cluster was removed.
+     * Whether enough is known about a copy to plan its application's links. Normally the reports of the copy's cluster
+     * must have been read to the end, because they contain the endpoints. The reports are not needed for a Retired
+     * copy, or for a Stranded copy whose replacement serves or whose cluster was removed.
      */
     private boolean isKnown(LinkedApplication application, Copy copy) {
         if (caughtUp.contains(copy.cluster()) || copy.state() == CopyState.Retired) {

@@ -96,8 +96,9 @@ final class LinkedApplication {
     }
 
     /**
-     * Whether the wish that the newest decision cites is at hand. Compaction may have replaced that wish by a newer
-     * one, whose components need not match the decision's copies. A decision on the newer wish follows in that case.
+     * Whether this replica has the exact wish that the newest decision was based on. After compaction, the topic may
+     * hold only a newer wish, whose components need not match the decision's copies. Links are then planned once the
+     * lead has decided on the newer wish.
      */
     boolean knowsDecidedWish() {
         return hasReadDecidedWish()

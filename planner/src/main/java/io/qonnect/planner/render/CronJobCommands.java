@@ -58,9 +58,9 @@ public final class CronJobCommands {
     }
 
     /**
-     * Returns the command plus the CronJobs that the copy keeps for another component. These CronJobs are taken from
-     * the last command, because no wish lists them for this copy any more. They must stay in the command, because only
-     * this copy's command can suspend them.
+     * Adds to a command the CronJobs that the copy has yet to hand over to another component. These CronJobs must stay
+     * in the copy's command so that the lead can suspend them. Their manifests come from the previous command, because
+     * the wish no longer lists them under this component.
      */
     public static Command withKeptCronJobs(Command command, Command last, Copy copy) {
         List<JsonNode> objects = new ArrayList<>(command.objects());
@@ -75,12 +75,13 @@ public final class CronJobCommands {
     }
 
     /**
-     * Derives a new command from a copy's last command, for a copy whose wish is no longer known. When a new wish
-     * causes a move, the derived command makes the old copy suspend its CronJobs.
+     * Returns a copy's last command with a new stamp and with its CronJobs suspended or resumed. This is needed when a
+     * new wish causes a move: the old copy must suspend its CronJobs, but its command cannot be rendered again because
+     * the old wish is gone.
      *
-     * @param superseded whether a newer wish is known, so that no other command will follow. A suspension is then sent
-     *     even if the cluster has missed a command in between, because the next copy waits for the suspension
-     * @return the derived command; null = something other than the copy's CronJobs has changed since the last command
+     * @param superseded whether a newer wish is known. If so, a suspension is returned even if {@code last} is outdated
+     *     in other ways, because the new copy waits for the suspension and no other command will follow
+     * @return the new command; null = more than the copy's CronJobs has changed since {@code last}
      */
     public static @Nullable Command amend(Command last, Copy copy, boolean superseded) {
         Stamp amends = copy.schedules() == null ? null : copy.schedules().amends();

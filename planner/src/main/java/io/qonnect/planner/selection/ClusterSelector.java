@@ -242,9 +242,9 @@ public final class ClusterSelector {
     }
 
     /**
-     * Whether an offer gains enough to justify a move. Normally the measured values must improve by the threshold,
-     * because scores hide how small a difference is. If the wish is new, or neither candidate has values, a sufficient
-     * improvement of the score also counts.
+     * Whether a better cluster is enough of an improvement to justify a move. Normally the raw values, such as prices,
+     * must improve by {@code minImprovementPercent}. Scores can exaggerate: prices of 1.00 and 1.01 may score 1 and 0.
+     * An improvement of the score suffices only if the wish is new or neither candidate has raw values.
      */
     private boolean gainsEnough(Candidate offer, Candidate present, CurrentPlace place) {
         boolean byScore = 100 * (offer.total() - present.total()) >= minImprovementPercent * present.total();

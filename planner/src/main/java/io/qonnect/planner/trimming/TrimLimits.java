@@ -33,7 +33,11 @@ public record TrimLimits(long records, long bytes, int perApplication) {
         return Math.max(records, (long) perApplication * applications);
     }
 
-    /** Returns the maximum size of the log. */
+    /**
+     * Returns the maximum size of the log in bytes.
+     *
+     * @param newest total size of the newest records of all applications, in bytes
+     */
     long maxBytes(long newest) {
         return Math.max(bytes, perApplication * newest);
     }

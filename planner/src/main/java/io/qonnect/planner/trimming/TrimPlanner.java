@@ -97,8 +97,8 @@ public final class TrimPlanner {
         start = Math.max(start, offset);
         barriers.headMap(start).clear();
         barriersByBytes.values().removeIf(barrier -> barrier < start);
-        // judge only a start offset whose record was read: an unread record may be a barrier, and the start offset is
-        // requested again later
+        // The lead trims only at barriers, so a log that starts at another record was truncated externally. If the
+        // first record has not been read yet, its kind is unknown, and a later call repeats this check.
         cut = start > 0 && start < end && !barriers.containsKey(start);
         boolean reached = target != NONE && start >= target;
         if (reached) {

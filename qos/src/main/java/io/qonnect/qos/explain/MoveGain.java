@@ -8,17 +8,15 @@ import io.qonnect.qos.objective.Objectives;
 import java.util.Map;
 
 /**
- * Computes how much a move to another cluster improves the compared values. Scores only rank clusters: of two
- * candidates one may score 1 and the other 0 even when their values are nearly equal.
+ * Computes how much a move to another cluster improves raw values such as price and power. Scores cannot show this,
+ * because two clusters with nearly equal values may score 1 and 0.
  *
- * <pre>
- * gain    = 100 x sum over the objectives of weight x lead
- * lead    = by how much the offer is better, as a share of the greater of the two sizes; -1 to 1
- *           of a composite without a unit: the mean over its parts
- *           where a value cannot be counted on: the difference of the normalised ones
- * </pre>
+ * <p>The gain is the weighted sum of the relative improvements of all objectives, in per cent. Each improvement is the
+ * difference of the two values divided by the larger magnitude. For example, a price that falls from 10 to 8 with a
+ * weight of 0.5 adds a gain of 10 %. The move back has the same gain with the opposite sign.
  *
- * The gain of a move equals the loss of the move back.
+ * <p>An objective that combines several metrics without a common unit, such as performance, uses the mean improvement
+ * of those metrics. If a value is stale or unknown, the difference of the normalised scores is used.
  */
 public final class MoveGain {
     private static final double SMALL = 1;

@@ -3,15 +3,17 @@ package io.qonnect.qos.method;
 import java.util.Arrays;
 
 /**
- * Scores by how much a value falls short of the best one: half as much of something good, or twice as much of something
- * bad, scores 0.5. So 1 % more in one objective cannot outweigh 90 % less in another.
+ * Scores each value by its ratio to the best value. For example, twice the lowest price scores 0.5, and so does half
+ * the highest bandwidth. A 1 % advantage in one objective therefore cannot outweigh a 90 % disadvantage in an equally
+ * weighted objective.
  *
  * <pre>
- * less is better:  score(c) = size / (size + v(c) - best)     which is best / v(c) for ordinary values
- * more is better:  score(c) = 1 - (best - v(c)) / size        which is v(c) / best
+ * lower is better:  score = size / (size + value - best)    normally best / value
+ * higher is better: score = 1 - (best - value) / size       normally value / best
  * </pre>
  *
- * The size is that of the best value, but never next to nothing, so that values of 0 and below keep their order.
+ * <p>{@code size} is the magnitude of the best value, raised to a lower bound where necessary, so that zero and
+ * negative values are still ranked correctly.
  */
 record Proportional(boolean higherIsBetter, double negligible) implements RankingMethod {
 

@@ -1,13 +1,14 @@
 package io.qonnect.qos.method;
 
 /**
- * Weighted sum of min-max normalised values.
+ * Ranks clusters by the weighted sum of their min-max normalised values.
  *
  * <pre>
- * score(c) = (v(c) - worst) / (best - worst);   1 when all are equal
+ * score = (value - worst) / (best - worst), or 1 if all values are equal
  * </pre>
  *
- * When some competitors are unknown, the known ones are squeezed into {@value #FLOOR} to 1, so that unknown stays below.
+ * <p>If some clusters have no value, the other scores are rescaled to the range from {@value #FLOOR} to 1, so that
+ * every known value ranks above an unknown value.
  */
 final class WeightedSum implements RankingMethod {
     static final double FLOOR = 0.05;

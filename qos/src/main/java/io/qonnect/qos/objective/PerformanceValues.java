@@ -7,15 +7,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Performance: CPU, memory and storage that one node has, and bandwidth, counted once together.
+ * Computes the performance objective as the mean of four normalised metrics: the CPU, memory and storage of one node,
+ * and the network bandwidth.
  *
- * <pre>
- * part(c, m) = (v(c, m) - min m) / (max m - min m)    over competitors with a fresh v; 1 when all are equal
- * value(c)   = mean of part(c, m) over the metrics m that at least one competitor has fresh
- * </pre>
+ * <p>Each metric is normalised over the competing clusters as {@code (value - min) / (max - min)}, or to 1 if all
+ * values are equal. When values are computed for a component's request instead of a whole node, {@code min} is 0, so
+ * that small differences stay small: 7 and 8 CPUs give 0.875 and 1 instead of 0 and 1.
  *
- * For a component, min is 0, so that a small difference stays small. A metric without any fresh value is left out for all clusters. A cluster that lacks a metric which others have is
- * Unknown (or Stale) as a whole, so that it cannot win with incomplete data.
+ * <p>A metric for which no cluster has a usable value is left out. If a cluster lacks a metric that other clusters
+ * have, its performance is Unknown (or Stale), so that the cluster cannot win with incomplete data.
  */
 final class PerformanceValues implements ObjectiveValues {
     private static final List<Metric> METRICS = List.of(Metric.CPU, Metric.MEMORY, Metric.STORAGE, Metric.BANDWIDTH);

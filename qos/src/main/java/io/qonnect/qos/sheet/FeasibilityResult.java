@@ -71,9 +71,9 @@ record FeasibilityResult(List<Competitor> feasible, List<Rejected> rejected) {
     }
 
     /**
-     * Rejects clusters that have no value for an objective although their competitors have a value. The filters cannot
-     * catch every such case: carbon needs only a carbon intensity if no competitor reports its power, but also needs
-     * the power as soon as one competitor does.
+     * Rejects clusters without a fresh value for a weighted objective. The filters see one cluster at a time and miss
+     * cases that depend on the competing clusters. For example, the carbon objective needs only a carbon intensity if
+     * no cluster reports its power, but may also need the power once another cluster reports it.
      */
     private static void rejectUnknownValues(
             List<Competitor> feasible, QosSpec qos, ObjectiveRequest demand, List<Rejected> rejected) {

@@ -51,7 +51,8 @@ final class MoveSavingsEstimator {
     }
 
     /**
-     * Returns, for each cluster, how much the best plan saves if it begins with a move to that cluster; 0 = no saving.
+     * Returns, for each cluster, how much moving there now saves compared with staying for now; 0 = no saving. Both
+     * alternatives assume the cheapest sequence of later moves.
      */
     static Map<String, Double> savings(
             List<ScoredCluster> clusters, ScoredCluster present, Instant now, Duration moveTime) {

@@ -136,8 +136,8 @@ public final class DecisionLogWriter implements LeadLoopAdapters.Log, AutoClosea
         } catch (KafkaException e) {
             LOG.warn("The producer of the decision log cannot connect. why={}", AccessRefusal.explain(e));
             if (nextProducer != null && AccessRefusal.of(e).isPresent()) {
-                nextProducer.close(
-                        Duration.ZERO); // discard it: a refused producer never requests its id again (KAFKA-20237)
+                // discard the producer: once refused, it never requests a producer id again (KAFKA-20237)
+                nextProducer.close(Duration.ZERO);
                 nextProducer = null;
             }
         }

@@ -47,9 +47,9 @@ final class InputPartitions {
     }
 
     /**
-     * Returns the partitions whose records do not expire, each mapped to the given group. A reader cannot wait for the
-     * end of the other partitions: when all records have expired, the end offset is above 0, but no record shows the
-     * reader that it has reached the end.
+     * Maps each partition to the given group, except for the partition of {@code orders}, whose records expire. Waiting
+     * for the end of that partition could block forever: once all records have expired, the end offset is above 0 but
+     * no record arrives.
      */
     static <G> Map<TopicPartition, G> nonExpiring(Collection<TopicPartition> partitions, G group) {
         Map<TopicPartition, G> kept = new HashMap<>();

@@ -26,7 +26,10 @@ final class TopicLister {
         this.wanted = wanted;
     }
 
-    /** Returns the ids of the wanted topics by name, as soon as {@link #partitionCount} knows them. */
+    /**
+     * Lists the wanted topics, and returns their ids by name. When the stage completes, {@link #partitionCount} is
+     * available for the partitioned topics among them.
+     */
     CompletionStage<Map<String, Uuid>> list() {
         return admin.listTopics().listings().toCompletionStage().thenCompose(listings -> {
             Map<String, Uuid> ids = listings.stream()

@@ -166,7 +166,10 @@ public final class LeadLoop {
         }
     }
 
-    /** Whether the input is a further sheet for a wish that has one. The first sheet of a wish never waits. */
+    /**
+     * Whether this replica leads and the input is an updated score sheet for a wish that was already scored. Only such
+     * updates are batched, so that the first placement of a wish is not delayed.
+     */
     private boolean isRescored(Input input) {
         return input instanceof Input.SheetRead read
                 && core.phase() == Phase.Leading

@@ -20,18 +20,15 @@ public sealed interface LoopInput {
     record CaughtUp(long epoch, Input input) implements LoopInput {}
 
     /** The newest record of a key of {@code commands.<cluster>}; null = tombstone. */
-    @SuppressWarnings(
-            "ArrayRecordComponent") // instances are never compared, so the array's identity equality is harmless
+    @SuppressWarnings("ArrayRecordComponent") // equals() is never called on this record
     record CommandTail(String cluster, ComponentKey key, byte @Nullable [] value) implements LoopInput {}
 
     /** The newest links of an application, or the newest peers, in {@code commands.<cluster>}; null = tombstone. */
-    @SuppressWarnings(
-            "ArrayRecordComponent") // instances are never compared, so the array's identity equality is harmless
+    @SuppressWarnings("ArrayRecordComponent") // equals() is never called on this record
     record LinkTail(String cluster, String key, byte @Nullable [] value) implements LoopInput {}
 
     /** The newest record of a key of {@code placements}; null = tombstone. */
-    @SuppressWarnings(
-            "ArrayRecordComponent") // instances are never compared, so the array's identity equality is harmless
+    @SuppressWarnings("ArrayRecordComponent") // equals() is never called on this record
     record PlacementTail(ComponentKey key, byte @Nullable [] value) implements LoopInput {}
 
     /** The result of sending a list of records. {@code failure} is null if Kafka acknowledged all of them. */

@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Collects the score sheets that one change of a cluster causes, so that the lead plans their applications in one pass.
- * A pass takes applications by name. Without the batch, the order in which Score's tasks happen to write would decide
- * which application gets the last room in a cluster, and a what-if answer could not predict that.
+ * Batches the score sheets that result from one change of a cluster, so that the lead plans the affected applications
+ * in one pass, in order of name. The order decides which application gets a cluster's last free capacity. Without
+ * batching, that order would depend on the timing of Score's tasks, and a dry run could not predict the result.
  */
 final class SheetBatcher {
     /** A batch ends when no sheet has arrived for this time, which covers two ticks of Score's timers. */

@@ -83,8 +83,8 @@ final class FactFold {
 
     private @Nullable Fact latency(List<NodeReport> told) {
         if (told.isEmpty() && !nodes.isEmpty()) {
-            unreportedMetrics.add(
-                    Metric.LATENCY.id()); // a starting agent reports its nodes before its first latency measurement
+            // a starting agent reports its nodes before its first latency measurement
+            unreportedMetrics.add(Metric.LATENCY.id());
         }
         return read(Metric.LATENCY, told);
     }

@@ -126,8 +126,9 @@ final class ReadingStore {
     }
 
     /**
-     * Clears a problem that a source reported for all clusters, when the source's first value arrives. A source
-     * addresses a problem to all clusters while it does not yet know which clusters it measures.
+     * Clears the error that a source reported for all clusters, now that the source has delivered a value. A source
+     * that fails before its first value does not know yet which clusters it measures, and therefore reports the error
+     * for all clusters.
      */
     private void clearGlobalProblem(Reading reading) {
         String key = key(new ReadingSubject(null, Map.of(), null), reading);

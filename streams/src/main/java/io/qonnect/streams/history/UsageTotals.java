@@ -48,8 +48,8 @@ final class UsageTotals {
     }
 
     /**
-     * Returns the amounts, restricted to the quantities that are known for {@code home}. Quantities that
-     * {@code amounts} lacks are taken from {@code instead}.
+     * Makes an estimate comparable with the estimate {@code home}. Money, energy and carbon are handled separately: a
+     * quantity is dropped if {@code home} lacks it, and is taken from {@code instead} if only {@code amounts} lacks it.
      */
     private static EstimatedConsumption comparable(
             EstimatedConsumption amounts, EstimatedConsumption home, EstimatedConsumption instead) {

@@ -136,9 +136,8 @@ public final class IntakeCore {
     private List<Effect> application(IncomingRecord record, Application application, List<Problem> problems) {
         AppKey key = application.key();
         if (tenants.isSetSince(key.namespace(), record.offset())) {
-            return List
-                    .of(); // reprocessed after a restart: the record was already checked against the tenant limits of
-            // its time
+            // reprocessed after a restart: the record was already checked against the tenant limits that applied then
+            return List.of();
         }
         Optional<Tenant> tenant = tenants.of(key.namespace());
         Wish wish = published(
@@ -147,9 +146,8 @@ public final class IntakeCore {
                         .orElse(application)
                         .wish(record.offset()));
         if (isSuperseded(key, record.offset())) {
-            return versions.rearchive(
-                    wish); // reprocessed after a restart: skip the checks, as the owners of the wish's objects may have
-            // changed since
+            // reprocessed after a restart: skip the checks, as the owners of the wish's objects may have changed since
+            return versions.rearchive(wish);
         }
         List<Problem> conflicts = new ArrayList<>(ownership.conflicts(key, application.spec()));
         AcceptedWish before = accepted.get(key);
@@ -168,8 +166,8 @@ public final class IntakeCore {
             return effects;
         }
         if (refusals.has(key, record.offset())) {
-            return List.of(); // reprocessed after a restart: the record was refused the first time, because of another
-            // application
+            // reprocessed after a restart: the record was refused the first time, because of another application
+            return List.of();
         }
         return accept(record, wish);
     }

@@ -54,9 +54,8 @@ final class StreamsClients implements KafkaClientSupplier {
         Map<String, Object> own = new HashMap<>(config);
         own.put(ProducerConfig.CLIENT_ID_CONFIG, config.get(ProducerConfig.CLIENT_ID_CONFIG) + "-notes");
         own.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, 0);
-        own.put(
-                ProducerConfig.COMPRESSION_TYPE_CONFIG,
-                "gzip"); // history records are retained for weeks and are repetitive, so they compress well
+        // history records are retained for weeks and are repetitive, so they compress well
+        own.put(ProducerConfig.COMPRESSION_TYPE_CONFIG, "gzip");
         AuxiliaryRecordWriter notes = new AuxiliaryRecordWriter(
                 new KafkaProducer<>(own, new ByteArraySerializer(), new ByteArraySerializer()), topicCreator, source);
         return new OutputProducer(config, notes);

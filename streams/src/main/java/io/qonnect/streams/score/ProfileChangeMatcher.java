@@ -21,8 +21,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the applications that a changed cluster profile affects. Most changes are pods that started or ended in a
- * cluster with room to spare, and such a change costs nothing per application.
+ * Finds the applications that must be scored again after a cluster profile has changed. Most changes only reflect pods
+ * that started or ended in a cluster with spare capacity. Such changes are ruled out without checking each application.
  */
 final class ProfileChangeMatcher {
     private final Map<AppKey, ScoredApplication> applications;
@@ -31,15 +31,19 @@ final class ProfileChangeMatcher {
     /** The applications for which the lead may have found clusters full. */
     private final Set<AppKey> withFullClusters = new TreeSet<>();
 
-    /** At least the largest request of every application. The value shrinks only when all applications are visited. */
+    /**
+     * An upper bound for the resource request of any component of any application. After a deletion the bound may be
+     * too high, until {@link #match} next iterates over all applications and recomputes the bound.
+     */
     private LargestRequest largestRequest = LargestRequest.NONE;
 
     /**
-     * The applications to score again.
+     * The applications that must be scored again after a profile has changed.
      *
-     * @param soon those whose sheets may have changed
-     * @param atOnce those among them that have a copy in the cluster, which has become infeasible for that copy
-     * @param byReadings those that only changed readings affect
+     * @param soon applications whose score sheets may have changed
+     * @param atOnce the urgent subset of {@code soon}: applications with a copy for which the cluster is no longer
+     *     feasible
+     * @param byReadings applications that are affected only by new readings, such as a new electricity price
      */
     record Affected(Set<AppKey> soon, List<AppKey> atOnce, List<AppKey> byReadings) {}
 

@@ -152,8 +152,8 @@ public final class ScoreCore {
         }
         profileOffset = Math.max(profileOffset, offset);
         changes.forget(cluster);
-        marked.addAll(
-                applications.keySet()); // rescore all applications: their sheets still count the cluster as infeasible
+        // rescore all applications: their sheets still count the cluster as infeasible
+        marked.addAll(applications.keySet());
         return List.of(new Effect.Keep(PROFILE_OFFSET, profileOffset), new Effect.Keep(PROFILE + cluster, null));
     }
 
@@ -229,8 +229,9 @@ public final class ScoreCore {
             return Optional.empty();
         }
         AppKey key = from.iterator().next();
-        from.remove(key); // remove the application from the queue before scoring it, so that a failure cannot block the
-        // other applications
+        // remove the application from the queue before scoring it, so that a failure cannot block the other
+        // applications
+        from.remove(key);
         return Optional.of(score(key, again));
     }
 

@@ -77,7 +77,8 @@ public final class LinkExports {
             spec.put("loadBalancerClass", declared.className());
         }
         Set<String> ranges = ownSourceRanges(service);
-        // a /0 range of the provider must not override the cluster's restriction
+        // If the cluster restricts source addresses, drop a range such as 0.0.0.0/0 from the provider's Service,
+        // because that range would admit everybody.
         ranges.removeIf(range -> range.endsWith("/0") && declared.limitsSources());
         ranges.addAll(declared.sourceRanges());
         ranges.forEach(range -> spec.withArray("loadBalancerSourceRanges").add(range));

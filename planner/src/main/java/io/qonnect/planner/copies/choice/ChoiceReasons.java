@@ -36,7 +36,8 @@ final class ChoiceReasons {
         String cluster = pick.cluster();
         List<String> why = new ArrayList<>();
         if (cluster != null) {
-            // an equally good cluster that was rejected because it would need a new node is not an alternative
+            // Compare the chosen cluster only with clusters that the selector did not refuse. For example, a cluster
+            // with an equal score is refused if it would have to add a node.
             why.addAll(Explanation.of(
                     scores,
                     cluster,

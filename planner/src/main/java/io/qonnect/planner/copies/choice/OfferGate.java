@@ -50,9 +50,9 @@ final class OfferGate {
     }
 
     /**
-     * Delays a move for a better offer until the component's cooldown is over and the destination has a free turn.
-     * Without this delay, a single price change could move all components at once. Moves for a new wish are not
-     * delayed.
+     * Delays a move to a better cluster until the component's cooldown is over and the destination is below its limit
+     * on simultaneous moves. Without this delay, a single price change could move all components at once. Moves for a
+     * new wish are not delayed.
      */
     SelectionResult afterCooldown(ComponentSpec component, CopyDraft present, SelectionResult pick) {
         boolean waits = pick.kind() == SelectionResult.Kind.Offer && !newWish(present) && draft.isTarget(present);

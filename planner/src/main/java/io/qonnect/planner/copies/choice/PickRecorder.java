@@ -125,7 +125,8 @@ final class PickRecorder {
     }
 
     /**
-     * Returns scores in which every listed candidate counts as rejected, with the reason for which the pick refused it.
+     * Returns the scores without their candidates, and with the selector's rejection counts. The result describes a
+     * component that no listed cluster could take.
      */
     private static ComponentScores refused(ComponentScores scores, SelectionResult pick) {
         int unlisted = scores.feasible() - scores.candidates().size();

@@ -48,7 +48,10 @@ public final class PlaceRule {
     private final RemainingCapacity room;
     private final OfferGate offerGate;
 
-    /** Components that stay in a draining cluster until they get a turn to move to their destination. */
+    /**
+     * Components that stay in a draining cluster for now, because their destination has reached its limit on
+     * simultaneous moves.
+     */
     private final Set<String> awaitTurn = new HashSet<>();
 
     private PlaceRule(DecisionDraft draft, ScoreSheet sheet) {
@@ -308,7 +311,8 @@ public final class PlaceRule {
     }
 
     /**
-     * Returns a pick that keeps a component in its cluster although it should leave, because no other cluster is tried.
+     * Turns a selection result into a Stuck result: the component should leave its cluster, but stays because no other
+     * cluster is tried.
      */
     private static SelectionResult stuck(CopyDraft present, SelectionResult pick) {
         return new SelectionResult(

@@ -93,8 +93,9 @@ public final class ServiceLevelRule {
     }
 
     /**
-     * Returns the part of the recorded trial that still applies; null = nothing. A new wish allows another trial. The
-     * list of slow clusters is kept, because otherwise every new version would be placed in a slow cluster again.
+     * Returns the service-level trial of the last decision, updated for this planning step; null = nothing is left to
+     * remember. A new wish or a failed move resets the trial, so that the component may try another cluster. The list
+     * of slow clusters survives that reset, or every new version would be placed in a slow cluster again.
      */
     private @Nullable Trial carriedOver(@Nullable Trial recorded) {
         if (recorded == null) {
@@ -209,10 +210,10 @@ public final class ServiceLevelRule {
     }
 
     /**
-     * Withdraws a component's request to leave its cluster if no other cluster can take the component, or if the
-     * destination has no free turn. Returns whether the request was withdrawn.
+     * Cancels a move for a missed service level if no other cluster can take the component, or if the destination has
+     * reached its limit on simultaneous moves. Returns whether the move was cancelled.
      *
-     * @param pick the choice that was made for the request; null = the component got no cluster
+     * @param pick the cluster selection for the move; null = the component got no cluster
      */
     static boolean withdraws(DecisionDraft draft, String component, @Nullable SelectionResult pick) {
         DepartureRequest departure = draft.departures.get(component);

@@ -66,8 +66,9 @@ public final class ClaimRule {
     }
 
     /**
-     * Whether the newest wish must be ignored for a component's claims because it may never take effect. That is so
-     * while the wish has no score sheet, or if it would combine claims from several clusters.
+     * Whether the newest wish may never take effect for a component, so that the wish must not change which cluster is
+     * recorded as holding the data. That is so while the wish has no score sheet, or if the wish gives one component
+     * volume claims that are in different clusters.
      */
     private static boolean isUndecided(DecisionDraft draft, String component) {
         return draft.input.waitsForSheet() || draft.heldUpByData.contains(component);
@@ -82,9 +83,9 @@ public final class ClaimRule {
     }
 
     /**
-     * Whether a copy of a newer generation has one of this copy's claims in another cluster. If so, the newer version
-     * has abandoned this copy's data. This copy's cluster must then not be recorded as a home, or one claim would have
-     * two homes.
+     * Whether a newer version runs in another cluster with a volume claim of the same name as one of this copy's
+     * claims. The newer claim then holds the current data, so this copy's cluster must not be recorded as the location
+     * of the data.
      */
     private static boolean hasReplacedClaim(DecisionDraft draft, CopyDraft copy) {
         List<String> ids = draft.objects.of(copy).all();
@@ -96,9 +97,9 @@ public final class ClaimRule {
     }
 
     /**
-     * Whether a serving copy may hold data. A copy that only starts to serve in this step has no data yet. Such a copy
-     * must not replace the component's home cluster, so that the component returns there if the wish allows that
-     * cluster again.
+     * Whether a serving copy's cluster may be recorded as the home cluster, which holds the component's data. A copy
+     * that starts to serve in this planning step has no data yet. Such a copy qualifies only if the component is not
+     * pinned to a home cluster already.
      */
     private static boolean mayHoldData(DecisionDraft draft, CopyDraft copy) {
         boolean served = copy.before != null && copy.before.state() == CopyState.Serving;
@@ -116,8 +117,8 @@ public final class ClaimRule {
                 .component(component)
                 .filter(c -> allows(c.affinity(), home))
                 .isPresent();
-        // a new wish releases the component from its home cluster only once the wish is scored, because an unscored
-        // wish may never take effect
+        // Keep the component pinned to its data until the new wish has a score sheet, even if that wish excludes the
+        // cluster. A wish without a score sheet may never take effect.
         String target = draft.target(component);
         boolean stillBound = draft.input.waitsForSheet() && (target == null || target.equals(home));
         return wished || stillBound ? home : null;

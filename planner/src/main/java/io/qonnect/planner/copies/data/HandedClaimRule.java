@@ -82,8 +82,9 @@ final class HandedClaimRule {
     /** Whether the claims in an object record hold the current data. */
     private static boolean hasData(DecisionDraft draft, CopyObjects entry) {
         CopyDraft copy = draft.copy(entry.component(), entry.cluster());
-        // the cluster may already be the home of the claim's new component while the old component still has the claim,
-        // because a hand-over waits while the cluster is lost or the new copy has not started
+        // Normally the claims are current if they are in their component's home cluster. The other two cases cover an
+        // unfinished hand-over, in which the home is already recorded for the new component while the old component
+        // still has the claims: the cluster is unreachable, or the new copy has not started.
         return entry.cluster().equals(draft.homes.get(entry.component()))
                 || (copy != null && isCutOff(draft, copy) && draft.homes.containsValue(entry.cluster()))
                 || (copy != null

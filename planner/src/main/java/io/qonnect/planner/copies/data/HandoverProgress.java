@@ -27,9 +27,9 @@ public final class HandoverProgress {
     }
 
     /**
-     * Whether a copy has the only instance of an object, so that removing the copy would delete the object. Only
-     * objects that the copy has taken over or has already served with count. Such a copy is needed even if an older
-     * copy of the component serves elsewhere without that object.
+     * Whether a copy has an object that no other serving copy of the component has, so that removing the copy would
+     * lose the object. For example, the copy took over a Deployment from another component, and the older copy in
+     * another cluster lacks that Deployment. Objects that a Preparing copy created itself do not count.
      */
     static boolean hasOnlyInstance(DecisionDraft draft, CopyDraft copy, CopyState was) {
         if (draft.isDone(copy.component) || draft.input.facts().forgotten(copy.cluster)) {
@@ -84,9 +84,10 @@ public final class HandoverProgress {
     }
 
     /**
-     * Whether the component that takes an object over (the taker) still needs the donor. A donor with claims is
-     * released before the taker is Available, because the donor's remaining pods may hold a volume that the taker's
-     * pods need.
+     * Whether the copy that hands an object over (the donor) must stay for the component that receives the object (the
+     * taker). If the donor has volume claims and both are in one cluster, the donor may stop as soon as the agent
+     * starts to apply the taker's command. Waiting longer could deadlock, because the donor's pods may hold a volume
+     * that the taker's pods need.
      */
     private static boolean awaits(DecisionDraft draft, CopyObjects donor, String taker, String id) {
         CopyDraft beside = newestCopy(draft, taker, donor.cluster());

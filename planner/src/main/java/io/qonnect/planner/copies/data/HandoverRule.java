@@ -43,8 +43,9 @@ public final class HandoverRule {
     public static void apply(DecisionDraft draft) {
         Map<CopyDraft, List<String>> held = new HashMap<>();
         Map<String, Set<String>> offeredByCluster = new HashMap<>();
-        // several passes are needed: the objects that a copy keeps depend on its own objects before this step, and on
-        // the other copies' objects after this step
+        // First collect the objects that each copy hands over, before any object list is changed. Which of these
+        // objects a copy must keep is decided in a later pass, because that depends on the updated lists of the other
+        // copies.
         for (CopyDraft copy : draft.all()) {
             List<String> passedOn = draft.objects.passedOn(draft.objects.of(copy));
             held.put(copy, passedOn);

@@ -322,9 +322,9 @@ public final class DecisionDraft {
     }
 
     /**
-     * Whether the cluster reports the copy as not Available at its stamp, or has never reported the copy at that stamp.
-     * An unreported copy counts as unhealthy because its cluster may never receive it: commands are created from the
-     * newest wish only.
+     * Whether the cluster reports the copy as not Available, or has not reported on the copy's latest command. A
+     * missing report counts as unhealthy because the command may never be sent: once a newer wish exists, the lead
+     * cannot render commands for the older wish.
      */
     public boolean isUnhealthy(CopyDraft copy) {
         ObservedCopy observed = copy.before == null ? null : input.seen(copy.before);
@@ -443,9 +443,9 @@ public final class DecisionDraft {
     }
 
     /**
-     * Returns the replicas and resources that the cluster currently runs for a copy. Until the cluster reports the
-     * copy's stamp, these are the values from before that stamp. The old values may stay in effect, because the cluster
-     * never receives the stamp if a newer wish has arrived since.
+     * Returns the replicas and resources that the cluster actually runs for a copy. For example, after a decision
+     * scales a copy from 5 replicas to 2, the result has 5 replicas until the cluster reports on that command. The
+     * report may never come, because the command is not sent if a newer wish arrives first.
      */
     private ComponentSize runningExtent(CopyDraft copy) {
         Copy before = copy.before;

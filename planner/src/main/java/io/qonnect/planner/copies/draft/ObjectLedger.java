@@ -85,7 +85,10 @@ public final class ObjectLedger {
         return wantedByComponent.getOrDefault(component, List.of());
     }
 
-    /** Returns the components to which the newest wish gives an object; empty if the current holder is among them. */
+    /**
+     * Returns the components that must take an object over from the component {@code holder}, according to the newest
+     * wish. The result is empty if the wish still lists the object under {@code holder}.
+     */
     public List<String> takers(String holder, String id) {
         List<String> components = componentsByObject.getOrDefault(id, List.of());
         return components.contains(holder) ? List.of() : components;

@@ -52,8 +52,8 @@ public record PlanningInput(
     private static final int MAX_DEADLINES = 8;
 
     /**
-     * Number of simultaneous starts in a cluster for which a copy is granted one extra progress deadline. Twice as many
-     * starts grant two, and so on.
+     * Extends start deadlines in a busy cluster: a copy gets one extra progress deadline for every this many copies
+     * that the cluster is starting or stopping. For example, 25 such copies add two progress deadlines.
      */
     private static final int STARTS_PER_DEADLINE = 10;
 
@@ -171,8 +171,9 @@ public record PlanningInput(
         }
         ComponentSpec component =
                 wish.wanted().flatMap(spec -> spec.component(copy.component())).orElse(null);
-        // also use the queue length from when the copy started: the last copy in a queue has few copies left ahead of
-        // it, but has waited for all earlier ones
+        // Extend the deadline by the cluster's backlog now or when the copy began to start, whichever is larger.
+        // Otherwise the last copy of a burst would lose its extension as the backlog shrinks, although that copy has
+        // waited longest.
         int before = Math.max(seen.history().behind(), facts.busy(copy.cluster())) / STARTS_PER_DEADLINE;
         long queue = Math.min(MAX_DEADLINES - 1, before) * limits.progressDeadline();
         long start = Math.min(

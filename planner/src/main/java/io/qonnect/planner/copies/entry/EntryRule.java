@@ -128,12 +128,12 @@ public final class EntryRule {
     }
 
     /**
-     * Whether an entry must delay its move until its backend pods serve in their new cluster. Waiting keeps the entry's
-     * address if the pods' move is abandoned.
+     * Whether an entry must delay its move until its backend pods serve in their new cluster. By waiting, the entry
+     * keeps its address if the move of the pods is abandoned.
      *
-     * <p>If the old cluster has no network path to the new one, the entry starts together with the pods, since the pods
-     * may call the entry's Services. Even then the entry waits if it has a Draining copy in the new cluster, because
-     * that copy would serve again at once.
+     * <p>The entry does not wait if the old cluster has no network path to the new cluster, because the new pods may
+     * need to call the entry's Services. That exception does not apply if the entry has a Draining copy in the new
+     * cluster, because that copy would serve again before the pods are ready.
      */
     private static boolean waitsForPods(DecisionDraft draft, String name, String of, String from, String to) {
         return !is(draft.copy(of, to), CopyState.Serving)

@@ -263,9 +263,9 @@ public final class ExclusiveRule {
     }
 
     /**
-     * Records how long the pods may take to stop. Until the newest command is in effect, the previous value is kept if
-     * it is longer. A previous null is kept as well, because a watchdog stops only objects that are already marked as
-     * exclusive.
+     * Records the termination grace period of an exclusive copy's pods. Until the copy is Available with its newest
+     * command, old pods may still run, so the longer of the old and new periods is recorded. If the copy was not
+     * exclusive before, the value stays null until then, because the watchdog would not stop the old pods.
      */
     private static void grace(DecisionDraft draft, CopyDraft copy) {
         ComponentSpec component = draft.input.spec().component(copy.component).orElse(null);

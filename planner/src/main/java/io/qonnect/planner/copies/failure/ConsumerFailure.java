@@ -6,9 +6,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Handles the failure that is recorded for a provider when a consumer fails during the provider's move, which is then
- * given up. The failure is cleared once the consumer proves to be the broken component: the consumer failed on its
- * cluster although its providers were healthy, and has left that cluster.
+ * Handles failures that are blamed on a provider because of its consumer. For example, if a frontend fails while its
+ * backend moves, the move is abandoned and recorded as a failure of the backend. That record is cleared if the frontend
+ * turns out to be at fault: the frontend also failed with healthy providers, and has left its cluster.
  */
 public final class ConsumerFailure {
     private static final Pattern TEXT = Pattern.compile("([a-z0-9-]+) in ([a-z0-9-]+) failed by the move: ");

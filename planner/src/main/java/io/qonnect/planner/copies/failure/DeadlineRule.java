@@ -217,8 +217,8 @@ public final class DeadlineRule {
                     || !boundTo(consumer, replacement)) {
                 continue;
             }
-            // for a consumer that has just moved, only a failed start counts; if it breaks, it can fall back to its own
-            // previous copy
+            // A consumer that has just moved counts against the provider only if the consumer fails to start. If the
+            // consumer breaks later, its own move can be rolled back instead.
             String why = isReplacement(draft, consumer) ? late(draft, before) : fails(draft, before);
             if (why != null) {
                 giveUp(draft, replacement, ConsumerFailure.text(consumer, why));

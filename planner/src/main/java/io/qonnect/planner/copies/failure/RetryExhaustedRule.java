@@ -17,9 +17,9 @@ public final class RetryExhaustedRule {
     private RetryExhaustedRule() {}
 
     /**
-     * Whether a component that is given up keeps its serving copy although another cluster is preferred. That is so if
-     * an earlier step gave the component up, or if the component has just failed on its new cluster. Failures from
-     * before this copy began to serve do not count.
+     * Whether a component that has used up its placement attempts keeps this serving copy, although another cluster is
+     * preferred. The copy is kept if an earlier decision already stopped the retries, or if the move away from this
+     * copy has just failed. Failures from before the copy began to serve do not prevent a move.
      */
     public static boolean staysWhereItServes(DecisionDraft draft, CopyDraft present) {
         return present.is(CopyState.Serving)

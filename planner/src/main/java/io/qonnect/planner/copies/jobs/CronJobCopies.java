@@ -158,7 +158,8 @@ final class CronJobCopies {
                 && before.suspended().contains(name)) {
             return last == null || last.suspended(); // the CronJob was created suspended
         }
-        // stopping the copy does not undo a suspension that the cluster has confirmed
+        // Reports are normally ignored for a copy that gets a new command. A stop command cannot resume a suspended
+        // CronJob, so in that case the last report still counts.
         boolean stopsSuspended = before != null && before.suspended().contains(name) && !copy.state.runs();
         ObservedCopy observed = before == null || (copy.changed() && !stopsSuspended) ? null : draft.input.seen(before);
         if (observed == null || (copy.state.runs() && isActiveIn(copy) && copy.component.equals(component.name()))) {

@@ -61,8 +61,9 @@ public final class CronJobRule {
     }
 
     /**
-     * Whether the CronJob is active in a copy and stays active there for now. The copy hands the CronJob over only when
-     * the successor can resume the CronJob without delay.
+     * Whether a copy goes on running an active CronJob for now. A Serving copy always does. A replaced copy does so
+     * until its grace period is over and the CronJob is stopped in all other copies, so that the successor can resume
+     * the CronJob without delay.
      */
     private boolean keeps(CronJobCopies cronJob, CopyDraft copy, Predicate<CopyDraft> graceIsOver) {
         if (isNew(copy) || !cronJob.isActiveIn(copy) || copy.is(CopyState.Preparing)) {
@@ -193,8 +194,9 @@ public final class CronJobRule {
     }
 
     /**
-     * Whether a Preparing copy that is no longer wanted must stay to hand over a CronJob that has moved between
-     * components. Such a CronJob may be active, whereas a CronJob that a Preparing copy created itself is suspended.
+     * Whether an unwanted Preparing copy must stay until it has handed over a CronJob. A Preparing copy normally has
+     * only suspended CronJobs and can be removed at once. A CronJob that a new version moved between components is the
+     * exception, because that CronJob may be active.
      */
     public boolean isPassingOn(CopyDraft copy) {
         CopyObjects entry = draft.objects.of(copy);

@@ -76,8 +76,9 @@ public final class RunningJobRule {
     }
 
     /**
-     * Returns the Jobs and CronJobs in the last report of a copy. A Gone report of an earlier copy in the same cluster
-     * is ignored, because not every lead still has that report.
+     * Returns the Jobs and CronJobs in the last report of a copy. A Gone report with an older stamp describes a
+     * previous copy in the same cluster, and is ignored. Some lead replicas have already dropped that report, so using
+     * the report would make the result depend on which replica leads.
      */
     static BatchWork lastReported(DecisionDraft draft, @Nullable Copy copy) {
         ObservedCopy last = copy == null

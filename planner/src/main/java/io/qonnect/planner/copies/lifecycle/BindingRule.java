@@ -117,8 +117,9 @@ public final class BindingRule {
         if (provider == null) {
             ProviderBinding kept = bindingTo(dependency, consumer);
             if (kept != null && draft.input.spec().isExclusive()) {
-                return kept; // an exclusive copy stops before it starts elsewhere; a temporary address is not worth a
-                // roll-out
+                // An exclusive provider has no running copy in the middle of a move. Keep its old address, because a
+                // temporary address would roll out the consumer needlessly.
+                return kept;
             }
             return new ProviderBinding(dependency.target(), "", host(dependency, null, consumer), dependency.port());
         }

@@ -94,8 +94,9 @@ public final class CallReadinessRule {
     }
 
     /**
-     * Whether the newest wish has pods that can take over the calls of a route. Without such pods, the route points to
-     * the old copy for as long as the old copy runs, so a move must not wait for the route to change.
+     * Whether the newest wish has pods that can take over the calls of a route. There are none if, for example, the
+     * wish removes the Service or scales its pods to zero. The route then never switches to a new copy, so a move must
+     * not wait for that switch.
      */
     static boolean canSwitch(DecisionDraft draft, Route route) {
         CallGraph graph = draft.calls();

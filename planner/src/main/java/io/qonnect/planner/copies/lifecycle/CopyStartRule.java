@@ -41,8 +41,9 @@ public final class CopyStartRule {
     }
 
     /**
-     * Returns the cause to record when a copy is retired. If the wish is unchanged, the rule that chose another cluster
-     * has already recorded the actual cause.
+     * Returns the decision cause for retiring a copy: Deadline if the copy failed, else WishChanged if the wish is new.
+     * Otherwise returns the generic CopyReported, because the rule that chose another cluster has already recorded the
+     * specific cause.
      */
     private static DecisionCause cause(DecisionDraft draft, CopyDraft copy) {
         if (draft.failuresOf(copy.component).containsKey(copy.cluster)) {

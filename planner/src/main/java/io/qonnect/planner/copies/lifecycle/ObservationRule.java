@@ -93,9 +93,11 @@ public final class ObservationRule {
     }
 
     /**
-     * Records the volume claims that a stopped copy left behind, so that the claims can be found again. Claims that
-     * remain after a final stop are not recorded, because they belong to somebody else. The restored claims of a stray
-     * copy are not recorded either: no wish names them, so recording them would get them deleted.
+     * Records the volume claims that a stopped copy left in its cluster, so that they can be reused or deleted later.
+     *
+     * <p>Nothing is recorded for a deleted component, because any claims that survive the deletion belong to somebody
+     * else. Nothing is recorded for a stray copy either. Its claims may have been restored from a backup, and the
+     * planner would delete recorded claims that no wish names.
      */
     private static void keep(DecisionDraft draft, CopyDraft copy) {
         Copy before = copy.before;

@@ -23,8 +23,8 @@ public final class TakeoverRule {
 
     static boolean isDue(DecisionDraft draft, CopyDraft copy) {
         boolean needed = isAlone(draft, copy);
-        // wait while the newest wish moves objects between components and has no score sheet: network paths would be
-        // checked against a wish that no copy runs yet
+        // Delay the takeover while a new wish that moves objects between components waits for its score sheet. The
+        // check of network paths uses the newest wish, which does not match the running copies yet.
         boolean regroups = draft.input.waitsForSheet()
                 && draft.objects.all().stream()
                         .anyMatch(entry -> !draft.objects.passedOn(entry).isEmpty());

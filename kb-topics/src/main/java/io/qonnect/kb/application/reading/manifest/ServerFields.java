@@ -67,8 +67,8 @@ public final class ServerFields {
         object.remove("status");
         ObjectNode metadata = object.withObject("/metadata");
         metadata.remove(OF_METADATA);
-        metadata.remove(
-                "finalizers"); // these are all Kubernetes' own finalizers, because any other was refused earlier
+        // these are all Kubernetes' own finalizers, because any other was refused earlier
+        metadata.remove("finalizers");
         if (object.path("spec") instanceof ObjectNode spec) {
             switch (object.path("kind").asText()) {
                 case "Service" -> service(spec);
