@@ -126,8 +126,8 @@ final class LinkRunner implements LinkListener, AutoCloseable {
         if (!started) {
             started = true;
             watch.start();
-            // search after a delay: all links read in the same batch must be known before any object counts as left
-            // over
+            // search for leftover link objects after a delay, so that all links of the current batch are known first;
+            // otherwise an object that those links still need could be deleted
             lookUps.later(this::findLeftovers);
             lookUps.repeat(() -> threads.runInLoop(this::resolveBalancers));
         }

@@ -28,8 +28,8 @@ final class Watchdog implements Runnable {
     private static final int CHECKS_PER_FENCE = 20;
 
     /**
-     * Number of times that the watchdog renews its own Lease per fence timeout: once with every check of the agent's
-     * Lease. A starting agent waits for a renewal, so that the agent's first heartbeat already reports the watchdog.
+     * Number of times that the watchdog renews its own Lease within one fence timeout. Renewals are frequent, because a
+     * starting agent waits for a renewal to learn that a watchdog is running.
      */
     private static final int RENEWALS_PER_FENCE = CHECKS_PER_FENCE;
 

@@ -21,10 +21,7 @@ public final class DriftDetector {
     private final Map<ComponentKey, Map<ObjectRef, ObjectFingerprint>> fingerprints = new TreeMap<>();
     private final Map<ObjectRef, ComponentKey> owners = new HashMap<>();
 
-    /**
-     * Objects that are assigned to a component only because a command in progress lists them. An assignment lasts until
-     * that command ends.
-     */
+    /** Objects that a command in progress is applying and that had no owner before, by component. */
     private final Map<ComponentKey, Set<ObjectRef>> begun = new TreeMap<>();
 
     private final Map<ObjectRef, Seen> seen = new HashMap<>();
@@ -107,7 +104,7 @@ public final class DriftDetector {
         return note(ref, new Seen(version, null));
     }
 
-    /** Returns whether the component's last command was executed without this object. */
+    /** Returns whether the component's last successful command applied other objects, but not this object. */
     public boolean isLeftOut(ComponentKey component, ObjectRef ref) {
         Map<ObjectRef, ObjectFingerprint> left = fingerprints.getOrDefault(component, Map.of());
         return !left.isEmpty() && !left.containsKey(ref);

@@ -5,10 +5,12 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks whether Kafka acknowledges the agent's heartbeats, and at which report the current unbroken series of
- * acknowledgements began. During such a series, no lead can consider the cluster silent for long enough to start an
- * exclusive component elsewhere. A command that the lead decided after reading a report of the current series is
- * therefore still valid. Times are monotonic, in nanoseconds. Not thread safe.
+ * Tracks Kafka's acknowledgements of the agent's heartbeats, to decide whether a command may still start an exclusive
+ * component. After a gap in the heartbeats, the lead may have started the component in another cluster. A command is
+ * therefore valid only if the lead issued it after reading a report that was sent since the last gap.
+ *
+ * <p>For example, if acknowledgements resume with report 50, a command based on report 48 is too old, and a command
+ * based on report 50 is valid. Times are monotonic, in nanoseconds. Not thread safe.
  */
 public final class AcknowledgedHeartbeats {
     private final String incarnation;

@@ -3,9 +3,10 @@ package io.qonnect.agent.fence;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Estimates how long the agent may have been silent, using only the agent's {@link FenceLease}. The estimate may be too
- * long but is never too short: the last acknowledged heartbeat is never older than this timer assumes. Times are
- * monotonic, in nanoseconds of the process that reads the Lease. Not thread safe.
+ * Estimates, for the watchdog, the time since Kafka last acknowledged a heartbeat of the agent. The only input is the
+ * agent's {@link FenceLease}. The estimate may be too long but is never too short, so the watchdog may stop exclusive
+ * workloads early but never late. Times are monotonic, in nanoseconds of the process that reads the Lease. Not thread
+ * safe.
  */
 public final class AgentSilenceTimer {
     private final long fence;
@@ -55,8 +56,9 @@ public final class AgentSilenceTimer {
         }
         boolean same = before != null && before.incarnation().equals(lease.incarnation());
         if (before != null && same && lease.beat() > before.beat()) {
-            // beat n proves a heartbeat sent after beat n - 1 was written; beat n - 1 is either the beat already seen,
-            // or was written after the last read
+            // Renewal n shows that Kafka acknowledged a heartbeat sent after renewal n - 1. If the previous read saw
+            // renewal n - 1, that heartbeat is newer than notBefore. Otherwise renewal n - 1 came after the previous
+            // read, so the heartbeat is newer than askedAt.
             heard(lease.beat() == before.beat() + 1 ? notBefore : askedAt);
         }
         if (before == null || !same || lease.beat() > before.beat()) {

@@ -1,10 +1,12 @@
 package io.qonnect.agent.fence;
 
 /**
- * Content of the agent's Lease. Each renewal of the Lease is a numbered beat. The agent writes beat n only after Kafka
- * has acknowledged a heartbeat that was sent after beat n - 1 was written; beat 0 proves nothing. A reader that knows a
- * time at which beat n - 1 did not exist yet therefore knows the maximum age of that heartbeat, without relying on the
- * agent's clock.
+ * Content of the agent's Lease, from which the watchdog learns that the agent still reaches Kafka. Renewals of the
+ * Lease are numbered and called beats. Between two beats, the agent must send a heartbeat and receive Kafka's
+ * acknowledgement. Beat 0 needs no heartbeat.
+ *
+ * <p>For example, if the watchdog reads beat 4 at 12:00:00 and later reads beat 6, Kafka has acknowledged a heartbeat
+ * that was sent after 12:00:00. This conclusion does not depend on the agent's clock.
  *
  * @param incarnation random id of the agent's process
  * @param beat number of the beat, starting at 0

@@ -142,8 +142,9 @@ final class EmptyNamespaceCheck {
             String begun = created(http.get("/api/v1/namespaces/" + namespace));
             pattern.forEach((name, there) -> {
                 String here = unknown.getOrDefault(name, "");
-                // for a Secret, the same creation time as in the agent's namespace proves nothing: somebody may have
-                // copied a pull secret to both namespaces by hand
+                // An object that appeared in this namespace and in the agent's namespace at the same time counts as
+                // created by the platform. Secrets are an exception, because somebody may have copied a pull secret to
+                // both namespaces by hand.
                 boolean withPattern = !plural.equals(SECRETS) && isSameTime(here, there);
                 if (!withPattern && !isSameTime(here, begun)) {
                     others.add(name);

@@ -103,12 +103,8 @@ public final class ExclusiveWorkloadStopper {
                     stopped.add(id);
                 }
                 if (operated) {
-                    send(
-                            DEPLOYMENTS,
-                            id,
-                            NO_REPLICAS,
-                            failures); // scale the Deployment down as well: the pods must stop even if the operator is
-                    // down
+                    // scale the Deployment down as well: the pods must stop even if the operator is down
+                    send(DEPLOYMENTS, id, NO_REPLICAS, failures);
                 }
             });
         } while (!next.isEmpty());

@@ -205,9 +205,8 @@ public final class KubeMemberApi implements MemberApi {
             if (!failure.isAnswer() || failure.lacksRight()) {
                 throw failure;
             }
-            return http.text(
-                    path); // there is no previous log if the container has not been restarted yet, so read the current
-            // log
+            // there is no previous log if the container has not been restarted yet, so read the current log
+            return http.text(path);
         }
     }
 

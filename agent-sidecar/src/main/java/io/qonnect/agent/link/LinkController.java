@@ -60,7 +60,7 @@ public final class LinkController {
         private final LinkApplier applier;
         private Links newest;
 
-        /** The links of the last attempt; null = another attempt is due. */
+        /** The links that were last passed to a worker to be applied; null = the links must be applied again. */
         private @Nullable Links tried;
 
         /** The routes of the last links that were applied completely; null = no attempt has ended yet. */
@@ -71,8 +71,8 @@ public final class LinkController {
         private int working;
         private int failures;
         /**
-         * Whether the links were applied for callers in other applications, in which case the namespace may exist only
-         * for the links.
+         * Whether other applications in this cluster have used these links to call the application. If so, the
+         * application's namespace may contain nothing but the links, and may have to be removed with them.
          */
         private boolean hosted;
 
@@ -117,8 +117,9 @@ public final class LinkController {
         applyIfDue(application);
         report(application);
         if (givenBack) {
-            // the links no longer have a stand-in, so the component manages that Service again; the worker runs the
-            // commands after applying the links, so that the Service always has endpoints
+            // A Service no longer routes calls to another cluster, so run the commands again to restore the component's
+            // own version of that Service. The worker applies the links first, so that the Service always has
+            // endpoints.
             loop.runAgain(application);
         }
     }

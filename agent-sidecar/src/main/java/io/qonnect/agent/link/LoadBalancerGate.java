@@ -145,8 +145,8 @@ final class LoadBalancerGate {
     }
 
     /**
-     * Returns the links with the EndpointSlices of some Services replaced. The slices come first, as they must be
-     * applied before their stand-in Services.
+     * Returns the links with the EndpointSlices of some Services replaced. The new slices come first in the list,
+     * because a slice must be applied before its Service.
      */
     private static Links replace(Links links, Map<String, List<JsonNode>> slices) {
         List<JsonNode> objects = new ArrayList<>();

@@ -114,8 +114,8 @@ public final class AgentLoop {
     }
 
     /**
-     * Executes the Run commands of an application's components again, for example when a Service is no longer a
-     * stand-in and its component has to manage the Service again.
+     * Executes the Run commands of an application's components again. For example, when links stop routing a Service to
+     * another cluster, the command restores the component's own version of that Service.
      */
     public void runAgain(AppKey application) {
         components.forEach((key, state) -> {
@@ -384,16 +384,17 @@ public final class AgentLoop {
         namespaces.left(key.application().namespace(), state.command != null && state.command.forGood());
         ComponentEntry entry = inventory.components().get(key.component());
         if (entry != null && !entry.givenUp().isEmpty()) {
-            runAgain(key.application()); // run the application's commands again, so that another component takes
-            // over the objects that it shared with the removed component
+            // run the application's commands again, so that another component takes over the objects that it shared
+            // with the removed component
+            runAgain(key.application());
         }
         workAgain(key);
     }
 
     /**
-     * Retries a component's command after the inventory write that marks the component as gone has failed. The retry
-     * uses the inventory as just read from the cluster. With the cached inventory, a command that has nothing to write
-     * would not notice that another agent has changed the inventory.
+     * Schedules a retry of a component's command after the agent failed to mark the component as gone in the inventory.
+     * Also replaces the cached inventory with {@code stored}, which was just read from the cluster. The write may have
+     * failed because another agent changed the inventory, and the retry must see that change.
      */
     private void onRecordGoneFailed(ComponentKey key, AppInventory stored, ApiFailure failure) {
         inventories.put(key.application(), stored);

@@ -45,8 +45,8 @@ final class DriftCorrector {
     private static final long NOTE_MILLIS = 60_000;
 
     /**
-     * Time for which the reports show the note that a command found no objects to adopt. The value equals the default
-     * deadline for a component to start, so that `publish --wait` sees the note.
+     * How long a component's reports warn that its command was meant to adopt existing objects but found none. The
+     * value equals the default deadline for a component to start, so that {@code publish --wait} sees the warning.
      */
     private static final long START_MILLIS = 600_000;
 

@@ -46,8 +46,8 @@ final class NamespaceCleanup {
     private final Map<String, Integer> departures = new HashMap<>();
 
     /**
-     * Number of retries scheduled for the removal of each namespace. Only the retry scheduled last is executed, since
-     * several applications may be recorded as creators of the namespace and each of them schedules retries.
+     * Sequence number of the newest scheduled attempt to remove each namespace. Several applications may schedule
+     * retries for the same namespace, and only the retry with this number runs.
      */
     private final Map<String, Integer> retries = new HashMap<>();
 

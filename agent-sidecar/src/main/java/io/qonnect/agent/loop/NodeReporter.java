@@ -83,8 +83,9 @@ final class NodeReporter {
     }
 
     /**
-     * Reports every node in the next batch, even unchanged nodes, since the lead releases its capacity reservations
-     * when these reports arrive. Copies that start at the same time share one batch.
+     * Includes every node in the next batch of reports, even if the node has not changed. For example, after a
+     * component's pods are scheduled, the lead needs new node reports to release the capacity that it reserved for
+     * those pods. Calls in quick succession share one batch.
      */
     void forceReportAll() {
         nodes.keySet().forEach(name -> {

@@ -49,7 +49,7 @@ final class OperatorDetailReader {
     private final Set<String> reading = new HashSet<>();
 
     /**
-     * Creates the follower.
+     * Creates the reader.
      *
      * @param recheck reports the current state of a component, if the state has changed
      * @param apply executes the newest command of a component again

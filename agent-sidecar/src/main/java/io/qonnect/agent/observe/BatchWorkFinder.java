@@ -129,7 +129,8 @@ public final class BatchWorkFinder {
         }
         for (ObjectRef ref : observed.workloadsOf(owner)) {
             WorkloadView job = observed.workload(ref);
-            // select Jobs without a stamp, which also covers Jobs that somebody started by hand from a CronJob
+            // Only Jobs that the agent applied have a stamp annotation. A Job without one is a run of a CronJob,
+            // whether scheduled or started by hand.
             if (job != null && ref.kind().equals("Job") && job.stamp().isEmpty()) {
                 jobs.put(ref.name(), isUnfinished(job));
             }

@@ -99,7 +99,10 @@ public final class ObservedCluster {
         return before;
     }
 
-    /** Returns whether a pod whose labels name the owner {@code labelled} can belong to a workload of {@code owner}. */
+    /**
+     * Returns whether a pod can belong to a workload of {@code owner}. The pod must be in the same namespace, and its
+     * labels ({@code labelled}) must name either the same application or no owner.
+     */
     private static boolean mayBelongTo(ObjectOwner labelled, ObjectOwner owner) {
         return labelled.namespace().equals(owner.namespace())
                 && (labelled.isNobody() || labelled.application().equals(owner.application()));

@@ -97,8 +97,9 @@ public final class OperatedObjectEvaluator {
                 live.stream().filter(this::isNewest).map(this::diagnosis).reduce(null, HealthIssue::worse);
         HealthIssue own = observed.deleting() || status.issue() == null ? observed.issue() : status.issue();
         if (own != null && own.lasting() && observed.health() != ObjectView.Health.Failed) {
-            return null; // the object itself is not Failed, so the lasting failure in the operator's other status
-            // object belongs to an earlier version
+            // Ignore an outdated failure. The failure comes from a second object, such as the Integration of a Pipe.
+            // The object itself is not Failed, so the failure belongs to an earlier version.
+            return null;
         }
         if (ofPods != null && (own == null || !own.lasting())) {
             return ofPods.and(operated.hint());

@@ -157,9 +157,9 @@ final class ComponentApplier {
         }
 
         /**
-         * Leaves out the shared objects that need no write. An object needs no write if another component in this
-         * cluster has written it with a command that is at least as new, or if the cluster's administrators provide an
-         * object of that name.
+         * Removes from {@code live} the shared objects, such as ConfigMaps, that this command need not write. An object
+         * is skipped if another component has written it with a command that is at least as new, or if the cluster's
+         * administrators provide an object of that name.
          */
         private void leaveShared(Map<ObjectRef, Optional<JsonNode>> live) throws ApiFailure {
             for (ObjectRef ref : List.copyOf(live.keySet())) {
@@ -252,8 +252,9 @@ final class ComponentApplier {
         }
 
         /**
-         * Returns whether an earlier attempt has begun to apply this command. If so, the cluster served all kinds of
-         * the command during that attempt, as no attempt begins otherwise.
+         * Returns whether an earlier attempt has begun to apply this command. That is the case if a live object has the
+         * command's stamp, or if the inventory records a Job of the command's generation. The cluster must have served
+         * all of the command's kinds at that time, because nothing is applied otherwise.
          */
         private boolean wasApplied(Collection<Optional<JsonNode>> live) {
             ComponentEntry entry = entry();

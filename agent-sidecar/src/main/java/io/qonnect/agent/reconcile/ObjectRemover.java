@@ -88,8 +88,8 @@ final class ObjectRemover {
     }
 
     /**
-     * Returns whichever of two failures is retried sooner. That retry also repeats the removal that caused the other
-     * failure.
+     * Chooses which of two failures to throw. A retriable failure is preferred, because the command is then retried
+     * sooner, and the retry repeats both removals.
      */
     private static ApiFailure sooner(@Nullable ApiFailure one, ApiFailure other) {
         return one == null || (other.isRetriable() && !one.isRetriable()) ? other : one;

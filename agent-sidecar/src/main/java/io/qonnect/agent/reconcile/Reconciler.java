@@ -66,7 +66,10 @@ public final class Reconciler {
         return api;
     }
 
-    /** Returns the Services that links have replaced with a stand-in. Commands do not change these Services. */
+    /**
+     * Returns the Services that are currently managed by links to other clusters. Commands do not change these
+     * Services.
+     */
     public LinkedServices linkedServices() {
         return linked;
     }

@@ -51,8 +51,8 @@ public record Autoscaler(ObjectRef target, @Nullable ObjectRef scaledObject, boo
     }
 
     /**
-     * Returns whether the target may be scaled to zero and can be scaled up through KEDA, so that one pod can first
-     * show that the component works.
+     * Returns whether a new version must run one pod, to show that it works, before the autoscaler may scale it to
+     * zero. This applies only to KEDA autoscalers that may scale to zero, because the agent uses KEDA to hold that pod.
      */
     public boolean needsProof() {
         return sleeps && scaledObject != null;

@@ -22,7 +22,7 @@ final class PlanCosts {
         this.stepsPerMove = (double) moveTime.toMillis() / series.step().toMillis();
     }
 
-    /** Returns the cost of one step of a plan, with the move that begins with that step. */
+    /** Returns the cost of one step of a plan. If the zone changes at that step, the cost of the move is included. */
     double cost(int[] plan, int step) {
         boolean moves = step > 0 && plan[step] != plan[step - 1];
         return series.value(step, plan[step]) + (moves ? moveCost(step, plan[step - 1]) : 0);

@@ -149,9 +149,10 @@ final class ApplicationChecks {
     }
 
     /**
-     * Whether the lead has reported that a copy has not been Available for too long. The lead sends this event only
-     * once, even if the copy is still not Available after a new wish. The event is therefore ignored only while a new
-     * wish is being rolled out.
+     * Whether the lead's newest event about a copy's availability says that the copy has been unavailable for too long.
+     * Returns false if a new spec was accepted after that event and within the last {@code STUCK_AFTER}, because the
+     * roll-out may fix the copy. After that time the old event counts again, because the lead does not repeat the
+     * event.
      */
     private static boolean wasReported(FederationSnapshot snapshot, Decision decision, Copy copy) {
         String app = String.valueOf(decision.application());

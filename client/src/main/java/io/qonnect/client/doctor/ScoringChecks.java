@@ -93,8 +93,9 @@ final class ScoringChecks {
                 .map(Wish::application)
                 .toList();
         if (unscored.isEmpty() && !findings.isEmpty()) {
-            return; // do not report scoring as ok: an earlier finding shows a problem of Streams, so the next wish may
-            // not be scored
+            // do not report scoring as ok: an earlier finding shows a problem of Streams, so the next wish may not be
+            // scored
+            return;
         }
         if (unscored.isEmpty()) {
             findings.add(Finding.ok(

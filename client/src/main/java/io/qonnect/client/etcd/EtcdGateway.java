@@ -189,13 +189,11 @@ public final class EtcdGateway {
         String text = message != null
                 ? message
                 : e instanceof ConnectException ? "no connection" : e.getClass().getSimpleName();
+        // exclude handshake failures, whose message already names the faulty certificate
         boolean cutOff = e instanceof IOException
                 && !(e instanceof ConnectException
                         || e instanceof HttpTimeoutException
-                        || e
-                                instanceof
-                                SSLHandshakeException); // the message of a handshake failure already names the faulty
-        // certificate
+                        || e instanceof SSLHandshakeException);
         return cutOff && !hasClientCertificate && endpoint.startsWith("https:")
                 ? text + "; it may want a certificate, which QONNECT_ETCD_CERT and QONNECT_ETCD_KEY name"
                 : text;

@@ -30,8 +30,8 @@ final class CompactingRecordSink implements Consumer<TopicRecord> {
             return;
         }
         Key place = new Key(record.topic(), record.partition(), key);
-        last.remove(
-                place); // remove first, so that the new entry goes to the end and the order of the partition is kept
+        // remove first, so that the new entry goes to the end and the order of the partition is kept
+        last.remove(place);
         last.put(place, record);
     }
 

@@ -91,10 +91,8 @@ public final class TopicFollower implements AutoCloseable {
     private static KafkaConsumer<byte[], byte[]> open(KafkaAccess kafka, Duration fetchWait) {
         Map<String, Object> config = new HashMap<>();
         config.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
-        config.put(
-                ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
-                "none"); // do not reset offsets automatically: poll() must fail if records were lost, instead of
-        // skipping them silently
+        // do not reset offsets automatically: poll() must fail if records were lost, instead of skipping them silently
+        config.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
         config.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
         config.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, (int) fetchWait.toMillis());
         config.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, 5000);
@@ -201,8 +199,8 @@ public final class TopicFollower implements AutoCloseable {
         }
         deliver(atMost);
         if (recordsLost) {
-            readToEnd(); // records were lost and the topic is being read again from its beginning; reach its end before
-            // returning
+            // records were lost and the topic is being read again from its beginning; reach its end before returning
+            readToEnd();
         }
     }
 

@@ -96,11 +96,9 @@ public record ApplicationMaker(
             if (problems.isEmpty()) {
                 problems.add(ProblemReport.ofNothingLeft());
             }
-            return SpecFile.refused(
-                    problems,
-                    ApplicationMaker::withUserLocation,
-                    bundle.sizes); // report only the problems found so far; an error about the empty list of manifests
-            // would just be their consequence
+            // report only the problems found so far; an error about the empty list of manifests would just be their
+            // consequence
+            return SpecFile.refused(problems, ApplicationMaker::withUserLocation, bundle.sizes);
         }
         List<String> remarks = new ArrayList<>(bundle.remarks);
         remarks.addAll(namespaces.remarks());

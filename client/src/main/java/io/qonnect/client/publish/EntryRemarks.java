@@ -6,7 +6,7 @@ import io.qonnect.kb.application.manifest.EntryObjects;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Warns users about entries that would lose their address in a move. */
+/** Warns users when a move would change the address of a component's entry, such as an Ingress or a load balancer. */
 public final class EntryRemarks {
     private EntryRemarks() {}
 

@@ -51,7 +51,10 @@ public final class NewestSpecFinder {
             return Optional.ofNullable(wish).flatMap(Wish::wanted);
         }
 
-        /** Returns the expected generation for a change that is based on this version. */
+        /**
+         * Returns the precondition for a change to this version: the application must still have this generation, or
+         * must not exist if it has no wish.
+         */
         public ExpectedGeneration expected() {
             return wish == null ? ExpectedGeneration.NONE : ExpectedGeneration.of(wish.generation());
         }
@@ -84,11 +87,14 @@ public final class NewestSpecFinder {
     }
 
     /**
-     * Returns an offset up to which Intake has read the inbox. A record below this offset that is not in force was
-     * refused, even if its dead letter is gone.
+     * Returns an offset up to which Intake has certainly processed the {@code specs} topic; -1 = none is known. The
+     * result is the highest generation of the accepted wishes, because a generation is an offset in that topic. An
+     * earlier record that is newer than its application's accepted wish counts as refused, even if its dead letter is
+     * gone.
      *
-     * <p>Only wishes with a timestamp are counted, because they come from a version of Intake that checks expected
-     * generations. If the view lags for one application, that Intake refuses the outdated change, so no change is lost.
+     * <p>That conclusion is wrong if the view lags behind for the application. Intake then refuses the caller's change
+     * for its outdated expected generation, so nothing is overwritten. Wishes without a timestamp are ignored, because
+     * they come from an older Intake that lacks this check.
      */
     private static long processedOffset(FederationView view) {
         return view.wishes().values().stream()

@@ -38,7 +38,10 @@ public record Rollback(Version from, Version to, Application application, byte[]
         return new Rollback(versions.inForce(), to, read.orElseThrow(), bytes);
     }
 
-    /** Returns the condition that keeps the rollback from replacing a version that its author has not seen. */
+    /**
+     * Returns the generation that the application must still have for Intake to accept the rollback. This precondition
+     * keeps the rollback from overwriting a concurrent change.
+     */
     public ExpectedGeneration expected() {
         return ExpectedGeneration.of(from.generation());
     }

@@ -28,12 +28,12 @@ public final class VersionCollector {
     /** The wishes by application name, then by record key. */
     private final Map<String, Map<String, PackedWish>> wishes = new HashMap<>();
 
-    /** Creates a fold of all applications. */
+    /** Creates a collector for all applications. */
     public VersionCollector() {
         this.wanted = application -> true;
     }
 
-    /** Creates a fold of one application, which does not parse the records of others. */
+    /** Creates a collector for one application. Records of other applications are not parsed. */
     public VersionCollector(AppKey only) {
         this.wanted = only.toString()::equals;
     }

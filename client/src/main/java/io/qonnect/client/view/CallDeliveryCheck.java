@@ -56,8 +56,9 @@ record CallDeliveryCheck(FederationView view, AppKey key, Decision decision, App
     }
 
     /**
-     * Whether a component forwards calls to the pods of other components, because it has an entry or its manifests
-     * contain the Service. Forwarding to another cluster requires a link.
+     * Whether a component may forward calls to the pods behind a Service. That is the case if the component has an
+     * entry, such as an Ingress, or if its manifests contain the Service. Forwarding to another cluster requires a
+     * link.
      */
     boolean forwardsCalls(ComponentSpec component, ProvidedService service) {
         return component.entry() != null || graph.lists(component.name(), service);

@@ -58,9 +58,9 @@ public final class ClusterCopies {
     }
 
     /**
-     * Whether {@code remove --forget} can resolve every copy, because each copy only waits for the cluster to return.
-     * That holds for a replaced copy that waits to be removed, and for an exclusive copy that must be known to have
-     * stopped. It also holds for a copy that has finished its work or has its data in the cluster.
+     * Whether {@code remove --forget} may drop every copy in this cluster. A copy qualifies if it has been replaced or
+     * has finished its work. A Stranded copy also qualifies if it is exclusive, or if its component waits for the data
+     * in this cluster.
      */
     public boolean canAllBeForgotten() {
         return entries.stream()

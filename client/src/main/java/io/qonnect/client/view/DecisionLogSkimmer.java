@@ -98,7 +98,10 @@ public final class DecisionLogSkimmer implements Consumer<TopicRecord> {
         newest.clear();
     }
 
-    /** Returns a decision without copies; empty = the record is no change of an application in the usual form. */
+    /**
+     * Parses only the leading fields of a record, and returns them as a decision without copies. Returns empty unless
+     * the record is a Change or Refresh decision that begins with valid {@link #HEADER} fields.
+     */
     private static Optional<Decision> headerOfChange(byte[] json) {
         Map<String, String> fields = Json.leadingFields(json, HEADER.size());
         if (!fields.keySet().equals(HEADER) || !CHANGES.contains(fields.get("kind"))) {

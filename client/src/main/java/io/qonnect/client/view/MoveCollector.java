@@ -85,9 +85,9 @@ public final class MoveCollector {
     }
 
     /**
-     * Returns the cluster that a component was in before the first decision in the log that mentions the component. If
-     * the chosen copy has an older stamp than the decision, the copy was placed by a decision that has been trimmed
-     * from the log. The chosen cluster is then returned, so that no move is recorded.
+     * Returns the cluster that a component came from, for the first decision in the log that mentions the component. If
+     * the copy in the chosen cluster is older than the decision, the component was already there before the log was
+     * trimmed. The chosen cluster itself is then returned, so that no move is recorded.
      */
     private static @Nullable String previousCluster(Decision decision, ClusterChoice choice) {
         boolean old = decision.copies().stream()

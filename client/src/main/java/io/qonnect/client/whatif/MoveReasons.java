@@ -84,8 +84,8 @@ final class MoveReasons {
     }
 
     /**
-     * Returns the remaining cooldown, during which a component takes no offer; empty = the cooldown is over, or the
-     * wish is new and has no cooldown.
+     * Returns how long a component must still wait before it may move to a better cluster. Returns empty if the
+     * cooldown is over, or if the lead has not decided on this generation yet.
      */
     static Optional<Duration> cooldownLeft(
             @Nullable Decision decision, long generation, ApplicationSpec spec, String component, Instant now) {

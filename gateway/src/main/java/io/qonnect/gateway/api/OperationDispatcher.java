@@ -72,8 +72,8 @@ public final class OperationDispatcher {
      * @param changes whether the request would write to Kafka
      */
     public void admit(String id, User user, boolean changes, Instant now) {
-        // let publishApplication pass: the user's rights for a namespace without applications are looked up later, once
-        // the body has named the namespace
+        // publishApplication is exempt from this check. The user may have rights only in a namespace that has no
+        // applications yet, and those rights are looked up after the request body has been read.
         if (!user.rights().mayViewClusters() && !id.equals("publishApplication")) {
             throw new ApiError(403, "You are logged in, but have no rights. Ask an operator for some.");
         }

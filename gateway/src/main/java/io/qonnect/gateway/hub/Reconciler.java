@@ -48,7 +48,7 @@ public final class Reconciler {
     private final Map<String, Checked> checked = new ConcurrentHashMap<>();
 
     /**
-     * The result of reading one version of a resource, kept because reading is the costliest step.
+     * The cached result of parsing and validating a resource, which is the most expensive step of a reconciliation.
      *
      * @param version identifies the spec and the tenant that the result depends on
      * @param hash null = the resource is invalid

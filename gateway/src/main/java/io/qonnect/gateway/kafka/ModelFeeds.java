@@ -84,8 +84,9 @@ public final class ModelFeeds implements AutoCloseable {
     }
 
     /**
-     * Runs the checks of {@code doctor}. The highest stamp that any record refers to is read first, and the brokers are
-     * inspected afterwards. In this order, an intact decision log always contains that stamp.
+     * Runs the checks of {@code doctor}. One check verifies that the decision log contains the newest decision that any
+     * placement or report refers to. That decision's stamp is read before the brokers are inspected, so that a decision
+     * written in between is not reported as missing.
      */
     private void runDoctorChecks() {
         FederationModel model = models.present();

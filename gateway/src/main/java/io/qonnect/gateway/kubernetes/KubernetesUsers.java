@@ -38,8 +38,9 @@ public final class KubernetesUsers {
     /** The longest time for which a revoked token or right still works. */
     static final Duration KEPT = Duration.ofSeconds(30);
     /**
-     * Denials are cached for this time multiplied by the number of namespaces, so that a user causes at most about five
-     * reviews a second.
+     * Time per namespace for which a denied access review is cached. For example, with 1,000 namespaces a denial is
+     * cached for 200 s, so a user causes about five reviews a second. A denial is always cached for at least
+     * {@link #KEPT}.
      */
     static final Duration REFUSAL_PER_NAMESPACE = Duration.ofMillis(200);
 

@@ -70,7 +70,7 @@ public final class ApplicationLoad implements AutoCloseable {
     /**
      * Warms up the federation with applications, as {@link WarmUpPlan} describes.
      *
-     * @throws NotMeasured if some applications are not created in time, since no measurement is possible then
+     * @throws MeasurementTimeout if some applications are not created in time
      */
     public WarmUpPlan warmUp(double rate, int most) throws InterruptedException {
         WarmUpPlan ramp = new WarmUpPlan(rate, most);

@@ -22,9 +22,8 @@ public final class TopicReader implements AutoCloseable {
         Map<String, Object> config = new HashMap<>();
         config.put("bootstrap.servers", bootstrap);
         config.put("enable.auto.commit", false);
-        config.put(
-                "auto.offset.reset",
-                "earliest"); // if old records were deleted meanwhile, continue with the oldest remaining record
+        // if old records were deleted meanwhile, continue with the oldest remaining record
+        config.put("auto.offset.reset", "earliest");
         consumer = new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer());
         List<TopicPartition> partitions = IntStream.range(0, partitionCount)
                 .mapToObj(partition -> new TopicPartition(topic, partition))

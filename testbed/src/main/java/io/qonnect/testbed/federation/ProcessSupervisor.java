@@ -43,7 +43,7 @@ public final class ProcessSupervisor {
     private record RestartState(int deaths, boolean waits, long atNanos) {}
 
     /**
-     * Creates a keeper of the given parts.
+     * Creates a supervisor for the given processes.
      *
      * @param progress receives every death and restart, from several threads
      * @param restarted called after every restart, which changes the process id; from several threads

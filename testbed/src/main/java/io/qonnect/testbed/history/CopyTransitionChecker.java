@@ -31,9 +31,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CopyTransitionChecker {
     /**
-     * Allowed state transitions of a copy. Preparing and Stranded may lead directly to Draining, because one decision
-     * may take two steps. This happens if the copy is confirmed, or its cluster returns, after another copy has already
-     * replaced it.
+     * Allowed state transitions of a copy. A Preparing or Stranded copy may skip Serving and go directly to Draining.
+     * This happens if the copy becomes available, or its cluster returns, after another copy has already replaced it.
      */
     private static final Map<CopyState, Set<CopyState>> NEXT = Map.of(
             Preparing, Set.of(Preparing, Serving, Draining, Stranded, Retired),
@@ -113,11 +112,8 @@ public final class CopyTransitionChecker {
             Copy old = EffectiveLog.copy(before, copy.component(), copy.cluster());
             if (old != null) {
                 checkStep(old, copy, Objects.requireNonNull(before), after);
-            } else if (before != null
-                    || after.kind()
-                            != Decision.Kind
-                                    .Refresh) { // a trimmed log begins with a Refresh decision, whose copies are not
-                // new
+            } else if (before != null || after.kind() != Decision.Kind.Refresh) {
+                // the condition skips a Refresh decision at the start of a trimmed log, whose copies are not new
                 checkNew(before, copy, after);
             }
         }
@@ -165,8 +161,8 @@ public final class CopyTransitionChecker {
     }
 
     /**
-     * Whether the objects that a copy holds for a hand-over to other components differ between the two decisions. Such
-     * a change needs a new command.
+     * Whether a running copy's list of held objects differs between two decisions, in which case the copy needs a new
+     * command. Held objects are those that the copy keeps until another component has taken them over.
      */
     private static boolean holdsOtherObjects(Decision before, Decision after, Copy copy) {
         return copy.state().runs()
@@ -211,8 +207,9 @@ public final class CopyTransitionChecker {
     }
 
     /**
-     * Whether a copy restarts, which is allowed only after its watchdog has stopped it. A restarting copy is Preparing
-     * with a new stamp, although it has already served or nothing else about it has changed.
+     * Whether a decision starts an existing copy again, which is allowed only after the watchdog has stopped the copy.
+     * A restart shows as the state Preparing with a new stamp that no regular change explains. For example, the copy
+     * was Serving before, or nothing but the stamp has changed.
      */
     private static boolean restarts(Copy old, Copy now) {
         return now.state() == Preparing
@@ -221,9 +218,9 @@ public final class CopyTransitionChecker {
     }
 
     /**
-     * Whether a copy may keep serving although it was reported Available only at an earlier stamp. This is allowed
-     * while the copy is being replaced, because users may have no other copy. A copy is being replaced if the wish is
-     * newer, another cluster is chosen, or the component is pending.
+     * Whether a copy may stay Serving although the agent has not reported it Available for its newest command. The copy
+     * must have been Available earlier, and must be awaiting replacement: the wish is newer, another cluster is chosen,
+     * or the component is pending. Until the replacement runs, users may have no other copy.
      */
     private boolean mayKeepServing(Copy old, Decision after) {
         boolean leaves = old.generation() < after.generation()

@@ -62,10 +62,8 @@ final class Launcher {
         try {
             Files.createDirectories(spec.log().toAbsolutePath().getParent());
             ProcessBuilder builder = new ProcessBuilder(command);
-            builder.environment()
-                    .put(
-                            "JAVA_HOME",
-                            System.getProperty("java.home")); // child processes use the Java installation of this JVM
+            // child processes use the Java installation of this JVM
+            builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
             builder.environment().putAll(spec.environment());
             builder.redirectErrorStream(true)
                     .redirectInput(Redirect.from(new File("/dev/null")))

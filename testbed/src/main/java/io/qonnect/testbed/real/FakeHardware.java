@@ -41,9 +41,8 @@ record FakeHardware(Path folder) {
             boolean same =
                     Files.exists(meminfo) && Files.readString(meminfo).equals(memory) && processors == count(cpu);
             if (!same) {
-                Files.writeString(
-                        meminfo,
-                        memory); // overwrite the file in place, because a bind mount would not show a replacement file
+                // overwrite the file in place, because a bind mount would not show a replacement file
+                Files.writeString(meminfo, memory);
                 for (long i = count(cpu); i < processors; i++) {
                     Files.createDirectory(cpu.resolve("cpu" + i));
                 }

@@ -21,8 +21,7 @@ record DnsLookup(String server) implements HostResolver {
     private static final String TRIES = "3";
 
     @Override
-    @SuppressWarnings(
-            "BanJNDI") // safe, because JNDI's DNS provider reads only strings and creates no objects from them
+    @SuppressWarnings("BanJNDI") // safe: JNDI's DNS provider reads only strings and creates no objects from them
     public List<String> addresses(String name) throws NamingException {
         Properties settings = new Properties();
         settings.setProperty(Context.INITIAL_CONTEXT_FACTORY, "com.sun.jndi.dns.DnsContextFactory");

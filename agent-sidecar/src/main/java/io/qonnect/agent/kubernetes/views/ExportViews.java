@@ -104,8 +104,8 @@ public final class ExportViews {
         Optional<Pod> pod = reference.has("name") && (meshed || asked.has(LinkLabels.WITH_HOSTNAMES))
                 ? podReader.apply(reference)
                 : Optional.empty();
-        // take the host name from the pod: the exported Service's EndpointSlices lack the name, because the pod's
-        // subdomain names the provider's own Service
+        // Read the host name from the pod. Kubernetes puts a host name only into the EndpointSlices of the Service that
+        // the pod's subdomain names. That is the component's own Service, not the exported Service.
         String hostname = pod.filter(one -> !one.hostname().isEmpty()
                         && one.subdomain().equals(asked.path(Links.EXPORT).asText()))
                 .map(Pod::hostname)

@@ -121,7 +121,10 @@ public final class ObjectLabels {
         return metadata;
     }
 
-    /** Returns whether this application left a live object running, so that it may take the object back. */
+    /**
+     * Returns whether this application once owned a live object and released the object instead of deleting it. The
+     * application may take such an object back.
+     */
     public boolean isReleasedBy(JsonNode live, AppKey application) {
         return !live.at("/metadata/labels").has(SYSTEM)
                 && live.at("/metadata/annotations")

@@ -101,10 +101,13 @@ public final class VolumeClaimManager {
     }
 
     /**
-     * Returns the claims that the StatefulSets of a stopped component created. The claims are matched by name, as
-     * Kubernetes records no other relation to the StatefulSet. A claim that a component lists is excluded, as it
-     * belongs to that component. A claim whose StatefulSet still exists is also excluded: the stopped component's
-     * StatefulSetController are deleted, so that StatefulSet has another owner.
+     * Returns the volume claims that the StatefulSets of a stopped component created. The claims are matched by name,
+     * such as {@code data-db-0} for the template {@code data} of the StatefulSet {@code db}, because Kubernetes records
+     * no other relation.
+     *
+     * <p>A claim that a component lists is excluded, because it belongs to that component. A claim whose StatefulSet
+     * still exists is also excluded: the stopped component's StatefulSets are already deleted, so that StatefulSet has
+     * another owner.
      */
     private List<JsonNode> createdBy(ComponentKey component, ComponentEntry entry) throws ApiFailure {
         List<JsonNode> made = new ArrayList<>();
@@ -126,8 +129,8 @@ public final class VolumeClaimManager {
     }
 
     /**
-     * Returns whether an object is a volume claim that a StatefulSet created with a name prefix that is in both given
-     * sets.
+     * Returns whether an object is a StatefulSet's volume claim whose name prefix is in both sets. For example, the
+     * claim {@code data-db-0} matches if both sets contain {@code data-db}.
      */
     public static boolean isCreatedFrom(ObjectRef ref, Set<String> some, Set<String> others) {
         return isClaim(ref)

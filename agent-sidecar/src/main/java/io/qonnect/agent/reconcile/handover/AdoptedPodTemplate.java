@@ -37,8 +37,8 @@ public final class AdoptedPodTemplate {
         if (template == null || noted.isEmpty()) {
             return;
         }
-        // also try the hash with the live object's component label: the hash includes that label, and the workload may
-        // have belonged to another component before
+        // The workload may be passing to another component. The stored hash then covers the previous component's label,
+        // so also compute the hash with that label.
         ObjectNode asBefore = marked.deepCopy();
         asBefore.withObject(template + "/metadata/labels")
                 .put(ObjectLabels.COMPONENT, ObjectLabels.ownerOf(live).component());

@@ -31,14 +31,15 @@ public final class ObjectHandover {
     private ObjectHandover() {}
 
     /**
-     * Returns the command as it is executed: with its shared objects first, and without the objects that a newer
-     * command has given to another component. An object that the command both lists and names in {@code keep} is never
-     * created or taken over.
+     * Returns the command with only the objects that the agent may apply, shared objects first. Objects that a newer
+     * command has transferred to another component are left out. An object in the command's {@code keep} list is
+     * included only if the component already owns the object.
      */
     public static Command effective(Command command, AppInventory inventory) {
         ComponentEntry own = inventory.components().get(command.component().component());
-        // use the list of handed-over objects only for a running component: a stopped component's inventory entry has
-        // the generation of the Stop command, which does not show when the objects were handed over
+        // Skip objects that were handed over to other components only if this component already runs at the command's
+        // generation. A stopped component's entry has the generation of its Stop command, so the hand-over may have
+        // happened in an earlier generation.
         boolean goesOn = own != null && own.action() == Command.Action.Run && own.generation() == command.generation();
         List<ObjectRef> givenUp = own != null && goesOn ? own.givenUp() : List.of();
         List<JsonNode> objects = Stream.concat(command.shared().stream(), command.objects().stream())
@@ -55,10 +56,12 @@ public final class ObjectHandover {
     }
 
     /**
-     * Returns whether the object belongs to another component whose generation is newer than the command's. Generation
-     * numbers restart after a restore, so the comparison is trusted in only two cases. Either the other component's
-     * stamp is also later than the command's, or the command's own component already runs here at a generation no
-     * higher than the command's.
+     * Returns whether the object belongs to another component that has a higher generation than the command. For
+     * example, a late command of generation 5 must not take back a Service that generation 6 gave to another component.
+     *
+     * <p>Generations restart after a restore from a backup, so a higher generation may be a leftover from before the
+     * restore. The higher generation therefore counts only if the other component also has a later stamp, or if the
+     * command's component already runs here at the command's generation or a lower one.
      */
     private static boolean isOfNewer(ObjectRef ref, Command command, AppInventory inventory) {
         ComponentEntry own = inventory.components().get(command.component().component());

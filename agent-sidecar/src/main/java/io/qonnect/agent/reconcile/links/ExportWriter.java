@@ -84,8 +84,9 @@ final class ExportWriter {
     }
 
     /**
-     * Returns the live port that callers reach under the same port number. If the numbers are unknown, the port is
-     * matched by name.
+     * Returns the port of the live exported Service that corresponds to the wanted port {@code name}; a missing node =
+     * there is none. Two ports correspond if they stand for the same port number of the component's Service. If either
+     * number is unknown, the port names are compared instead.
      */
     private static JsonNode livePort(String name, Map<String, ExportedPort> meant, JsonNode live) {
         ExportedPort own = meant.get(name);

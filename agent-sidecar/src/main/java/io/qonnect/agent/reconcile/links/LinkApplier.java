@@ -36,7 +36,10 @@ public final class LinkApplier {
     /** Every object of links that may exist, with what was last applied to it; null = unknown. */
     private final Map<ObjectRef, @Nullable JsonNode> written = new TreeMap<>();
 
-    /** For each stand-in Service, the properties that its EndpointSlices had when the stand-in was last written. */
+    /**
+     * The result of {@link StandInWriter#dependsOn} at the last write of each Service that routes calls to other
+     * clusters. The Service is written again when that result changes.
+     */
     private final Map<ObjectRef, Object> writtenFor = new TreeMap<>();
 
     public LinkApplier(MemberApi api, ObjectLabels objectLabels, AppKey application) {
@@ -83,10 +86,8 @@ public final class LinkApplier {
         boolean orphaned = !unwanted.isEmpty() && links.objects().isEmpty() && isOrphaned();
         for (ObjectRef ref : unwanted) {
             if (isCalledHere(ref, links)) {
-                written.put(
-                        ref,
-                        null); // do not delete the Service: the component takes it over, so that the Service keeps its
-                // address
+                // do not delete the Service: the component takes it over, so that the Service keeps its address
+                written.put(ref, null);
             } else {
                 remove(ref, orphaned);
             }
@@ -98,7 +99,7 @@ public final class LinkApplier {
                 && links.routes().stream().anyMatch(route -> route.service().equals(ref.name()));
     }
 
-    /** Whether the application was deleted with the wish to leave everything running. */
+    /** Whether the application was deleted with {@code --orphan}, which leaves its objects running. */
     private boolean isOrphaned() throws ApiFailure {
         AppInventory inventory = api.inventory(application);
         return !inventory.runs() && inventory.components().values().stream().anyMatch(ComponentEntry::orphaned);
@@ -187,8 +188,8 @@ public final class LinkApplier {
     }
 
     /**
-     * Adds the port names of the live stand-in Service to an EndpointSlice, so that the slice matches the stand-in both
-     * before and after its pending update.
+     * Adds the port names of the live Service to an EndpointSlice if that Service is about to be updated. kube-proxy
+     * matches ports by name, so the slice needs both the old and the new names until the update.
      */
     private void addLiveNames(ObjectNode slice, Links links) throws ApiFailure {
         for (JsonNode object : links.objects()) {

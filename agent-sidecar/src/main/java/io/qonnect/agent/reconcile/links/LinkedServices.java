@@ -14,8 +14,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The Services that links have currently replaced with a stand-in. Commands do not change these Services, so that a
- * Service keeps its address when its component moves into or out of the cluster. Thread safe.
+ * Tracks the stand-in Services of each application. A stand-in has the name of a component's Service, but is written by
+ * the links and routes calls to other clusters. Commands do not change these Services, so that a Service keeps its
+ * address when its component moves into or out of the cluster. Thread safe.
  */
 public final class LinkedServices {
     private final Map<AppKey, Set<ObjectRef>> services = new HashMap<>();
@@ -41,8 +42,9 @@ public final class LinkedServices {
     }
 
     /**
-     * Returns a copy of a stand-in with the selector of the matching export; empty = there is no export with a
-     * selector, or the stand-in already selects the same pods.
+     * Returns a copy of a stand-in Service that selects the pods in this cluster. The selector is taken from the
+     * Service that exports those pods to other clusters. Returns empty if there is no such selector, or if the stand-in
+     * already has that selector.
      */
     private static Optional<JsonNode> selecting(JsonNode standIn, Links links) {
         JsonNode name = standIn.at("/metadata/name");

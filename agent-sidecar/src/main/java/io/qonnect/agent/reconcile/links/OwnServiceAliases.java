@@ -156,9 +156,9 @@ public final class OwnServiceAliases {
     }
 
     /**
-     * Returns whether a host alias with a single IP address can replace the Service for the pods of this copy. A
-     * headless Service resolves to one address per pod, and an alias hides these addresses. Only a Job therefore gets
-     * an alias for a headless Service, as other workloads keep their aliases indefinitely.
+     * Returns whether a workload can reach a Service's local pods through a host alias. The Service must select pods of
+     * this command. A headless Service qualifies only if it has ports and the workload is a Job: an alias hides the
+     * addresses of the individual pods, and a long-running workload would keep the alias indefinitely.
      */
     private boolean canAlias(JsonNode workload, JsonNode service) {
         boolean job = JobRunPolicy.isJob(ObjectRef.of(workload));

@@ -16,7 +16,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Writes a stand-in so that kube-proxy and the cluster's DNS use the EndpointSlices that the links give it. */
+/**
+ * Writes stand-in Services. A stand-in has the name of a component's Service and routes calls to the component's pods
+ * in other clusters. This class configures the stand-in so that kube-proxy and the cluster's DNS use the EndpointSlices
+ * that point to those clusters.
+ */
 final class StandInWriter {
     private static final String SLICES_OF_KUBERNETES = LinkLabels.MANAGED_BY + "=endpointslice-controller.k8s.io";
 
@@ -98,8 +102,9 @@ final class StandInWriter {
             return true;
         } catch (ApiFailure failure) {
             if (failure.isForbidden()) {
-                return false; // the agent's rights for this connectivity driver do not include Endpoints, so only
-                // EndpointSlices are written
+                // the agent's rights for this connectivity driver do not include Endpoints, so only EndpointSlices are
+                // written
+                return false;
             }
             throw failure;
         }

@@ -216,9 +216,8 @@ public final class GetCommand extends BaseCommand {
                     .map(n -> "There is no " + singular() + " \"" + Texts.plain(n) + "\".")
                     .toList();
             if (watch && (output == Output.json || output == Output.yaml)) {
-                show(
-                        listing, view,
-                        items); // print one document per item, the format in which --watch prints the later changes
+                // print one document per item, the format in which --watch prints the later changes
+                show(listing, view, items);
             } else if (!items.isEmpty() || missing.isEmpty() || watch) {
                 printInitial(listing, view, items);
             }

@@ -1,6 +1,6 @@
 package io.qonnect.client.backtest.csv;
 
-/** A reason why a file is not a series, with the line that shows it. */
+/** Thrown when a CSV file cannot be read as a time series. Includes the number of the offending line. */
 public final class InvalidSeriesException extends RuntimeException {
     private final int line;
 

@@ -41,7 +41,7 @@ public record SeriesReader(
      * Reads the bytes of a file. The zones of the series are in alphabetical order.
      *
      * @param notes receives a sentence for everything that was assumed or left out
-     * @throws SeriesProblem when the file is not a whole series, or can be read in two ways that change the result
+     * @throws InvalidSeriesException if the series is incomplete, or ambiguous in a way that changes the result
      */
     public MetricSeries read(byte[] bytes, Consumer<String> notes) {
         CsvTable table = CsvTable.find(CsvRowParser.decode(bytes));

@@ -83,10 +83,8 @@ public final class HubController implements AutoCloseable {
                     .setReadTimeout(Duration.ofSeconds(30))
                     .build();
         } catch (RuntimeException e) {
-            throw new IOException(
-                    e.toString(),
-                    e); // the Kubernetes client throws unchecked exceptions for a malformed file and for missing
-            // variables
+            // the Kubernetes client throws unchecked exceptions for a malformed file and for missing variables
+            throw new IOException(e.toString(), e);
         }
     }
 

@@ -128,9 +128,8 @@ final class ResourceSource implements ListerWatcher<ResourceSource.Item, Resourc
             }
             return new Events(response);
         } catch (IOException e) {
-            throw new ApiException(
-                    e.toString()); // omit the cause: with it, the informer would only watch again instead of
-            // listing again
+            // do not pass e as the cause: the informer would then only restart its watch instead of listing again
+            throw new ApiException(e.toString());
         }
     }
 

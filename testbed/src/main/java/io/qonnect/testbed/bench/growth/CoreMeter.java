@@ -6,7 +6,10 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Adds up the CPU time that the calling thread spends in each core. Measured calls must not be nested. */
+/**
+ * Adds up the CPU time that the calling thread spends in the logic of Intake, Assess, Score and the lead. A
+ * {@code Core} is one of these four stages, not a processor core. Measured calls must not be nested.
+ */
 final class CoreMeter {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
@@ -30,7 +33,7 @@ final class CoreMeter {
         nanos.clear();
     }
 
-    /** Returns the mean milliseconds of each core that has worked since the last reset. */
+    /** Returns the mean CPU milliseconds per event for each stage that has run since the last reset. */
     Map<Core, Double> millisPer(int events) {
         Map<Core, Double> millis = new EnumMap<>(Core.class);
         nanos.forEach((core, sum) -> millis.put(core, Math.round(sum / 1e3 / events) / 1e3));

@@ -34,9 +34,9 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Connects the cores of Intake, Assess, Score and the lead in one thread, without Kafka and with modelled agents. Each
- * record is written and parsed as JSON, as it is in production. The monotonic clock stands still, so no cluster is ever
- * silent.
+ * Runs the logic of Intake, Assess, Score and the lead in one thread, without Kafka and with simulated agents. Each
+ * record is written and parsed as JSON, as it is in production. The monotonic clock never advances, so no heartbeat
+ * times out.
  */
 final class CorePipeline {
     private final CoreMeter meter;
@@ -132,7 +132,7 @@ final class CorePipeline {
         }
     }
 
-    /** A record that a core has published. */
+    /** A record that one of the stages has published. */
     @SuppressWarnings("ArrayRecordComponent") // instances are never compared
     private record Published(Class<?> type, byte[] json) {}
 

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 
 /** Measures the CPU time of one wish, one heartbeat and one reading in federations of several sizes. */
 public final class GrowthBenchmark {
-    /** The last applications of each size are the measured wishes. */
+    /** Number of applications whose publication is measured at each federation size. These are published last. */
     public static final int WISHES = 50;
 
     private static final int HEARTBEATS = 1_000;
@@ -88,7 +88,10 @@ public final class GrowthBenchmark {
         return meter.millisPer(events);
     }
 
-    /** Returns a reading that differs from the last one by more than the dead band of Assess, and moves nothing. */
+    /**
+     * Returns a node price that alternates between 110 % and 120 % of the declared price. The change is large enough
+     * for Assess to publish, but too small to move a component.
+     */
     private static byte[] nodeCost(ClusterProfile cluster, int turn) {
         double declared = Objects.requireNonNull(cluster.fact(Metric.COST).value());
         return Json.bytes(Map.of(

@@ -39,8 +39,8 @@ public final class ProcTable {
             ProcStat stat = ProcStat.parse(Files.readString(folder.resolve("stat")));
             into.put(stat.pid(), stat);
         } catch (IOException e) {
-            into.remove(
-                    Long.valueOf(folder.getFileName().toString())); // the process has ended since the folder was listed
+            // the process has ended since the folder was listed
+            into.remove(Long.valueOf(folder.getFileName().toString()));
         }
     }
 

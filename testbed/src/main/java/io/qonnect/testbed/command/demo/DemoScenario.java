@@ -174,8 +174,8 @@ final class DemoScenario implements AutoCloseable {
     private void killTheLead() throws InterruptedException {
         String lead = client.lead().orElse("");
         long before = client.now().fold().epoch();
-        // a run with users has few clusters, and the failover has already moved the components to the best cluster for
-        // energy. Choose cost there, so that something moves
+        // The new objective must make components move. A run with simulated users has so few clusters that the failover
+        // has already moved them to the best cluster for energy, so such a run uses cost.
         Objective wish = users == SimulatedUsers.NONE ? Objective.energy : Objective.cost;
         step("lead " + lead + " is killed, and the wish changes to " + wish, Requirements.moved(wish), () -> {
             faults.kill(lead);
@@ -195,8 +195,9 @@ final class DemoScenario implements AutoCloseable {
     }
 
     /**
-     * Simulates a sunrise, which lowers the carbon intensity of one cluster. The cluster must be one that the component
-     * {@code reviews} may use. No component may run in that cluster or have been placed there first.
+     * Simulates a sunrise, which lowers the carbon intensity of one cluster. Picks a cluster that the component
+     * {@code reviews} may use, that runs no component now, and that ran none after the first step. The step is skipped
+     * if there is no such cluster.
      */
     private void followTheSun() throws InterruptedException {
         Optional<String> sunny = application.spec().components().stream()
@@ -252,9 +253,9 @@ final class DemoScenario implements AutoCloseable {
             problems = settle(requirements);
         }
         if (users != SimulatedUsers.NONE) {
-            client.awaitServing(
-                    timeout); // wait as `--wait` does; pods become available some seconds before the decision shows
-            // them as serving
+            // wait until the lead marks the copies as Serving, as --wait does; that happens some seconds after the pods
+            // become available
+            client.awaitServing(timeout);
         }
         if (!requirements.planned()) {
             users.awaitCalm(timeout);

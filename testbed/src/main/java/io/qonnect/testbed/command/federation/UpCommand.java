@@ -176,8 +176,9 @@ public final class UpCommand extends LaboratoryCommand.Up {
     private Process start(String name, FederationOptions options, Path log) throws IOException {
         List<String> command = new ArrayList<>();
         if (new File("/usr/bin/setsid").canExecute()) {
-            command.add("setsid"); // start a new session, so that Ctrl-C in this terminal does not end the background
-            // process that keeps the federation running
+            // start a new session, so that Ctrl-C in this terminal does not end the background process that keeps the
+            // federation running
+            command.add("setsid");
         }
         JvmCommand jvm = JvmCommand.of("-Xmx256m", "-Xss512k");
         String home = System.getProperty("qonnect.home");

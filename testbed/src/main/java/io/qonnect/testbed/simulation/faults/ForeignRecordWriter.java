@@ -18,8 +18,8 @@ public final class ForeignRecordWriter {
     private static final String NAME = "stray";
 
     /**
-     * Name of the competing term. The name differs from {@link #NAME}, because otherwise a foreign record that follows
-     * this term's barrier would be effective.
+     * Term id and lead name of the competing term. The value must differ from {@link #NAME}, which the other injected
+     * records use. Otherwise readers would accept those records as decisions of the competing term.
      */
     private static final String RIVAL = "rival";
 

@@ -136,8 +136,8 @@ public final class CallRules {
     }
 
     /**
-     * Checks that links keep a Service's endpoints in a Stranded copy. The rule applies while the wish lists the
-     * Service and no other copy has endpoints for the Service.
+     * Checks that links keep routing a Service's calls to a Stranded copy (a copy in a lost cluster) if no other copy
+     * has endpoints for the Service. Services that the wish no longer lists are exempt.
      */
     public void checkLinks(LinkRecord record, Function<AppKey, Optional<Decision>> decisions) {
         byte[] value = record.value();

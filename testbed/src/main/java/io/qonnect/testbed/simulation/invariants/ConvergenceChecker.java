@@ -60,9 +60,9 @@ public final class ConvergenceChecker {
     }
 
     /**
-     * Checks that the lead is willing to place new copies on every cluster again. A cluster that was lost several times
-     * gets no new copies for a waiting period. Only the leading replica knows that period, and decides again when the
-     * period ends. A replica that started during the period would decide at once, so the state is not stable yet.
+     * Checks that the lead is willing to place new copies on every cluster again. After a cluster was lost several
+     * times, the lead avoids that cluster for a while. The federation has not converged during that time: components
+     * may still move when the time ends, or when a new lead takes over that does not know of the losses.
      */
     private void trust(SimLead lead) {
         world.clusters.keySet().forEach(c -> expect(lead.trusts(c), "the lead gives nothing new to %s yet", c));
@@ -157,8 +157,8 @@ public final class ConvergenceChecker {
                 app,
                 decision.generation(),
                 wish.generation());
-        // A component that already has data may have to wait for the cluster with that data, so it is left out here. A
-        // component without data can be placed in any cluster.
+        // Do not check pending components that have data: they may rightly wait for the cluster with that data, even if
+        // other clusters have room.
         List<Pending> pending = decision.pending().stream()
                 .filter(p -> !decision.homes().containsKey(p.component()))
                 .toList();
@@ -187,8 +187,8 @@ public final class ConvergenceChecker {
                 .<Set<String>>map(ObjectIds::listedBy)
                 .orElse(Set.of());
         Set<String> live = new TreeSet<>(cluster.inventory.objectsOf(key).keySet());
-        // Ignore a leftover PersistentVolumeClaim that the wish lists under another component. A copy keeps such a
-        // claim, because old data is never deleted in favor of a claim in another cluster.
+        // Ignore a leftover PersistentVolumeClaim that the wish now assigns to another component. If that component has
+        // its claim in another cluster, the old claim stays here so that its data is not lost.
         if (!listed.contains(SimUsers.CLAIM)
                 && world.users.versions.lister(key.application(), SimUsers.CLAIM, wish.generation()) != null) {
             live.remove(SimUsers.CLAIM);
@@ -312,8 +312,9 @@ public final class ConvergenceChecker {
     }
 
     /**
-     * Whether a provider's move was rolled back because a consumer failed that had moved together with the provider.
-     * The lead cannot know that the consumer would have failed in that cluster with any provider.
+     * Whether a provider's failed move is explained by a consumer that the simulation has broken on purpose. For
+     * example, an API and its frontend move together, and the frontend fails in the broken cluster. The lead cannot
+     * know that the API is not at fault, so it rolls back the API's move too.
      */
     private boolean isCausedByConsumer(ComponentKey provider, String failure) {
         int end = failure.contains(" failed by the move: ") ? failure.indexOf(' ') : -1;

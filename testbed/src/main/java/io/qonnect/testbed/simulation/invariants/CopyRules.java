@@ -207,8 +207,8 @@ public final class CopyRules implements CopyTransitionChecker.Wishes {
         }
         Matcher offer = OFFER.matcher(now.why().isEmpty() ? "" : String.join("\n", now.why()));
         boolean sameWish = before != null && before.generation() == after.generation();
-        // A failed copy keeps serving while it has the only instance of an object. The move away from a failed copy is
-        // not an offer, so the rules for offers do not apply.
+        // The cooldown and the minimum improvement do not apply to a move away from a failed copy. Check the recorded
+        // failures, because a failed copy stays Serving while it has the only instance of an object.
         boolean failed = old != null
                 && after.failures().getOrDefault(now.component(), Map.of()).containsKey(old.cluster());
         if (before != null

@@ -80,9 +80,9 @@ public final class InvariantChecker {
     }
 
     /**
-     * Returns the decision that precedes {@code after} from its lead's point of view. That is the lead's own last
-     * decision in this term, or else the decision in the lead's fold. Also records {@code after} as the lead's last
-     * decision.
+     * Returns the application's previous decision as known to the lead that made {@code after}. That is the lead's own
+     * last decision in this term, or else the newest decision that the lead has read from the log. Also records
+     * {@code after} as the lead's last decision.
      */
     public Optional<Decision> before(Decision after, DecisionFold of) {
         AppKey app = Objects.requireNonNull(after.application());

@@ -220,8 +220,8 @@ public final class LastCopyRules {
     }
 
     /**
-     * Whether a copy serves only because a consumer is still bound to it, while another cluster is chosen. Such a copy
-     * takes over from no other.
+     * Whether a copy outside its component's chosen cluster is kept because a serving consumer still uses the copy.
+     * Such a copy does not count as the replacement of another copy.
      */
     private static boolean isKeptForConsumer(Decision before, Copy copy, Decision after) {
         boolean chosen = after.choices().stream()

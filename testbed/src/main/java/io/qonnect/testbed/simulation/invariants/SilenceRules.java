@@ -77,8 +77,8 @@ public final class SilenceRules {
         boolean missed;
 
         /**
-         * Whether a heartbeat arrived after {@link #missed} was set. The lead may then treat the cluster as returning,
-         * for an unknown time.
+         * Whether the cluster sent a heartbeat after it had been silent long enough to count as lost. The lead may
+         * avoid such a cluster for a while, and this checker does not know for how long.
          */
         boolean doubtful;
 

@@ -40,8 +40,8 @@ final class ComponentRegrouper {
     }
 
     /**
-     * Assigns a random component name either to one part or to all parts of that part's component. If another component
-     * already has the name, the result is a moved part or a merge of two components.
+     * Assigns a random component name to one part, or to all parts of that part's component. An unused name splits or
+     * renames the component. A name that is in use moves the part to that component, or merges the two components.
      */
     private void change(String part) {
         String from = components.get(part);

@@ -38,7 +38,9 @@ public final class SimExclusiveWorkloads {
     private final SimFence fence;
     private final Map<ComponentKey, Workload> workloads = new TreeMap<>();
 
-    /** Stamps of the commands that the agent must not start. */
+    /**
+     * For each component, the stamp of the command that the agent refused as too old to start an exclusive workload.
+     */
     private final Map<ComponentKey, Stamp> refused = new TreeMap<>();
 
     private int versions;

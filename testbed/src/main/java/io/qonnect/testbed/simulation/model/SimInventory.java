@@ -67,8 +67,8 @@ public final class SimInventory {
         for (JsonNode manifest : command.objects()) {
             String id = ObjectIds.of(manifest);
             LiveObject object = live(app).computeIfAbsent(id, none -> new LiveObject());
-            // if an intermediate version did not list the object, users no longer rely on it, even if the command to
-            // delete the object never arrived
+            // Users stop relying on an object once any version of the application omits the object. This holds even if
+            // that version never reached this cluster and a later version lists the object again.
             object.reliedOn &= world.users.versions.listsThroughout(app, id, object.generation, command.generation());
             object.generation = command.keep().contains(id) ? object.generation : command.generation();
             if (id.equals(SimCronJobs.ID)) {
@@ -127,8 +127,9 @@ public final class SimInventory {
         for (ObjectRef ref : refs) {
             LiveObject gone = live(app).get(ref.id());
             if (gone != null && ObjectHandover.isUsedByAnother(ref, key, of(app))) {
-                // If the deleting component was the last real user of a shared service account, mark the account as
-                // unused. The account then remains only because an outdated inventory entry still lists it.
+                // The shared object is not deleted, because another component's inventory entry lists it. That entry is
+                // outdated if the wish that last wrote the object assigned it to this component. In that case, mark the
+                // object as unused.
                 boolean wasLastUser =
                         key.component().equals(world.users.versions.lister(app, ref.id(), gone.generation));
                 gone.used &= !wasLastUser;

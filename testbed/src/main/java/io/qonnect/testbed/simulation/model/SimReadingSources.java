@@ -110,8 +110,8 @@ public final class SimReadingSources {
         engine.after(MEASURE_EVERY, RANDOM, () -> measure(cluster, meter));
         if (world.faults()) {
             meter.value = next(meter);
-            // delay a silence until a correct measurement has followed the last outlier, because Assess rightly accepts
-            // an outlier that no later value contradicts
+            // A meter does not fall silent directly after an outlier, but first sends a correct value. Otherwise Assess
+            // would rightly accept the outlier, because no later value contradicts it.
             if (engine.now() < meter.silentUntil && meter.inRow > 0) {
                 meter.inRow = 1;
                 return;
