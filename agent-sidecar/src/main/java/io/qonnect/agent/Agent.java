@@ -11,6 +11,7 @@ import io.qonnect.agent.kubernetes.stores.ActiveAgentStore;
 import io.qonnect.agent.kubernetes.stores.KubeLeases;
 import io.qonnect.agent.kubernetes.watch.EventReader;
 import io.qonnect.agent.kubernetes.watch.MemberWatch;
+import io.qonnect.agent.kubernetes.watch.ObjectChangeWatch;
 import io.qonnect.agent.latency.LatencyProbe;
 import io.qonnect.agent.link.LinkController;
 import io.qonnect.agent.link.ProbePort;
@@ -98,6 +99,7 @@ final class Agent implements AutoCloseable {
     private final @Nullable ProbePort probePort;
     private final CommandReader commands;
     private final ApiServerProbe probe;
+    private final ObjectChangeWatch activeAgentWatch;
     private boolean active = true;
 
     /** Whether this agent has taken over. Before that it reports nothing and changes nothing. */
@@ -116,7 +118,12 @@ final class Agent implements AutoCloseable {
         this.api = new KubeMemberApi(clients.calls());
         this.activeAgents = new ActiveAgentStore(clients.calls());
         this.probe = new ApiServerProbe(
-                this::checkActiveAgent, () -> clients.calls().isAlive(API_SERVER_TIMEOUT), API_SERVER_TIMEOUT);
+                this::checkActiveAgent,
+                () -> clients.calls().isAlive(API_SERVER_TIMEOUT),
+                this::isProbeIdle,
+                API_SERVER_TIMEOUT);
+        this.activeAgentWatch = new ObjectChangeWatch(
+                clients.watches(), ActiveAgentStore.COLLECTION, ActiveAgentStore.NAME, probe::wake);
         this.fencing = new FenceClient(new KubeLeases(clients.calls()), incarnation, settings.heartbeat());
         this.watchdog = new WatchdogSearch(fencing, settings.heartbeat(), closed);
         this.heartbeatTimer = new HeartbeatTimer(threads, this::sendHeartbeat);
@@ -155,6 +162,11 @@ final class Agent implements AutoCloseable {
                 // heartbeat follows these reports
                 () -> threads.runInLoop(caughtUp::countDown),
                 traces);
+    }
+
+    /** Returns whether a watch would show another agent's takeover, and no watchdog expects renewals of the Lease. */
+    private boolean isProbeIdle() {
+        return activeAgentWatch.isConnected() && !fencing.hasWatchdogLease();
     }
 
     private void onWatchesListed() {
@@ -261,6 +273,7 @@ final class Agent implements AutoCloseable {
                 loop.listed();
             });
             probe.start();
+            activeAgentWatch.start();
             LOG.info("this agent acts now cluster={} applications={}", settings.cluster(), stored.size());
             return true;
         } catch (ApiFailure failure) {
@@ -365,6 +378,7 @@ final class Agent implements AutoCloseable {
         links.close();
         heartbeatTimer.stop();
         probe.stop();
+        activeAgentWatch.close();
         threads.close();
     }
 

@@ -2,6 +2,7 @@ package io.qonnect.agent;
 
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
@@ -11,11 +12,14 @@ import java.util.function.BooleanSupplier;
  * unreachable only when {@code /livez}, which is never queued, does not respond either.
  */
 final class ApiServerProbe {
-    /**
-     * Interval of the regular request to the API server. This interval is longer than the heartbeat interval, since a
-     * request costs the API server more than a heartbeat costs Kafka. The watches also notice a dead server.
-     */
+    /** Interval of the regular request to the API server. */
     private static final long PROBE_MILLIS = 1_000;
+
+    /**
+     * Interval of the regular request while its only purpose is to notice a server that hangs. The interval is below
+     * the timeout, which counts from the last response, so such a server is noticed no later.
+     */
+    private static final long IDLE_PROBE_MILLIS = 3_500;
 
     /**
      * Delay before the next request after a request got no response. The lead treats the cluster as lost once the
@@ -28,7 +32,9 @@ final class ApiServerProbe {
 
     private final BooleanSupplier request;
     private final BooleanSupplier livez;
+    private final BooleanSupplier idle;
     private final long timeoutNanos;
+    private final Semaphore wakeUps = new Semaphore(0);
     private final CountDownLatch stopped = new CountDownLatch(1);
     private volatile boolean reachable = true;
     private volatile long answeredAt;
@@ -38,9 +44,11 @@ final class ApiServerProbe {
      *
      * @param request the regular request; returns whether the server responded
      * @param livez sends a request to {@code /livez}
+     * @param idle whether {@link #wake} is called for everything that needs a prompt request
      * @param timeout time without a response after which {@code /livez} is probed
      */
-    ApiServerProbe(BooleanSupplier request, BooleanSupplier livez, Duration timeout) {
+    ApiServerProbe(BooleanSupplier request, BooleanSupplier livez, BooleanSupplier idle, Duration timeout) {
+        this.idle = idle;
         this.request = request;
         this.livez = livez;
         this.timeoutNanos = timeout.toNanos();
@@ -55,6 +63,12 @@ final class ApiServerProbe {
 
     void stop() {
         stopped.countDown();
+        wake();
+    }
+
+    /** Sends the next regular request at once. */
+    void wake() {
+        wakeUps.release();
     }
 
     boolean isReachable() {
@@ -62,22 +76,29 @@ final class ApiServerProbe {
     }
 
     private void probe() throws InterruptedException {
-        do {
+        while (stopped.getCount() > 0) {
+            wakeUps.drainPermits();
             boolean answered = request.getAsBoolean();
             if (answered) {
                 answeredAt = System.nanoTime();
             }
             reachable = answered || livez.getAsBoolean();
-        } while (!stopped.await(reachable ? PROBE_MILLIS : RETRY_MILLIS, TimeUnit.MILLISECONDS));
+            long interval = answered && idle.getAsBoolean() ? IDLE_PROBE_MILLIS : PROBE_MILLIS;
+            var unused = wakeUps.tryAcquire(reachable ? interval : RETRY_MILLIS, TimeUnit.MILLISECONDS);
+        }
     }
 
     /** Probes {@code /livez} while the regular request is overdue. */
     private void checkTimeout() throws InterruptedException {
-        while (!stopped.await(TIMEOUT_CHECK_MILLIS, TimeUnit.MILLISECONDS)) {
-            if (System.nanoTime() - answeredAt > timeoutNanos) {
+        while (!stopped.await(Math.max(TIMEOUT_CHECK_MILLIS, millisUntilOverdue()), TimeUnit.MILLISECONDS)) {
+            if (millisUntilOverdue() <= 0) {
                 reachable = livez.getAsBoolean();
             }
         }
+    }
+
+    private long millisUntilOverdue() {
+        return TimeUnit.NANOSECONDS.toMillis(answeredAt + timeoutNanos - System.nanoTime());
     }
 
     private interface Loop {

@@ -54,6 +54,10 @@ final class FenceClient implements ExclusivePermit {
         return keeper.isCommandFresh(position, System.nanoTime());
     }
 
+    synchronized boolean hasWatchdogLease() {
+        return keeper.hasWatchdogLease();
+    }
+
     synchronized boolean knowsWatchdog() {
         return keeper.knowsWatchdog(System.nanoTime());
     }

@@ -17,7 +17,7 @@ class ApiServerProbeTest {
     private final AtomicInteger requests = new AtomicInteger();
     private volatile boolean answers = true;
     private volatile boolean lives = true;
-    private final ApiServerProbe probe = new ApiServerProbe(this::request, this::lives, NOTHING);
+    private final ApiServerProbe probe = new ApiServerProbe(this::request, this::lives, () -> true, NOTHING);
     private CountDownLatch looks = new CountDownLatch(0);
 
     @AfterEach
@@ -60,7 +60,7 @@ class ApiServerProbeTest {
     @Test
     void noticesASilentServerWhileARequestWaits() throws Exception {
         lives = false;
-        ApiServerProbe waits = new ApiServerProbe(this::waitForEver, this::lives, NOTHING);
+        ApiServerProbe waits = new ApiServerProbe(this::waitForEver, this::lives, () -> true, NOTHING);
 
         waits.start();
 

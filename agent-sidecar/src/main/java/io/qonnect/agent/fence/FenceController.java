@@ -18,7 +18,7 @@ public final class FenceController {
 
     /**
      * Number of heartbeats between two reads of a running watchdog's Lease. While no watchdog runs, the agent reads the
-     * Lease with every heartbeat, since a new watchdog has to be reported quickly.
+     * Lease as often as every heartbeat, since a new watchdog has to be reported quickly.
      */
     private static final int LOOKUP_HEARTBEATS = 4;
 
@@ -123,5 +123,10 @@ public final class FenceController {
     public void written(long answeredAt) {
         renewal.written(answeredAt);
         renewals++;
+    }
+
+    /** Returns whether the last read found the Lease of a watchdog, running or not. */
+    public boolean hasWatchdogLease() {
+        return watchdog.knownFenceMillis() != 0;
     }
 }

@@ -40,6 +40,7 @@ public final class KubeMemberApi implements MemberApi {
     private static final Logger LOG = LoggerFactory.getLogger(KubeMemberApi.class);
     private static final String MANAGER = AgentOwnedFields.MANAGER;
     private static final int READERS = 4;
+    private static final int WRITERS = 4;
 
     /**
      * Timeout of writes that webhooks may delay. The server waits up to 10 s for each webhook by default: first for the
@@ -61,6 +62,7 @@ public final class KubeMemberApi implements MemberApi {
     private final EmptyNamespaceCheck contents;
     private final KubeUpdateApi changes;
     private final ExecutorService readers = WorkerPools.of(READERS, "reader");
+    private final ExecutorService writers = WorkerPools.withoutQueue(WRITERS, "writer");
 
     public KubeMemberApi(KubeHttp http) {
         this.http = http;
@@ -128,6 +130,15 @@ public final class KubeMemberApi implements MemberApi {
         String path = kinds.path(ObjectRef.of(object));
         QueryParameter manager = new QueryParameter("fieldManager", MANAGER);
         return writes.send("PATCH", path, object, APPLY, manager, new QueryParameter("force", Boolean.toString(force)));
+    }
+
+    @Override
+    public List<JsonNode> applyAll(List<ObjectNode> objects) throws ApiFailure {
+        return ConcurrentRequests.sendAll(
+                objects.stream()
+                        .<ConcurrentRequests.Request<JsonNode>>map(object -> () -> apply(object, true))
+                        .toList(),
+                writers);
     }
 
     @Override

@@ -21,6 +21,7 @@ import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.ComponentReport;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -76,7 +77,7 @@ public final class AgentLoop {
         this.nodes = new NodeReporter(observed, threads, reports, clock);
         this.namespaces = new NamespaceCleanup(reconciler, threads, namespaceLocks, inventories, namespaceStays);
         this.inventoryCleanup = new InventoryCleanup(reconciler, threads, clock, inventories, this::forgotten);
-        this.reporter = new ComponentReporter(threads, reports, nodes, this::reportIfChanged);
+        this.reporter = new ComponentReporter(threads, clock, reports, nodes, this::reportIfChanged);
         this.jobResults = new JobResultRecorder(reconciler, threads, observed, inventories);
         this.drift = new DriftCorrector(observed, threads, clock, this::putBack, this::reportIfChanged);
         this.inspector = new ComponentInspector(
@@ -342,7 +343,11 @@ public final class AgentLoop {
             recordGone(key, state); // the component is reported once the inventory records it as gone
             return;
         }
+        Instant inspectedAt = clock.instant();
         ComponentReport seen = inspector.inspect(key, state, entry);
+        if (seen != null && entry != null && ComponentReporter.isAwaitingStability(seen)) {
+            reporter.checkAt(key, state, inspector.nextStabilityEnd(key, entry, inspectedAt));
+        }
         if (seen != null && entry != null && BatchWorkFinder.isSettling(observed, entry)) {
             reporter.checkLater(key, state);
         }

@@ -7,6 +7,7 @@ import io.qonnect.agent.observe.JobCompletionEvaluator;
 import io.qonnect.agent.observe.ObjectOwner;
 import io.qonnect.agent.observe.ObservedCluster;
 import io.qonnect.agent.observe.PodView;
+import io.qonnect.agent.observe.StabilityPeriod;
 import io.qonnect.agent.operators.OperatedKinds;
 import io.qonnect.agent.reconcile.CommandOutcome;
 import io.qonnect.agent.reconcile.CommandOutcome.Phase;
@@ -15,6 +16,7 @@ import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.ComponentReport;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +66,15 @@ final class ComponentInspector {
         List<String> kept = state.command == null ? List.of() : state.command.keep();
         return (unrecorded == null ? running(key, state, entry) : unrecorded)
                 .withWork(BatchWorkFinder.running(observed, ObjectLabels.owner(key), entry, kept));
+    }
+
+    /** Returns when the next stability period of a component's pods ends; {@link Instant#MAX} = none is running. */
+    Instant nextStabilityEnd(ComponentKey key, ComponentEntry entry, Instant after) {
+        List<PodView> pods = Stream.concat(
+                        Stream.of(ObjectLabels.owner(key)), OperatedKinds.podOwners(entry.objects()).stream())
+                .flatMap(owner -> observed.podsOf(owner).stream())
+                .toList();
+        return StabilityPeriod.nextEnd(pods, observed.minStability(), after);
     }
 
     /** Whether a stopped component is gone, and its inventory entry does not say so yet. */

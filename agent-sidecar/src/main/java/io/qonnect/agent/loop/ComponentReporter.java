@@ -6,6 +6,9 @@ import io.qonnect.kb.kubernetes.SecretValues;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -17,9 +20,16 @@ import org.jspecify.annotations.Nullable;
  * only in the loop's thread.
  */
 final class ComponentReporter {
-    private static final long PROGRESS_MILLIS = 250;
+    private static final Duration PROGRESS_DELAY = Duration.ofMillis(250);
+
+    /** Longest time between two checks of a component whose pods are all ready, but which is not available yet. */
+    private static final Duration MAX_DELAY = Duration.ofSeconds(5);
+
+    /** Delayed checks run at multiples of this time, so that the resulting reports share one request to Kafka. */
+    private static final long SLOT_MILLIS = 250;
 
     private final AgentTaskExecutor threads;
+    private final Clock clock;
     private final ReportSink reports;
     private final NodeReporter nodes;
     private final Consumer<ComponentKey> recheck;
@@ -30,8 +40,13 @@ final class ComponentReporter {
      * @param recheck callback that passes the current state of a component to this reporter, if the state has changed
      */
     ComponentReporter(
-            AgentTaskExecutor threads, ReportSink reports, NodeReporter nodes, Consumer<ComponentKey> recheck) {
+            AgentTaskExecutor threads,
+            Clock clock,
+            ReportSink reports,
+            NodeReporter nodes,
+            Consumer<ComponentKey> recheck) {
         this.threads = threads;
+        this.clock = clock;
         this.reports = reports;
         this.nodes = nodes;
         this.recheck = recheck;
@@ -39,14 +54,12 @@ final class ComponentReporter {
 
     void report(ComponentState state, ComponentReport observed) {
         ComponentReport report = withoutSecrets(observed, state.command);
-        if (isAwaitingStability(report)) {
-            checkLater(report.component(), state);
-        }
+
         ComponentReport last = state.reported;
         if (report.equals(last)) {
             return;
         }
-        if (!state.due && isMinorProgress(report, last)) {
+        if (!state.recheckRunning && isMinorProgress(report, last)) {
             checkLater(report.component(), state);
             return;
         }
@@ -78,7 +91,7 @@ final class ComponentReporter {
      * Returns whether all pods are ready and the component only waits for its stability period to end or for its
      * controller. The end of that period causes no watch event, so the component has to be checked again.
      */
-    private static boolean isAwaitingStability(ComponentReport report) {
+    static boolean isAwaitingStability(ComponentReport report) {
         return report.condition() == CopyCondition.Progressing
                 && report.wantedReplicas() > 0
                 && report.readyReplicas() >= report.wantedReplicas();
@@ -99,14 +112,26 @@ final class ComponentReporter {
 
     /** Schedules another check of the component after a short delay. */
     void checkLater(ComponentKey key, ComponentState state) {
-        if (!state.recheckScheduled) {
-            state.recheckScheduled = true;
-            threads.later(PROGRESS_MILLIS, () -> {
-                state.recheckScheduled = false;
-                state.due = true;
-                recheck.accept(key);
-                state.due = false;
-            });
+        checkAt(key, state, clock.instant().plus(PROGRESS_DELAY));
+    }
+
+    /** Schedules another check of the component, unless an earlier check is scheduled. */
+    void checkAt(ComponentKey key, ComponentState state, Instant time) {
+        Instant now = clock.instant();
+        Instant latest = now.plus(MAX_DELAY);
+        long due = Math.max(now.toEpochMilli() + 1, (time.isBefore(latest) ? time : latest).toEpochMilli());
+        long slot = due + Math.floorMod(-due, SLOT_MILLIS);
+        if (slot >= state.recheckAt) {
+            return;
         }
+        state.recheckAt = slot;
+        threads.later(slot - now.toEpochMilli(), () -> {
+            if (state.recheckAt == slot) {
+                state.recheckAt = Long.MAX_VALUE;
+                state.recheckRunning = true;
+                recheck.accept(key);
+                state.recheckRunning = false;
+            }
+        });
     }
 }

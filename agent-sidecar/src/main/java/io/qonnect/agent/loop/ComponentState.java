@@ -35,11 +35,11 @@ final class ComponentState {
     @Nullable
     ComponentReport reported;
 
-    /** Whether a delayed check is scheduled. Small steps of a rollout are not reported one by one. */
-    boolean recheckScheduled;
+    /** Time of the next delayed check in milliseconds; {@link Long#MAX_VALUE} = none is scheduled. */
+    long recheckAt = Long.MAX_VALUE;
 
     /** Whether the delayed check is running now, so that even a small step is reported. */
-    boolean due;
+    boolean recheckRunning;
 
     boolean working;
 

@@ -1,5 +1,7 @@
 package io.qonnect.agent.observe;
 
+import java.util.Comparator;
+
 /**
  * Owner of an object according to its namespace and labels.
  *
@@ -7,7 +9,12 @@ package io.qonnect.agent.observe;
  * @param application value of the application label; empty = none
  * @param component value of the component label; empty = none
  */
-public record ObjectOwner(String namespace, String application, String component) {
+public record ObjectOwner(String namespace, String application, String component) implements Comparable<ObjectOwner> {
+
+    private static final Comparator<ObjectOwner> ORDER = Comparator.comparing(ObjectOwner::namespace)
+            .thenComparing(ObjectOwner::application)
+            .thenComparing(ObjectOwner::component);
+
     /**
      * Returns the owner of the pods that an operator creates for an object. Their labels have the object's name but no
      * application label.
@@ -24,5 +31,10 @@ public record ObjectOwner(String namespace, String application, String component
     /** Returns the owner as text for messages. */
     public String text() {
         return namespace + "/" + application + "/" + component;
+    }
+
+    @Override
+    public int compareTo(ObjectOwner other) {
+        return ORDER.compare(this, other);
     }
 }

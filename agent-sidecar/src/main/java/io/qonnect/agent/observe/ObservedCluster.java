@@ -11,9 +11,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +28,8 @@ public final class ObservedCluster {
     private final Map<ObjectRef, WorkloadView> workloads = new HashMap<>();
     private final Map<ObjectRef, WorkloadView> finished = new HashMap<>();
     private final Map<String, PodView> pods = new HashMap<>();
-    private final Map<ObjectOwner, Map<String, PodView>> podsByOwner = new HashMap<>();
+    private final NavigableMap<ObjectOwner, Map<String, PodView>> podsByOwner = new TreeMap<>();
+    private final Map<ObjectOwner, Set<ObjectRef>> workloadsByOwner = new HashMap<>();
     private final Map<String, ReplicaSetView> replicaSets = new HashMap<>();
     private final Map<String, Resources> requestedByNode = new HashMap<>();
     private final Map<ObjectRef, ObjectView> objects = new HashMap<>();
@@ -65,7 +68,7 @@ public final class ObservedCluster {
         minStability = atLeast;
     }
 
-    Duration minStability() {
+    public Duration minStability() {
         return minStability;
     }
 
@@ -89,7 +92,13 @@ public final class ObservedCluster {
         WorkloadView before = workloads.put(seen.ref(), seen);
         finished.remove(seen.ref());
         if (before == null || !before.owner().equals(seen.owner())) {
-            podsByOwner.entrySet().stream()
+            removeFromOwner(before);
+            workloadsByOwner
+                    .computeIfAbsent(seen.owner(), owner -> new TreeSet<>())
+                    .add(seen.ref());
+            Stream.of("", seen.owner().application())
+                    .distinct()
+                    .flatMap(application -> podGroups(seen.owner().namespace(), application))
                     .filter(group -> !group.getKey().equals(seen.owner()) && mayBelongTo(group.getKey(), seen.owner()))
                     .flatMap(group -> group.getValue().values().stream())
                     .filter(pod -> pod.workload().equals(seen.ref()))
@@ -97,6 +106,21 @@ public final class ObservedCluster {
                     .forEach(this::pod);
         }
         return before;
+    }
+
+    /** Returns the pods of an application by owner, without visiting those of other applications. */
+    private Stream<Map.Entry<ObjectOwner, Map<String, PodView>>> podGroups(String namespace, String application) {
+        return podsByOwner
+                .subMap(new ObjectOwner(namespace, application, ""), new ObjectOwner(namespace, application + '\0', ""))
+                .entrySet()
+                .stream();
+    }
+
+    private void removeFromOwner(@Nullable WorkloadView workload) {
+        if (workload != null) {
+            workloadsByOwner.computeIfPresent(
+                    workload.owner(), (owner, refs) -> refs.remove(workload.ref()) && refs.isEmpty() ? null : refs);
+        }
     }
 
     /**
@@ -114,6 +138,7 @@ public final class ObservedCluster {
      */
     public @Nullable WorkloadView workloadGone(ObjectRef ref) {
         WorkloadView before = workloads.remove(ref);
+        removeFromOwner(before);
         if (before != null && before.finished() && !before.stamp().isEmpty()) {
             finished.put(ref, before);
         }
@@ -145,11 +170,7 @@ public final class ObservedCluster {
 
     /** Returns the workloads of an owner, sorted. */
     public List<ObjectRef> workloadsOf(ObjectOwner owner) {
-        return workloads.values().stream()
-                .filter(w -> w.owner().equals(owner))
-                .map(WorkloadView::ref)
-                .sorted()
-                .toList();
+        return List.copyOf(workloadsByOwner.getOrDefault(owner, Set.of()));
     }
 
     /**

@@ -2,6 +2,10 @@ package io.qonnect.agent.observe;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +35,25 @@ public record StabilityPeriod(
     /** Returns the period of a container that was not restarted. */
     public static StabilityPeriod ofFirst(Instant since, boolean probed) {
         return new StabilityPeriod(since, probed, Duration.ZERO, null);
+    }
+
+    /**
+     * Returns the first time after {@code after} at which one of the pods may become stable; {@link Instant#MAX} =
+     * there is no such time. The pod that ended last is considered too, because a failed pod of a Job prolongs the
+     * period of its replacement.
+     */
+    public static Instant nextEnd(List<PodView> pods, Duration minimum, Instant after) {
+        PodResult last = pods.stream()
+                .map(PodView::end)
+                .filter(Objects::nonNull)
+                .max(Comparator.comparing(PodResult::at))
+                .orElse(null);
+        return pods.stream()
+                .flatMap(pod -> Stream.concat(pod.trials().stream(), pod.trials(last).stream()))
+                .map(period -> period.over(minimum))
+                .filter(after::isBefore)
+                .min(Comparator.naturalOrder())
+                .orElse(Instant.MAX);
     }
 
     StabilityPeriod notBefore(Instant then) {

@@ -137,6 +137,9 @@ final class ComponentApplier {
             if (held.isEmpty()) {
                 adoption.prepare(live);
                 preparation.prepare(live, newJobsAndClaims(live));
+                if (foundNothing) {
+                    createIndependent(live);
+                }
             }
             for (JsonNode object : command.objects()) {
                 Optional<JsonNode> there = live.get(ObjectRef.of(object));
@@ -149,6 +152,17 @@ final class ComponentApplier {
                 }
             }
             return held;
+        }
+
+        /** Creates the {@link IndependentObjects} together, and removes them from the objects that remain to be applied. */
+        private void createIndependent(Map<ObjectRef, Optional<JsonNode>> live) throws ApiFailure {
+            List<ObjectNode> marked = IndependentObjects.toCreate(command.objects(), live).stream()
+                    .map(object -> objectLabels.mark(object, command.component(), command.stamp()))
+                    .toList();
+            for (JsonNode stored : api.applyAll(marked)) {
+                left.put(ObjectRef.of(stored), ObjectFingerprint.of(stored));
+                live.remove(ObjectRef.of(stored));
+            }
         }
 
         /** Returns whether none of the objects existed when the attempt began. */

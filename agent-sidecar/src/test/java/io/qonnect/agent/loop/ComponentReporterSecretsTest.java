@@ -28,7 +28,7 @@ class ComponentReporterSecretsTest {
         RecordedReports reports = new RecordedReports();
         NodeReporter nodes = new NodeReporter(new ObservedCluster(), threads, reports, Clock.systemUTC());
 
-        new ComponentReporter(threads, reports, nodes, key -> {})
+        new ComponentReporter(threads, Clock.systemUTC(), reports, nodes, key -> {})
                 .report(
                         state,
                         new ComponentReport(

@@ -57,7 +57,7 @@ class UnchangedClusterTest {
     /** The pod is running, and no watch event marks the end of its stability period. */
     @Test
     void becomesAvailableAfterTimeAlone() {
-        loop.watched().setMinStability(Duration.ofDays(365_000));
+        loop.watched().setMinStability(Duration.ofSeconds(66));
         loop.command(command(1, Command.Action.Run));
         loop.watched()
                 .pod(new PodView(
@@ -82,7 +82,6 @@ class UnchangedClusterTest {
         threads.pass(60_000);
         assertThat(recorded.components).as("reports while nothing changes").hasSize(reports);
 
-        loop.watched().setMinStability(Duration.ZERO);
         threads.pass(1_000);
         assertThat(last().condition()).isEqualTo(CopyCondition.Available);
     }

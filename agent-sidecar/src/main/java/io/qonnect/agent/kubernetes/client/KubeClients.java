@@ -38,10 +38,10 @@ public record KubeClients(KubeHttp calls, KubeHttp watches) {
     private static final Duration WATCH_TIMEOUT = ListWatch.WATCH_DURATION.plusMinutes(1);
 
     /**
-     * Maximum number of idle connections, one for each worker and reader. With fewer, a server without HTTP/2 would
+     * Maximum number of idle connections, one for each request thread. With fewer, a server without HTTP/2 would
      * need new TLS handshakes all the time.
      */
-    private static final int IDLE_CONNECTIONS = 12;
+    private static final int IDLE_CONNECTIONS = 16;
 
     /**
      * Creates the clients.

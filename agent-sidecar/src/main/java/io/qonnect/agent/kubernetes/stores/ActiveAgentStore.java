@@ -19,9 +19,9 @@ import java.util.Optional;
  */
 public final class ActiveAgentStore {
     private static final String TURN = "turn";
-    private static final String NAME = "qonnect-agent-holder";
+    public static final String NAME = "qonnect-agent-holder";
     private static final String JSON = "application/json";
-    private static final String COLLECTION = "/api/v1/namespaces/" + KubeMemberApi.NAMESPACE + "/configmaps";
+    public static final String COLLECTION = "/api/v1/namespaces/" + KubeMemberApi.NAMESPACE + "/configmaps";
 
     private final KubeHttp http;
 

@@ -85,6 +85,9 @@ public final class ListWatch<T> implements Runnable, AutoCloseable {
          * Called when the server has lost changes that it had sent: its store was restored from a backup or replaced.
          */
         void clusterRestored();
+
+        /** Called when the server has accepted a watch, and when that watch has ended for any reason. */
+        default void connectionChanged(boolean connected) {}
     }
 
     /**
@@ -215,10 +218,13 @@ public final class ListWatch<T> implements Runnable, AutoCloseable {
             if (health.succeeded()) {
                 LOG.info("the watch works again path={}", path);
             }
+            sink.connectionChanged(true);
             try (JsonParser events = KubeHttp.parser(body.byteStream())) {
                 while (!version.isEmpty() && !closed && events.nextToken() != null) {
                     version = handleEvent(KubeHttp.value(events));
                 }
+            } finally {
+                sink.connectionChanged(false);
             }
         }
     }

@@ -6,6 +6,7 @@ import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -114,6 +115,18 @@ public interface MemberApi {
      * reports the error.
      */
     Written write(AppInventory inventory, List<ObjectRef> meanwhile) throws ApiFailure;
+
+    /**
+     * Applies objects that do not depend on each other, and returns them as stored, in the same order. The requests may
+     * run concurrently. After a failure, any of the other objects may have been applied.
+     */
+    default List<JsonNode> applyAll(List<ObjectNode> objects) throws ApiFailure {
+        List<JsonNode> stored = new ArrayList<>();
+        for (ObjectNode object : objects) {
+            stored.add(apply(object, true));
+        }
+        return stored;
+    }
 
     /**
      * Result of a write.

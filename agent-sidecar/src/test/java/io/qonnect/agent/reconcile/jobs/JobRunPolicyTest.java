@@ -62,16 +62,16 @@ class JobRunPolicyTest {
 
     @Test
     void doesNotRecreateAFinishedJobOnRetry() {
-        ObjectNode config = config("1");
+        ObjectNode later = config("1").put("apiVersion", "networking.k8s.io/v1").put("kind", "Ingress");
         api.failWrite = NOTE + 1;
-        CommandOutcome first = act(1, job("v1", "db.a"), config);
+        CommandOutcome first = act(1, job("v1", "db.a"), later);
         assertThat(first.phase()).isEqualTo(Phase.Retry);
         assertThat(first.inventory()).isEqualTo(api.inventory(MIGRATION.application()));
 
         api.deletedByOthers(JOB);
-        assertThat(act(1, job("v1", "db.a"), config).phase()).isEqualTo(Phase.Applied);
+        assertThat(act(1, job("v1", "db.a"), later).phase()).isEqualTo(Phase.Applied);
 
-        assertThat(api.objects).containsOnlyKeys(ObjectRef.of(config));
+        assertThat(api.objects).containsOnlyKeys(ObjectRef.of(later));
     }
 
     /**
