@@ -16,6 +16,7 @@ import io.qonnect.routes.kafka.KafkaOutbox;
 import io.qonnect.routes.kafka.KafkaSettings;
 import io.qonnect.routes.kafka.ServiceLevelFeed;
 import io.qonnect.routes.kafka.StreamsLagGauges;
+import io.qonnect.routes.kafka.TopicLister;
 import io.qonnect.routes.process.LeadLoop;
 import io.qonnect.routes.process.LeadLoopAdapters;
 import io.qonnect.routes.process.Mailbox;
@@ -51,6 +52,7 @@ public final class Replica implements AutoCloseable {
 
     private final ReplicaConfig config;
     private final Admin admin;
+    private final TopicLister lister;
     private final InputReader reader;
     private final InputReader members;
     private final ServiceLevelFeed serviceLevels;
@@ -79,8 +81,9 @@ public final class Replica implements AutoCloseable {
         Mailbox mailbox = new Mailbox();
         admin = Admin.create(kafka.admin());
         camel = new CamelRuntime(kafka, mailbox, config.routesFolder(), fatal);
-        reader = new InputReader(InputReader.Share.REST, kafka, mailbox, admin, fatal);
-        members = new InputReader(InputReader.Share.MEMBERS, kafka, mailbox, admin, fatal);
+        lister = new TopicLister(kafka, admin);
+        reader = new InputReader(InputReader.Share.REST, kafka, mailbox, admin, lister, fatal);
+        members = new InputReader(InputReader.Share.MEMBERS, kafka, mailbox, admin, lister, fatal);
         serviceLevels = new ServiceLevelFeed(kafka, mailbox, (failed, cause) -> fatal.accept(cause));
         log = new DecisionLogWriter(kafka, mailbox, admin);
         outbox = new KafkaOutbox(kafka);
@@ -111,13 +114,15 @@ public final class Replica implements AutoCloseable {
         checkTopics();
         thread.start();
         camel.start();
+        lister.start(List.of(reader, members));
         reader.start();
         members.start();
         serviceLevels.start();
         awaitHot();
         loop.hot();
         if (Telemetry.hasMetrics()) {
-            streamsLag.start();
+            Telemetry.beforeScrape(loop::refreshGauges);
+            Telemetry.beforeScrape(streamsLag::refresh);
         }
         sendReadyEvent();
         lease.start();
@@ -260,6 +265,7 @@ public final class Replica implements AutoCloseable {
         lease.close();
         LOG.info("The lease was released. name={}", config.settings().name());
         streamsLag.close();
+        lister.close();
         reader.close();
         members.close();
         serviceLevels.close();

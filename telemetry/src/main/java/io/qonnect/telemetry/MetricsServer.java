@@ -15,7 +15,10 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** Serves {@code /metrics} in Prometheus' text format, {@code /livez} and {@code /readyz}, until the process ends. */
 final class MetricsServer {
@@ -24,19 +27,30 @@ final class MetricsServer {
     /** Number of threads. With a single one, a slow scrape would delay the probes. */
     private static final int THREADS = 2;
 
+    /** Longest wait of a scrape for fresh values. The kubelet gives a probe, which needs a thread too, one second. */
+    private static final long REFRESH_TIMEOUT_MILLIS = 400;
+
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final Health health;
+    private final List<Supplier<CompletableFuture<?>>> refreshes;
 
-    private MetricsServer(Health health) {
+    private MetricsServer(Health health, List<Supplier<CompletableFuture<?>>> refreshes) {
+        this.refreshes = refreshes;
         this.health = health;
     }
 
-    static void start(InetSocketAddress address, String process, String version, Health health) throws IOException {
+    static void start(
+            InetSocketAddress address,
+            String process,
+            String version,
+            Health health,
+            List<Supplier<CompletableFuture<?>>> refreshes)
+            throws IOException {
         // limit the time per request, in seconds, so that clients that never finish a request cannot occupy all threads
         System.setProperty("sun.net.httpserver.maxReqTime", "5");
         System.setProperty("sun.net.httpserver.maxRspTime", "30");
         HttpServer http = HttpServer.create(address, 0);
-        MetricsServer server = new MetricsServer(health);
+        MetricsServer server = new MetricsServer(health, refreshes);
         server.register(process, version);
         http.createContext("/", server::answer);
         http.setExecutor(Executors.newFixedThreadPool(THREADS, task -> new Thread(task, "metrics")));
@@ -61,12 +75,19 @@ final class MetricsServer {
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
             switch (exchange.getRequestURI().getPath()) {
-                case "/metrics" -> send(exchange, 200, registry.scrape());
+                case "/metrics" -> send(exchange, 200, scrape());
                 case "/livez" -> check(exchange, health.isLive());
                 case "/readyz" -> check(exchange, health.isReady());
                 default -> send(exchange, 404, "The paths are /metrics, /livez and /readyz.\n");
             }
         }
+    }
+
+    private String scrape() {
+        CompletableFuture.allOf(refreshes.stream().map(Supplier::get).toArray(CompletableFuture<?>[]::new))
+                .completeOnTimeout(null, REFRESH_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+                .join();
+        return registry.scrape();
     }
 
     private static void check(HttpExchange exchange, boolean passed) throws IOException {

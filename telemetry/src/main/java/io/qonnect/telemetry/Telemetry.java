@@ -7,6 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 
 /**
  * Starts the metrics, health endpoints and traces that a process's environment enables. Processes record into
@@ -15,6 +18,8 @@ import java.util.Optional;
  */
 public final class Telemetry {
     private static final String ADDRESS = "QONNECT_METRICS_ADDRESS";
+
+    private static final List<Supplier<CompletableFuture<?>>> REFRESHES = new CopyOnWriteArrayList<>();
 
     private Telemetry() {}
 
@@ -37,7 +42,7 @@ public final class Telemetry {
             return problems;
         }
         try {
-            MetricsServer.start(address.get(), process, version, health);
+            MetricsServer.start(address.get(), process, version, health, REFRESHES);
         } catch (IOException failed) {
             problems.add(ADDRESS + " is \"" + text + "\", which cannot be opened: " + failed.getMessage() + ".");
         }
@@ -47,5 +52,13 @@ public final class Telemetry {
     /** Returns whether metrics are served. If not, callers can skip computing metric values. */
     public static boolean hasMetrics() {
         return !Metrics.globalRegistry.getRegistries().isEmpty();
+    }
+
+    /**
+     * Registers a refresh of values that are too costly to keep current. Each scrape starts the refresh and waits
+     * briefly for it. If the refresh takes longer, the scrape returns the previous values.
+     */
+    public static void beforeScrape(Supplier<CompletableFuture<?>> refresh) {
+        REFRESHES.add(refresh);
     }
 }

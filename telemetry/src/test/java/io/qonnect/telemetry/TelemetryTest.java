@@ -14,6 +14,7 @@ import java.net.http.HttpResponse;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -78,6 +79,10 @@ class TelemetryTest {
         assertThat(start("QONNECT_METRICS_ADDRESS", Integer.toString(port), health))
                 .isEmpty();
         early.increment();
+        Telemetry.beforeScrape(() -> {
+            Metrics.counter("qonnect.refreshes").increment();
+            return new CompletableFuture<>();
+        });
 
         assertThat(get(port, "/livez").statusCode()).isEqualTo(200);
         assertThat(get(port, "/readyz").statusCode()).isEqualTo(503);
@@ -88,6 +93,7 @@ class TelemetryTest {
         assertThat(get(port, "/metrics").body())
                 .contains(
                         "qonnect_early_total 1.0",
+                        "qonnect_refreshes_total 1.0",
                         "jvm_memory_used_bytes",
                         "qonnect_ready{process=\"lead\",version=\"1.2.3\"} 1.0");
     }

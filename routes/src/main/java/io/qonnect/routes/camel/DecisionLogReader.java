@@ -32,7 +32,7 @@ final class DecisionLogReader implements Processor {
      * Delay between reads on a standby replica. The delay collects records into batches, because each fetch costs more
      * than a record does. The delay is harmless, because no request waits for a standby.
      */
-    private static final long STANDBY_DELAY_MILLIS = 250;
+    private static final long STANDBY_DELAY_MILLIS = 1_000;
 
     /** A poll with at least this many records indicates a backlog. A backlog is read without delay. */
     private static final int BACKLOG_RECORDS = 50;

@@ -49,9 +49,9 @@ final class InternalRoutes extends RouteBuilder {
         // the other pollOnError strategies would skip a record after a client error
         options.put("pollOnError", "RECONNECT");
         options.put("maxPollRecords", 500);
-        options.put("pollTimeoutMs", 1_000);
-        options.put("fetchWaitMaxMs", settings.profile().fetchWait().toMillis());
-        options.put("consumerRequestTimeoutMs", KafkaSettings.REQUEST_TIMEOUT_MILLIS);
+        options.put("pollTimeoutMs", KafkaSettings.LONG_FETCH_WAIT_MILLIS);
+        options.put("fetchWaitMaxMs", KafkaSettings.LONG_FETCH_WAIT_MILLIS);
+        options.put("consumerRequestTimeoutMs", KafkaSettings.LONG_FETCH_TIMEOUT_MILLIS);
         options.put("keyDeserializer", BYTES_IN);
         options.put("valueDeserializer", BYTES_IN);
         return uri(Topics.DECISIONS, options);

@@ -180,6 +180,7 @@ final class EtcdCalls implements AutoCloseable {
             Vertx vertx = Vertx.vertx(new VertxOptions()
                     .setEventLoopPoolSize(1)
                     .setWorkerPoolSize(1)
+                    .setBlockedThreadCheckInterval(10_000)
                     .setInternalBlockingPoolSize(1)
                     .setFileSystemOptions(
                             new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false)));

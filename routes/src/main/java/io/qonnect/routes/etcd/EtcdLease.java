@@ -22,7 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The lease of one replica in etcd. While no replica leads, this replica campaigns. While this replica leads, it renews
- * the lease every ttl/5. The leader key is read every ttl/4.
+ * the lease every ttl/5. The leader key is watched, and also read once per ttl. A standby reads the key every ttl/4
+ * while it has no watch or etcd does not answer.
  *
  * <p>Correctness does not depend on callbacks, watches or the wall clock; a watch only wakes the lease thread earlier.
  * All work happens on that thread; the public methods may be called from any thread.
@@ -46,10 +47,19 @@ public final class EtcdLease implements AutoCloseable {
     private int watched = -1;
     private @Nullable ScheduledFuture<?> next;
     private boolean closed;
+
+    /** Whether the last step found another leader, and a watch will report the end of that leader. */
+    private boolean awaitsDeletion;
+
     private String lastWarning = "";
 
     /** The lease while this replica holds it. Times are monotonic nanoseconds. */
-    private record Held(long lease, long epoch, LeaseGuard guard, long renewAt, long readAt) {}
+    private record Held(long lease, long epoch, LeaseGuard guard, long renewAt, long readAt) {
+
+        Held withReadAt(long nanos) {
+            return new Held(lease, epoch, guard, renewAt, nanos);
+        }
+    }
 
     /**
      * Creates a lease that does not campaign yet.
@@ -147,6 +157,7 @@ public final class EtcdLease implements AutoCloseable {
         if (closed) {
             return;
         }
+        awaitsDeletion = false;
         long now = System.nanoTime();
         try {
             if (held != null) {
@@ -169,7 +180,7 @@ public final class EtcdLease implements AutoCloseable {
         Held mine = held;
         long delay = mine != null
                 ? Math.min(mine.renewAt, mine.readAt) - now
-                : Math.max(ttl.toNanos() / 4, noCampaignUntil - now);
+                : Math.max(awaitsDeletion ? ttl.toNanos() : ttl.toNanos() / 4, noCampaignUntil - now);
         schedule(Math.max(0, delay));
     }
 
@@ -186,10 +197,14 @@ public final class EtcdLease implements AutoCloseable {
         if (now - mine.renewAt >= 0) {
             renew(mine);
         } else if (now - mine.readAt >= 0) {
-            held = new Held(mine.lease, mine.epoch, mine.guard, mine.renewAt, now + ttl.toNanos() / 4);
-            Optional<KeyValue> key = calls.get(keys.leader());
+            held = mine.withReadAt(now + ttl.toNanos() / 4);
+            EtcdCalls.Read leader = calls.read(keys.leader());
+            Optional<KeyValue> key = leader.value();
             if (key.map(KeyValue::getLease).orElse(0L) != mine.lease) {
                 lose(mine, key.isEmpty() ? "the leader key is gone" : "another replica holds the leader key");
+            } else {
+                watch(leader.revision());
+                held = mine.withReadAt(now + ttl.toNanos());
             }
         }
     }
@@ -226,6 +241,7 @@ public final class EtcdLease implements AutoCloseable {
         contended.complete(true);
         if (leader.value().isPresent()) {
             standby.renewIfDue();
+            awaitsDeletion = watched == calls.connection();
         }
     }
 
@@ -296,7 +312,12 @@ public final class EtcdLease implements AutoCloseable {
             thread.execute(() -> {
                 if (watchEnded) {
                     watched = -1;
-                } else if (held == null) {
+                    if (awaitsDeletion) {
+                        awaitsDeletion = false;
+                        scheduleNext();
+                    }
+                } else {
+                    held = held == null ? null : held.withReadAt(System.nanoTime());
                     step();
                 }
             });

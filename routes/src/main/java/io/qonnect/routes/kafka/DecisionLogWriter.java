@@ -32,6 +32,9 @@ public final class DecisionLogWriter implements LeadLoopAdapters.Log, AutoClosea
     private static final Logger LOG = LoggerFactory.getLogger(DecisionLogWriter.class);
     private static final TopicPartition LOG_PARTITION = new TopicPartition(Topics.DECISIONS, 0);
 
+    /** The start of a log that does not grow is requested less often than its end: only wrong retention moves it. */
+    private static final int MAX_SKIPPED_START_REQUESTS = 7;
+
     private final KafkaSettings settings;
     private final Mailbox mailbox;
     private final Admin admin;
@@ -40,6 +43,10 @@ public final class DecisionLogWriter implements LeadLoopAdapters.Log, AutoClosea
     // accessed only by the writer's thread
     private @Nullable KafkaProducer<byte[], byte[]> nextProducer;
     private @Nullable TermProducer term;
+
+    // accessed only by the loop's thread
+    private long startRequestedFor = -1;
+    private int skippedStartRequests;
 
     /** Creates a writer. Closing the writer does not close the admin client. */
     public DecisionLogWriter(KafkaSettings settings, Mailbox mailbox, Admin admin) {
@@ -82,7 +89,11 @@ public final class DecisionLogWriter implements LeadLoopAdapters.Log, AutoClosea
 
     @Override
     public void askEnds(long folded) {
-        ask(OffsetSpec.earliest(), Input.LogStart::new);
+        if (folded != startRequestedFor || ++skippedStartRequests > MAX_SKIPPED_START_REQUESTS) {
+            startRequestedFor = folded;
+            skippedStartRequests = 0;
+            ask(OffsetSpec.earliest(), Input.LogStart::new);
+        }
         ask(OffsetSpec.latest(), end -> new Input.LogEnd(end, folded));
     }
 

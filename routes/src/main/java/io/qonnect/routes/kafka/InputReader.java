@@ -1,6 +1,5 @@
 package io.qonnect.routes.kafka;
 
-import io.qonnect.kb.access.LogThrottle;
 import io.qonnect.kb.access.kafka.AccessRefusal;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.kb.topic.kafka.PartitionRewinder;
@@ -38,7 +37,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reads input topics from their start, without a consumer group, and passes the records to the loop. One thread polls
- * and decodes; another thread checks for new topics. A replica has two readers, which divide all topics except
+ * and decodes; {@link TopicLister} finds new topics. A replica has two readers, which divide all topics except
  * {@code decisions} between them as {@link Share} defines.
  */
 public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable {
@@ -77,19 +76,16 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
     private final KafkaConsumer<byte[], byte[]> consumer;
     private final long standbyDelayMillis;
     private final Admin admin;
-    private final TopicLister lister;
+
     private final Mailbox mailbox;
     private final Consumer<Throwable> fatal;
     private final Thread thread;
-    private final ScheduledExecutorService topics =
-            Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "topics"));
+    private final ScheduledExecutorService retries =
+            Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "offset-retries"));
     private final LinkedBlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
     private final CompletableFuture<Boolean> hot = new CompletableFuture<>();
     private final AtomicBoolean woken = new AtomicBoolean();
-    /** Limits repeated log messages. Used only by the admin client's thread. */
-    private final LogThrottle throttle = new LogThrottle();
 
-    private final AtomicBoolean unreachable = new AtomicBoolean();
     private volatile boolean closed;
 
     // accessed only by the reading thread
@@ -108,18 +104,22 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
      *
      * @param fatal called when the reading thread cannot continue
      */
-    public InputReader(Share share, KafkaSettings settings, Mailbox mailbox, Admin admin, Consumer<Throwable> fatal) {
+    public InputReader(
+            Share share,
+            KafkaSettings settings,
+            Mailbox mailbox,
+            Admin admin,
+            TopicLister lister,
+            Consumer<Throwable> fatal) {
         this.share = share;
         this.mailbox = mailbox;
         this.admin = admin;
         standbyDelayMillis = settings.standbyDelay().toMillis();
         this.fatal = fatal;
-        lister = new TopicLister(admin, share::has);
+
         assigned = new AssignedTopics(lister::partitionCount);
         thread = new Thread(this::run, "inputs-" + share.name().toLowerCase(Locale.ROOT));
         consumer = new KafkaConsumer<>(settings.reader(share.name().toLowerCase(Locale.ROOT) + "-reader"));
-        var unused = topics.scheduleWithFixedDelay(
-                this::listTopics, 0, settings.topicListInterval().toMillis(), TimeUnit.MILLISECONDS);
     }
 
     public void start() {
@@ -169,21 +169,11 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
         }
     }
 
-    private void listTopics() {
-        var unused = lister.list().whenComplete((ids, failure) -> {
-            if (failure == null) {
-                if (unreachable.compareAndSet(true, false)) {
-                    LOG.info("Kafka answers again. reader={}", share);
-                }
-                submit(() -> assign(ids));
-            } else {
-                String why = AccessRefusal.explain(failure);
-                boolean first = unreachable.compareAndSet(false, true);
-                if (throttle.isDue(why, System.nanoTime()) || first) {
-                    LOG.warn("Kafka does not answer. reader={} why={}", share, why);
-                }
-            }
-        });
+    /** Receives the ids of all existing topics by name. Thread safe. */
+    void onTopicsListed(Map<String, Uuid> all) {
+        Map<String, Uuid> ids = new HashMap<>(all);
+        ids.keySet().removeIf(topic -> !share.has(topic));
+        submit(() -> assign(ids));
     }
 
     private void assign(Map<String, Uuid> ids) {
@@ -237,7 +227,7 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
                 LOG.warn(
                         "The end offset of an input topic is unknown; retrying. why={}",
                         AccessRefusal.explain(failure));
-                var unusedLater = topics.schedule(
+                var unusedLater = retries.schedule(
                         () -> submit(() -> {
                             if (of == term || of == start || of == silences) {
                                 of.requestAgain(question.keySet());
@@ -350,7 +340,7 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
     @Override
     public void close() {
         closed = true;
-        topics.shutdownNow();
+        retries.shutdownNow();
         consumer.wakeup();
         try {
             thread.join(2_000);

@@ -16,6 +16,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.InterruptException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,10 +29,10 @@ public final class KafkaOutbox implements LeadLoopAdapters.Outbox, AutoCloseable
     private static final int MAX_WAITING = 10_000;
 
     /**
-     * Linger time, which lets the producer combine records into one request. The delay is harmless, because no decision
-     * depends on these records.
+     * Linger time, which lets the producer combine records into one request. No decision waits for an event. A
+     * single request to Score is flushed at once.
      */
-    private static final int LINGER_MILLIS = 20;
+    private static final int LINGER_MILLIS = 200;
 
     private final String source;
     private final KafkaProducer<byte[], byte[]> producer;
@@ -82,6 +83,18 @@ public final class KafkaOutbox implements LeadLoopAdapters.Outbox, AutoCloseable
                 source,
                 id(),
                 null));
+        thread.execute(this::flushIfIdle);
+    }
+
+    /** Sends the collected records, unless more are queued. Records of a burst thus still share their requests. */
+    private void flushIfIdle() {
+        if (thread.getQueue().isEmpty()) {
+            try {
+                producer.flush();
+            } catch (InterruptException closing) {
+                LOG.debug("The outbox was closed during a flush.", closing);
+            }
+        }
     }
 
     private static String id() {

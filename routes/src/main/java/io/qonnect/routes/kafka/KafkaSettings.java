@@ -43,6 +43,15 @@ public record KafkaSettings(KafkaAccess access, String name, Duration silence, T
      */
     public static final int CONNECT_TIMEOUT_MILLIS = 2_000;
 
+    /**
+     * Time for which a broker holds an empty fetch of a consumer with a single partition. No other partition can move
+     * to that broker and queue behind the fetch, so the time is longer than {@link TimeProfile#fetchWait}.
+     */
+    public static final int LONG_FETCH_WAIT_MILLIS = 5_000;
+
+    /** Request timeout of such a consumer, which is also below the 9 s that Kafka needs to replace a broker. */
+    public static final int LONG_FETCH_TIMEOUT_MILLIS = 8_000;
+
     static final int RECORDS_PER_POLL = 500;
 
     private static final int BACKOFF_MILLIS = 20;
@@ -101,10 +110,12 @@ public record KafkaSettings(KafkaAccess access, String name, Duration silence, T
         return config;
     }
 
-    /** Returns the settings of a consumer without a group that reads only the records written from now on. */
+    /** Returns the settings of a consumer without a group that reads only the new records of one partition. */
     Map<String, Object> tail(String use) {
         Map<String, Object> config = reader(use);
         config.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "latest");
+        config.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, LONG_FETCH_WAIT_MILLIS);
+        config.put(ConsumerConfig.REQUEST_TIMEOUT_MS_CONFIG, LONG_FETCH_TIMEOUT_MILLIS);
         config.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, 5_000);
         return config;
     }

@@ -7,9 +7,10 @@ import io.qonnect.kb.access.kafka.AccessRefusal;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.kb.topic.kafka.GroupBacklog;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -22,15 +23,17 @@ import org.slf4j.LoggerFactory;
  */
 public final class StreamsLagGauges implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StreamsLagGauges.class);
-    private static final long INTERVAL_SECONDS = 15;
+    /** Shortest time between two measurements. Assess commits its offsets only every five seconds. */
+    private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final Admin admin;
     private final Stage intake = new Stage("intake");
     private final Stage score = new Stage("score");
     private final Stage assess = new Stage("assess");
     private final LogThrottle throttle = new LogThrottle();
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "streams-lag"));
+    private final ExecutorService thread = Executors.newSingleThreadExecutor(task -> new Thread(task, "streams-lag"));
+    private CompletableFuture<?> measurement = CompletableFuture.completedFuture(true);
+    private long measuredAt = System.nanoTime() - INTERVAL_NANOS;
 
     /** The gauges of one stage. Both are NaN while the offsets cannot be read from Kafka. */
     private static final class Stage {
@@ -56,6 +59,9 @@ public final class StreamsLagGauges implements AutoCloseable {
             long now = System.nanoTime();
             if (waiting == 0 || nowRead != read) {
                 advanced = now;
+            } else if (lag == 0) {
+                // the previous scrape may be hours ago, and no record waited then
+                advanced = now - INTERVAL_NANOS;
             }
             read = nowRead;
             lag = (double) waiting;
@@ -74,8 +80,13 @@ public final class StreamsLagGauges implements AutoCloseable {
         this.admin = admin;
     }
 
-    public void start() {
-        var unused = thread.scheduleWithFixedDelay(this::measure, 0, INTERVAL_SECONDS, TimeUnit.SECONDS);
+    /** Starts a measurement unless one is running or recent, and returns the newest measurement. */
+    public synchronized CompletableFuture<?> refresh() {
+        if (measurement.isDone() && System.nanoTime() - measuredAt >= INTERVAL_NANOS && !thread.isShutdown()) {
+            measuredAt = System.nanoTime();
+            measurement = CompletableFuture.runAsync(this::measure, thread);
+        }
+        return measurement;
     }
 
     private void measure() {
@@ -84,7 +95,7 @@ public final class StreamsLagGauges implements AutoCloseable {
             intake.measured(scored.stream().filter(GroupBacklog::isInbox).toList());
             score.measured(scored.stream().filter(backlog -> !backlog.isInbox()).toList());
             assess.measured(GroupBacklog.read(admin, Topics.ASSESS_GROUP));
-        } catch (ExecutionException failed) {
+        } catch (ExecutionException | RuntimeException failed) {
             Stream.of(intake, score, assess).forEach(Stage::unknown);
             String why = AccessRefusal.explain(failed);
             if (throttle.isDue(why, System.nanoTime())) {
@@ -98,7 +109,7 @@ public final class StreamsLagGauges implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         thread.shutdownNow();
     }
 }

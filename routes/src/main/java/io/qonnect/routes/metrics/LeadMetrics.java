@@ -21,6 +21,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -29,10 +30,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Observes the inputs of a replica's core and maintains its metrics. Only the leader increments counters, so sums over
- * all replicas are correct. Called only from the loop.
+ * all replicas are correct. Called only from the loop, except for {@link #requestRefresh}.
  */
 public final class LeadMetrics {
     private static final long GAUGE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** Greatest age of the gauges, which a scrape gets if the loop is too busy to refresh them in time. */
+    private static final long MAX_GAUGE_AGE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final LeadCore core;
     private final StateGauges gauges = new StateGauges();
@@ -54,8 +58,9 @@ public final class LeadMetrics {
 
     private final Map<String, Long> lastReports = new HashMap<>();
     private final long started = System.nanoTime();
-    private long updated = started - GAUGE_INTERVAL_NANOS;
+    private long updated = started - MAX_GAUGE_AGE_NANOS;
     private boolean caughtUp;
+    private volatile CompletableFuture<Boolean> refresh = CompletableFuture.completedFuture(true);
 
     public LeadMetrics(LeadCore core) {
         this.core = core;
@@ -137,13 +142,24 @@ public final class LeadMetrics {
                 .increment();
     }
 
-    /** Updates the gauges, at most once a second. Call this only when the replica has read all topics. */
+    /** Makes the next {@link #update} compute the gauges, which visits every application. Thread safe. */
+    public synchronized CompletableFuture<Boolean> requestRefresh() {
+        if (refresh.isDone()) {
+            refresh = new CompletableFuture<>();
+        }
+        return refresh;
+    }
+
+    /** Updates the gauges if they are requested or old. Call this only when the replica has read all topics. */
     public void update(long nanos) {
         caughtUp = true;
-        if (Telemetry.hasMetrics() && nanos - updated >= GAUGE_INTERVAL_NANOS) {
+        CompletableFuture<Boolean> requested = refresh;
+        if (Telemetry.hasMetrics()
+                && nanos - updated >= (requested.isDone() ? MAX_GAUGE_AGE_NANOS : GAUGE_INTERVAL_NANOS)) {
             updated = nanos;
             gauges.update(core, cluster -> (nanos - lastReports.getOrDefault(cluster, started)) / 1e9);
         }
+        requested.complete(true);
     }
 
     private boolean leads() {

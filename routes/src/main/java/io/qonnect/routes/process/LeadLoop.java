@@ -72,7 +72,7 @@ public final class LeadLoop {
         sender = new OutputSender(reconciler, links, adapters.output());
         this.mailbox = mailbox;
         this.adapters = adapters;
-        offsetRequestInterval = settings.leaseTtl().toNanos() / 4;
+        offsetRequestInterval = settings.term().logSilence() / 4;
         wakeAt = System.nanoTime();
     }
 
@@ -135,6 +135,13 @@ public final class LeadLoop {
      */
     public boolean isStuck() {
         return hot && System.nanoTime() - lastRound > STUCK_AFTER.toNanos();
+    }
+
+    /** Returns a future that completes when the gauges show the present state. */
+    public CompletableFuture<Boolean> refreshGauges() {
+        CompletableFuture<Boolean> refreshed = metrics.requestRefresh();
+        mailbox.postInput(new Input.Drained());
+        return refreshed;
     }
 
     private long next() {
