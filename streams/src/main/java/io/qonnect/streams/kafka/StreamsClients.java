@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
@@ -18,6 +19,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.PartitionInfo;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -54,6 +56,7 @@ final class StreamsClients implements KafkaClientSupplier {
         Map<String, Object> own = new HashMap<>(config);
         own.put(ProducerConfig.CLIENT_ID_CONFIG, config.get(ProducerConfig.CLIENT_ID_CONFIG) + "-notes");
         own.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, 0);
+
         // history records are retained for weeks and are repetitive, so they compress well
         own.put(ProducerConfig.COMPRESSION_TYPE_CONFIG, "gzip");
         AuxiliaryRecordWriter notes = new AuxiliaryRecordWriter(
@@ -63,10 +66,16 @@ final class StreamsClients implements KafkaClientSupplier {
 
     @Override
     public org.apache.kafka.clients.consumer.Consumer<byte[], byte[]> getConsumer(Map<String, Object> config) {
+        RepeatedCommitFilter commits = new RepeatedCommitFilter(System::nanoTime);
         return new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer()) {
             @Override
             public ConsumerRecords<byte[], byte[]> poll(Duration timeout) {
                 return super.poll(pace.limit(timeout));
+            }
+
+            @Override
+            public void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets) {
+                commits.commit(offsets, groupMetadata().generationId(), () -> super.commitSync(offsets));
             }
         };
     }

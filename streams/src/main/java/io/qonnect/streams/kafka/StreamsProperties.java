@@ -94,6 +94,9 @@ final class StreamsProperties {
         p.put(
                 StreamsConfig.mainConsumerPrefix(ConsumerConfig.HEARTBEAT_INTERVAL_MS_CONFIG),
                 Math.toIntExact(settings.heartbeat().toMillis()));
+        p.put(
+                StreamsConfig.mainConsumerPrefix(ConsumerConfig.RETRY_BACKOFF_MS_CONFIG),
+                settings.retryBackoff().toMillis());
         if (followsReports) {
             // new report topics are found by refreshing the metadata
             p.put(

@@ -80,7 +80,12 @@ public record StreamsSettings(
 
     /** Interval of consumer group heartbeats, through which an instance also learns of a rebalance. */
     Duration heartbeat() {
-        return profile.choose(Duration.ofMillis(1500), Duration.ofMillis(150));
+        return profile.choose(Duration.ofSeconds(2), Duration.ofMillis(150));
+    }
+
+    /** Pause before the consumer repeats a request. Kafka's heartbeat thread also wakes up at this interval. */
+    Duration retryBackoff() {
+        return profile.choose(Duration.ofMillis(400), Duration.ofMillis(100));
     }
 
     /** Metadata refresh interval, within which the topics of a new cluster are found. */
