@@ -34,6 +34,8 @@
     <!-- runnable modules set this to package, to get their libraries in target/lib -->
     <libraries.phase>none</libraries.phase>
     <class-archive.skip>false</class-archive.skip>
+    <!-- By default, each concatenation of strings generates classes when it first runs, which slows down every start. -->
+    <string.concatenation>-XDstringConcat=inline</string.concatenation>
     <kafka.version>4.3.1</kafka.version>
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
@@ -212,6 +214,7 @@
             <!-- off: path, classfile and options (third-party jars), processing (picocli), serial (Java serialization is not used) -->
             <arg>-Xlint:all,-processing,-serial,-path,-classfile,-options</arg>
             <arg>-Werror</arg>
+            <arg>${string.concatenation}</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:InvalidParam:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
@@ -269,7 +272,8 @@
       <properties><skipTests>true</skipTests><spotless.check.skip>true</spotless.check.skip></properties>
       <build><plugins>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
-          <configuration><compilerArgs combine.self="override" /><annotationProcessorPaths combine.self="override" /><proc>none</proc></configuration></plugin>
+          <configuration><compilerArgs combine.self="override"><arg>${string.concatenation}</arg></compilerArgs>
+            <annotationProcessorPaths combine.self="override" /><proc>none</proc><skip>${skipTests}</skip></configuration></plugin>
       </plugins></build>
     </profile>
     <!-- line and branch coverage of each module by its own tests: target/site/jacoco; `.ci/coverage` prints the table -->
