@@ -273,7 +273,7 @@
       <build><plugins>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
           <configuration><compilerArgs combine.self="override"><arg>${string.concatenation}</arg></compilerArgs>
-            <annotationProcessorPaths combine.self="override" /><proc>none</proc><skip>${skipTests}</skip></configuration></plugin>
+            <annotationProcessorPaths combine.self="override" /><proc>none</proc></configuration></plugin>
       </plugins></build>
     </profile>
     <!-- line and branch coverage of each module by its own tests: target/site/jacoco; `.ci/coverage` prints the table -->
