@@ -4,7 +4,7 @@
     <encoder><pattern>%d{HH:mm:ss.SSS} %-5level %logger{20} %msg%n%ex{short}</pattern></encoder>
   </appender>
   <logger name="org.apache" level="WARN"/>
-  <!-- repeats the failed writes that ReadingWriter has logged -->
+  <!-- repeats the failed writes that KafkaReadingPublisher has logged -->
   <logger name="org.apache.camel.component.timer" level="ERROR"/>
   <root level="INFO"><appender-ref ref="ERR"/></root>
 </configuration>

@@ -5,35 +5,35 @@
 - name: fold-no-epoch-rule
   breaks: 'a reader takes records of an epoch below the highest it has seen'
   patches:
-    - source: io/qonnect/kb/decision/DecisionFold.java
+    - source: io/qonnect/kb/decision/DecisionLogReducer.java
       find: 'return Verdict.StaleEpoch;'
       put: 'return Verdict.Effective;'
 
 - name: fold-no-gap-rule
   breaks: 'a record counts though one before it in its term is missing'
   patches:
-    - source: io/qonnect/kb/decision/DecisionFold.java
+    - source: io/qonnect/kb/decision/DecisionLogReducer.java
       find: 'return d.seq() == seq + 1 ? Verdict.Effective : Verdict.Gap;'
       put: 'return Verdict.Effective;'
 
 - name: fold-takes-duplicates
   breaks: 'a record that is in the log twice counts twice'
   patches:
-    - source: io/qonnect/kb/decision/DecisionFold.java
+    - source: io/qonnect/kb/decision/DecisionLogReducer.java
       find: 'return Verdict.Duplicate;'
       put: 'return Verdict.Effective;'
 
 - name: fold-no-term-id
   breaks: 'an epoch that etcd gave twice belongs to both terms'
   patches:
-    - source: io/qonnect/kb/decision/DecisionFold.java
+    - source: io/qonnect/kb/decision/DecisionLogReducer.java
       find: 'if (!term.equals(d.term())) {'
       put: 'if (term.isEmpty()) {'
 
 - name: fold-no-barrier
   breaks: 'a term counts though it did not begin with a barrier'
   patches:
-    - source: io/qonnect/kb/decision/DecisionFold.java
+    - source: io/qonnect/kb/decision/DecisionLogReducer.java
       find: 'if (d.kind() != Decision.Kind.Barrier || (d.seq() != 0 && !firstOfTheLog)) {'
       put: 'if (firstOfTheLog && d.kind() != Decision.Kind.Barrier) {'
 
@@ -42,7 +42,7 @@
 - name: decides-before-its-barrier
   breaks: 'decides before its own barrier was read back'
   patches:
-    - source: io/qonnect/planner/leadership/Leadership.java
+    - source: io/qonnect/planner/leadership/LeadershipStateMachine.java
       find: 'return phase == Phase.Leading && nanos < mayActUntil;'
       put: 'return phase != Phase.Follower && nanos < mayActUntil;'
 
@@ -56,15 +56,15 @@
 - name: no-end-by-a-higher-epoch
   breaks: 'a higher epoch in the log does not end the term'
   patches:
-    - source: io/qonnect/planner/leadership/Leadership.java
+    - source: io/qonnect/planner/leadership/LeadershipStateMachine.java
       find: 'if (verdict != Verdict.Effective || decision.epoch() < epoch) {'
       put: 'if (verdict != Verdict.Effective || decision.epoch() != epoch) {'
 
 - name: no-epoch-floor
   breaks: 'a term begins though its epoch is not above the highest of the log'
   patches:
-    - source: io/qonnect/planner/leadership/Leadership.java
-      find: 'if (granted <= fold.epoch()) {'
+    - source: io/qonnect/planner/leadership/LeadershipStateMachine.java
+      find: 'if (granted <= reducer.epoch()) {'
       put: 'if (granted < 0) {'
 
 # Copies: make before break
@@ -72,21 +72,21 @@
 - name: evicts-without-a-target
   breaks: 'an old copy is removed though no replacement serves'
   patches:
-    - source: io/qonnect/planner/copies/lifecycle/SuccessionRule.java
+    - source: io/qonnect/planner/copies/lifecycle/ReplacedCopyDrainRule.java
       find: "                && target.is(CopyState.Serving)\n                && draft.confirmed(target)\n                && draft.reachable(target);"
       put: '                && target.state.runs();'
 
 - name: target-not-confirmed
   breaks: 'an old copy is removed before its replacement is confirmed at its newest stamp'
   patches:
-    - source: io/qonnect/planner/copies/lifecycle/SuccessionRule.java
+    - source: io/qonnect/planner/copies/lifecycle/ReplacedCopyDrainRule.java
       find: "                && draft.confirmed(target)\n"
       put: ''
 
 - name: drains-while-in-use
   breaks: 'a copy drains though consumers have not reported their new binding'
   patches:
-    - source: io/qonnect/planner/copies/lifecycle/SuccessionRule.java
+    - source: io/qonnect/planner/copies/lifecycle/ReplacedCopyDrainRule.java
       find: '} else if (copy.is(CopyState.Serving) && !used.contains(copy)) {'
       put: '} else if (copy.is(CopyState.Serving)) {'
 
@@ -100,9 +100,9 @@
 - name: goes-without-its-data
   breaks: 'a component with claims moves without its data'
   patches:
-    - source: io/qonnect/planner/copies/data/ClaimRule.java
-      find: 'return wished || stillBound ? home : null;'
-      put: 'return wished || stillBound ? null : home;'
+    - source: io/qonnect/planner/copies/data/VolumePinningRule.java
+      find: 'return desired || stillBound ? home : null;'
+      put: 'return desired || stillBound ? null : home;'
 
 - name: new-binding-keeps-the-stamp
   breaks: 'a copy keeps its stamp when its bindings change'
@@ -114,7 +114,7 @@
 - name: forgets-before-gone
   breaks: 'a retired copy is forgotten before its cluster says that it is gone'
   patches:
-    - source: io/qonnect/planner/copies/lifecycle/ObservationRule.java
+    - source: io/qonnect/planner/copies/lifecycle/CopyStateUpdateRule.java
       find: '} else if (copy.before != null && draft.input.gone(copy.before)) {'
       put: '} else if (copy.before != null && copy.before.state() == CopyState.Retired) {'
 
@@ -123,7 +123,7 @@
 - name: carries-without-a-lease
   breaks: 'a replica that does not lead any more keeps sending commands'
   patches:
-    - source: io/qonnect/planner/leadership/Leadership.java
+    - source: io/qonnect/planner/leadership/LeadershipStateMachine.java
       find: 'return (phase == Phase.Folding || phase == Phase.Leading) && nanos < mayActUntil;'
       put: 'return phase == Phase.Folding || phase == Phase.Leading;'
 
@@ -132,7 +132,7 @@
 - name: trims-before-refreshing
   breaks: 'the log is trimmed past an application without a newer record'
   patches:
-    - source: io/qonnect/planner/trimming/TrimPlanner.java
+    - source: io/qonnect/planner/trimming/DecisionLogTrimPlanner.java
       find: 'if (target == NONE || trimRequested || !byOffset.headMap(target).isEmpty()) {'
       put: 'if (target == NONE || trimRequested) {'
 
@@ -141,14 +141,14 @@
 - name: exclusive-starts-unasked
   breaks: 'an exclusive copy starts though the one before it may still run'
   patches:
-    - source: io/qonnect/planner/copies/exclusive/ExclusiveRule.java
-      find: 'return copy.state.runs() || !surelyStopped(draft, copy);'
+    - source: io/qonnect/planner/copies/exclusive/ExclusiveComponentRule.java
+      find: 'return copy.state.runs() || !isCertainlyStopped(draft, copy);'
       put: 'return copy.state.runs();'
 
 - name: fence-too-short
   breaks: 'an exclusive copy starts elsewhere before the watchdog has stopped the old one'
   patches:
-    - source: io/qonnect/kb/decision/Fence.java
+    - source: io/qonnect/kb/decision/FencingDelayCalculator.java
       find: 'Optional.of(Duration.ofMillis(fence).plusSeconds(grace).plus(MARGIN));'
       put: 'Optional.of(Duration.ofMillis(fence / 2));'
 
@@ -173,21 +173,21 @@
 - name: donor-goes-at-once
   breaks: 'a copy is retired while another component still waits for its objects'
   patches:
-    - source: io/qonnect/planner/copies/data/HandoverProgress.java
+    - source: io/qonnect/planner/copies/data/ObjectHandoverCheck.java
       find: 'return !draft.input.facts().forgotten(donor.cluster)'
       put: 'return donor.cluster.isEmpty()'
 
 - name: agent-prunes-what-is-held
   breaks: 'an agent deletes objects that it must keep for another component'
   patches:
-    - source: io/qonnect/agent/reconcile/DroppedObjects.java
+    - source: io/qonnect/agent/reconcile/ObsoleteObjectFinder.java
       find: '&& !command.keep().contains(ref.id()))'
       put: ')'
 
 - name: leaves-inherited-data
   breaks: 'a component that is handed a claim starts away from its data'
   patches:
-    - source: io/qonnect/planner/copies/data/InheritanceRule.java
+    - source: io/qonnect/planner/copies/data/HandoverPlacementRule.java
       find: 'if (!rule.donors.isEmpty()) {'
       put: 'if (rule.donors.isEmpty()) {'
 
@@ -197,15 +197,15 @@
   breaks: 'a CronJob is active in the old and the new copy'
   patches:
     - source: io/qonnect/planner/copies/jobs/CronJobRule.java
-      find: 'if (copy != keeper && cronJob.isActiveIn(copy)) {'
-      put: 'if (copy != keeper && cronJob.isActiveIn(copy) && !isNew(copy)) {'
+      find: 'if (copy != ownerCopy && cronJob.isActiveIn(copy)) {'
+      put: 'if (copy != ownerCopy && cronJob.isActiveIn(copy) && !isNew(copy)) {'
 
 - name: last-run-forgotten
   breaks: 'a CronJob continues without the time of its last run'
   patches:
     - source: io/qonnect/planner/copies/jobs/CronJobRule.java
-      find: 'keeper.resume(cronJob.name, cronJob.lastRun(keeper));'
-      put: 'keeper.resume(cronJob.name, null);'
+      find: 'ownerCopy.resume(cronJob.name, cronJob.lastRun(ownerCopy));'
+      put: 'ownerCopy.resume(cronJob.name, null);'
 
 - name: runs-not-awaited
   breaks: 'an old copy is stopped while a run of its CronJob goes on'
@@ -219,14 +219,14 @@
 - name: takes-over-without-a-way
   breaks: 'a new copy takes over before it can reach what it calls'
   patches:
-    - source: io/qonnect/planner/copies/lifecycle/TakeoverRule.java
+    - source: io/qonnect/planner/copies/lifecycle/CopyPromotionRule.java
       find: '&& CallReadinessRule.mayTakeOver(draft, copy)'
       put: ''
 
 - name: drains-while-called
   breaks: 'an old copy drains while a cluster still sends calls to it'
   patches:
-    - source: io/qonnect/planner/copies/lifecycle/SuccessionRule.java
+    - source: io/qonnect/planner/copies/lifecycle/ReplacedCopyDrainRule.java
       find: 'uses.addAll(calledFrom.computeIfAbsent(consumer.cluster, this::calledFrom));'
       put: ''
 
@@ -244,18 +244,18 @@
   patches:
     - source: io/qonnect/qos/reading/MeasurementWindow.java
       find: 'if (last == null || !isJump(last.value(), next.value())) {'
-      put: 'if (last == null || held == null) {'
+      put: 'if (last == null || pendingInterval == null) {'
 
 - name: stale-value-attracts
   breaks: 'a component moves to a cluster for the last value of a silent source'
   patches:
-    - source: io/qonnect/qos/sheet/OfferEvaluator.java
+    - source: io/qonnect/qos/sheet/MoveTargetEvaluator.java
       find: 'return offer.raw().state() == FactState.Fresh ? lead : Math.min(0, lead);'
       put: 'return lead;'
 
 - name: readings-never-followed
   breaks: 'no component follows its readings'
   patches:
-    - source: io/qonnect/qos/sheet/OfferEvaluator.java
-      find: 'gains.values().removeIf(gain -> gain < least || gain <= 0);'
-      put: 'gains.values().removeIf(gain -> live || gain < least || gain <= 0);'
+    - source: io/qonnect/qos/sheet/MoveTargetEvaluator.java
+      find: 'gains.values().removeIf(gain -> gain < minImprovement || gain <= 0);'
+      put: 'gains.values().removeIf(gain -> live || gain < minImprovement || gain <= 0);'

@@ -2,27 +2,27 @@ package io.qonnect.agent;
 
 import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.kafka.CommandReader;
-import io.qonnect.agent.kafka.CommandTraces;
+import io.qonnect.agent.kafka.CommandTracer;
 import io.qonnect.agent.kafka.ReportProducer;
 import io.qonnect.agent.kubernetes.ApiDiscovery;
-import io.qonnect.agent.kubernetes.KubeMemberApi;
+import io.qonnect.agent.kubernetes.KubeMemberClusterApi;
 import io.qonnect.agent.kubernetes.client.KubeClients;
 import io.qonnect.agent.kubernetes.stores.ActiveAgentStore;
-import io.qonnect.agent.kubernetes.stores.KubeLeases;
-import io.qonnect.agent.kubernetes.watch.EventReader;
-import io.qonnect.agent.kubernetes.watch.MemberWatch;
+import io.qonnect.agent.kubernetes.stores.FenceLeaseStore;
+import io.qonnect.agent.kubernetes.watch.KubeEventReader;
+import io.qonnect.agent.kubernetes.watch.MemberClusterWatch;
 import io.qonnect.agent.kubernetes.watch.ObjectChangeWatch;
 import io.qonnect.agent.latency.LatencyProbe;
-import io.qonnect.agent.link.LinkController;
-import io.qonnect.agent.link.ProbePort;
+import io.qonnect.agent.link.ClusterLinkController;
+import io.qonnect.agent.link.ProbeServer;
 import io.qonnect.agent.loop.AgentLoop;
-import io.qonnect.agent.loop.LoopThreads;
-import io.qonnect.agent.operators.OperatorSurvey;
+import io.qonnect.agent.loop.ThreadedAgentTaskExecutor;
+import io.qonnect.agent.operators.OperatorDiscovery;
 import io.qonnect.agent.reconcile.Reconciler;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
-import io.qonnect.agent.reconcile.links.LinkApplier;
-import io.qonnect.agent.reconcile.links.LinkNamespaceManager;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.agent.reconcile.links.ClusterLinkApplier;
+import io.qonnect.agent.reconcile.links.ClusterLinkNamespaceManager;
 import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.record.ProductVersion;
 import io.qonnect.kb.report.Heartbeat;
@@ -66,7 +66,10 @@ final class Agent implements AutoCloseable {
      */
     private static final long TOPIC_POLL_MILLIS = 50;
 
-    /** Interval of the search for missing kinds. The search sends no request when no kind is missing. */
+    /**
+     * Interval of the search for Kubernetes kinds that commands need and the API server does not serve. The search
+     * sends no request when no kind is missing.
+     */
     private static final long KIND_SEARCH_MILLIS = 10_000;
 
     /** Interval at which the agent checks whether the API server's version or served kinds have changed. */
@@ -75,8 +78,8 @@ final class Agent implements AutoCloseable {
     private final AgentSettings settings;
     private final AgentMetrics metrics;
 
-    private final LoopThreads threads = new LoopThreads(WORKERS);
-    private final KubeMemberApi api;
+    private final ThreadedAgentTaskExecutor threads = new ThreadedAgentTaskExecutor(WORKERS);
+    private final KubeMemberClusterApi api;
     private final ActiveAgentStore activeAgents;
     private final String incarnation = UUID.randomUUID().toString();
     private final KubeClients clients;
@@ -88,24 +91,27 @@ final class Agent implements AutoCloseable {
     /** Released after {@code close} has freed all resources. */
     private final CountDownLatch released = new CountDownLatch(1);
 
-    private final FenceClient fencing;
-    private final WatchdogSearch watchdog;
+    private final FenceLeaseClient fencing;
+    private final WatchdogDetector watchdog;
     private final HeartbeatTimer heartbeatTimer;
     private final ReadyFile ready;
     private final ReportProducer reports;
     private final AgentLoop loop;
-    private final MemberWatch watch;
-    private final LinkRunner links;
-    private final @Nullable ProbePort probePort;
+    private final MemberClusterWatch watch;
+    private final ClusterLinkTaskRunner links;
+    private final @Nullable ProbeServer probePort;
     private final CommandReader commands;
     private final ApiServerProbe probe;
     private final ObjectChangeWatch activeAgentWatch;
     private boolean active = true;
 
-    /** Whether this agent has taken over. Before that it reports nothing and changes nothing. */
+    /**
+     * Whether this agent has taken over from the cluster's previous agent. Before that it reports nothing and changes
+     * nothing.
+     */
     private volatile boolean tookOver;
 
-    /** Number of takeovers in this cluster so far, this agent's included. */
+    /** Number of times that a new agent has taken over this cluster, including this agent's takeover. */
     private volatile long takeoverNumber;
 
     /** Whether the cluster was restored to an earlier state, so that a new agent has to replace this one. */
@@ -115,7 +121,7 @@ final class Agent implements AutoCloseable {
         this.settings = settings;
         this.metrics = metrics;
         this.clients = KubeClients.of(settings.kubeconfig());
-        this.api = new KubeMemberApi(clients.calls());
+        this.api = new KubeMemberClusterApi(clients.calls());
         this.activeAgents = new ActiveAgentStore(clients.calls());
         this.probe = new ApiServerProbe(
                 this::checkActiveAgent,
@@ -124,47 +130,51 @@ final class Agent implements AutoCloseable {
                 API_SERVER_TIMEOUT);
         this.activeAgentWatch = new ObjectChangeWatch(
                 clients.watches(), ActiveAgentStore.COLLECTION, ActiveAgentStore.NAME, probe::wake);
-        this.fencing = new FenceClient(new KubeLeases(clients.calls()), incarnation, settings.heartbeat());
-        this.watchdog = new WatchdogSearch(fencing, settings.heartbeat(), closed);
+        this.fencing = new FenceLeaseClient(new FenceLeaseStore(clients.calls()), incarnation, settings.heartbeat());
+        this.watchdog = new WatchdogDetector(fencing, settings.heartbeat(), closed);
         this.heartbeatTimer = new HeartbeatTimer(threads, this::sendHeartbeat);
         this.ready = new ReadyFile(settings.readyFile());
-        CommandTraces traces = new CommandTraces();
+        CommandTracer traces = new CommandTracer();
         this.reports = new ReportProducer(
                 settings.kafka(), settings.cluster(), incarnation, this::onHeartbeatAcknowledged, traces);
-        ObjectLabels labels = new ObjectLabels(settings.systemId());
+        OwnershipLabeler labels = new OwnershipLabeler(settings.systemId());
         Reconciler reconciler = new Reconciler(api, labels, fencing);
         this.loop = new AgentLoop(reconciler, threads, reports, Clock.systemUTC(), settings.namespaceStays());
-        this.watch = new MemberWatch(clients.watches(), threads, loop, this::onWatchesListed, this::onClusterRestored);
+        this.watch = new MemberClusterWatch(
+                clients.watches(), threads, loop, this::onWatchesListed, this::onClusterRestored);
         // a container without a readiness probe counts as available after running this long: 4 s, or 1 s in the fast
         // profile
         loop.watched().setMinStability(settings.heartbeat().multipliedBy(4));
-        new EventReader(clients.calls(), threads, loop).start();
-        this.links = new LinkRunner(
+        new KubeEventReader(clients.calls(), threads, loop).start();
+        this.links = new ClusterLinkTaskRunner(
                 clients,
                 threads,
                 reports,
-                new LinkController(
+                new ClusterLinkController(
                         loop,
                         threads,
                         reports,
                         reconciler.linkedServices(),
-                        application -> new LinkApplier(api, labels, application),
-                        new LinkNamespaceManager(api)));
+                        application -> new ClusterLinkApplier(api, labels, application),
+                        new ClusterLinkNamespaceManager(api)));
         InetSocketAddress probeAddress = settings.probeAddress();
-        this.probePort = probeAddress == null ? null : new ProbePort(probeAddress, settings.cluster());
+        this.probePort = probeAddress == null ? null : new ProbeServer(probeAddress, settings.cluster());
         this.commands = new CommandReader(
                 settings.kafka(),
                 settings.cluster(),
                 command -> threads.runInLoop(() -> loop.command(command)),
                 links,
                 this::takeOver,
-                // the callback is queued in the loop's thread behind the reports of all nodes, so that the first
+                // the callback is queued in the event loop's thread behind the reports of all nodes, so that the first
                 // heartbeat follows these reports
                 () -> threads.runInLoop(caughtUp::countDown),
                 traces);
     }
 
-    /** Returns whether a watch would show another agent's takeover, and no watchdog expects renewals of the Lease. */
+    /**
+     * Returns whether the API server may be polled less often: a watch would show that another agent took over, and no
+     * {@link Watchdog} expects this agent to renew its Lease.
+     */
     private boolean isProbeIdle() {
         return activeAgentWatch.isConnected() && !fencing.hasWatchdogLease();
     }
@@ -207,11 +217,11 @@ final class Agent implements AutoCloseable {
         repeat(
                 "discovery",
                 DISCOVERY_MILLIS,
-                new ServedApiReporter(discovery, new OperatorSurvey(api), this::reportServedApi));
+                new ServedApiReporter(discovery, new OperatorDiscovery(api), this::reportServedApi));
         firstAcknowledgement.await();
         if (closed.getCount() > 0) {
             LOG.info("agent is ready cluster={}", settings.cluster());
-            metrics.acts(isActive());
+            metrics.setActive(isActive());
             ready.create();
         }
     }
@@ -326,7 +336,7 @@ final class Agent implements AutoCloseable {
     }
 
     /**
-     * Checks that this agent is still the active one, and renews the agent's fence Lease.
+     * Checks that this agent is still the active one, and renews the Lease that the {@link Watchdog} reads.
      *
      * @return whether the API server answered, even if with an error; a server that rejects the agent's credentials
      *     counts as unreachable
@@ -334,14 +344,14 @@ final class Agent implements AutoCloseable {
     private boolean checkActiveAgent() {
         try {
             if (!activeAgents.isHeldBy(incarnation)) {
-                Optional<ActiveAgentStore.Held> who = activeAgents.held();
-                if (who.isEmpty()) {
+                Optional<ActiveAgentStore.ActiveAgent> activeAgent = activeAgents.activeAgent();
+                if (activeAgent.isEmpty()) {
                     takeoverNumber = activeAgents.take(incarnation, Instant.now());
-                } else if (who.get().turn() < takeoverNumber) {
+                } else if (activeAgent.get().turn() < takeoverNumber) {
                     onClusterRestored();
                     return true;
-                } else if (!who.get().incarnation().equals(incarnation)) {
-                    standDown(who.get().incarnation());
+                } else if (!activeAgent.get().incarnation().equals(incarnation)) {
+                    stepDown(activeAgent.get().incarnation());
                     return true;
                 }
             }
@@ -349,7 +359,7 @@ final class Agent implements AutoCloseable {
             return true;
         } catch (ApiFailure failure) {
             LOG.debug("the active agent cannot be read why={}", failure.getMessage());
-            return failure.isAnswer();
+            return failure.isServerResponse();
         }
     }
 
@@ -357,7 +367,7 @@ final class Agent implements AutoCloseable {
      * Stops all work after another agent has taken over. The process stays alive: if it exited, it would be restarted,
      * take over again, and so make the other agent exit, endlessly.
      */
-    private synchronized void standDown(String other) {
+    private synchronized void stepDown(String other) {
         if (active) {
             LOG.error(
                     "SupersededAgent: another agent (incarnation {}) was started for cluster {} and acts for it now."
@@ -372,7 +382,7 @@ final class Agent implements AutoCloseable {
 
     private void stopWork() {
         active = false;
-        metrics.acts(false);
+        metrics.setActive(false);
         commands.close();
         watch.close();
         links.close();
@@ -394,13 +404,13 @@ final class Agent implements AutoCloseable {
     /**
      * Creates a heartbeat.
      *
-     * @param leaves whether this is the last heartbeat
+     * @param isLast whether this is the last heartbeat
      */
-    private Heartbeat heartbeat(boolean leaves) {
+    private Heartbeat heartbeat(boolean isLast) {
         return new Heartbeat(
                 settings.heartbeat().toMillis(),
                 probe.isReachable(),
-                leaves,
+                isLast,
                 fencing.fenceMillis(),
                 api.missingKinds(),
                 true,
@@ -432,7 +442,8 @@ final class Agent implements AutoCloseable {
     }
 
     /**
-     * Sends the last heartbeat. It tells the lead to wait for the next agent instead of treating the cluster as lost.
+     * Sends the last heartbeat. It tells QONNECT's lead process to wait for the next agent instead of treating the
+     * cluster as lost.
      */
     private void sendLastHeartbeat() {
         try {

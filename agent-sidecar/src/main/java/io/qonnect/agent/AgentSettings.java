@@ -1,8 +1,8 @@
 package io.qonnect.agent;
 
 import io.qonnect.kb.access.EnvironmentReader;
-import io.qonnect.kb.access.TimeProfile;
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.access.TimeoutProfile;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.name.DnsLabel;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param readyFile file that is created when the agent is ready; null = none ({@code QONNECT_READY_FILE})
  */
 record AgentSettings(
-        KafkaAccess kafka,
+        KafkaConnectionSettings kafka,
         String cluster,
         @Nullable Path kubeconfig,
         Duration heartbeat,
@@ -46,17 +46,17 @@ record AgentSettings(
     private static final Pattern ADDRESS = Pattern.compile("([^\\s:/]+|\\[[0-9a-fA-F:.]+]):([1-9][0-9]{0,4})");
 
     /** The settings, or a list of all problems found in them. */
-    record Read(@Nullable AgentSettings settings, List<String> problems) {}
+    record ParseResult(@Nullable AgentSettings settings, List<String> problems) {}
 
-    static Read of(Map<String, String> environment) {
+    static ParseResult of(Map<String, String> environment) {
         List<String> problems = new ArrayList<>();
-        KafkaAccess kafka = KafkaAccess.of(environment, problems);
+        KafkaConnectionSettings kafka = KafkaConnectionSettings.of(environment, problems);
         EnvironmentReader reader = new EnvironmentReader(environment, problems);
         String cluster = reader.required(CLUSTER, JOINED_NAME)
                 .flatMap(set -> reader.parse(
                         CLUSTER, JOINED_NAME, text -> Optional.of(text).filter(DnsLabel::is)))
                 .orElse("");
-        TimeProfile profile = TimeProfile.of(environment, problems);
+        TimeoutProfile profile = TimeoutProfile.of(environment, problems);
         String systemId = reader.systemId();
         Duration namespaceStays = Duration.ofSeconds(reader.number("QONNECT_NAMESPACE_STAYS_SECONDS", 0, 99_999, 60));
         Path kubeconfig = reader.path("QONNECT_KUBECONFIG", "a file that can be read", Files::isReadable)
@@ -65,10 +65,10 @@ record AgentSettings(
         InetSocketAddress probeAddress = address(reader, "QONNECT_PROBE_ADDRESS");
         Path readyFile = reader.readyFile();
         if (!problems.isEmpty()) {
-            return new Read(null, problems);
+            return new ParseResult(null, problems);
         }
         Duration heartbeat = profile.choose(Duration.ofSeconds(1), Duration.ofMillis(250));
-        return new Read(
+        return new ParseResult(
                 new AgentSettings(
                         kafka,
                         cluster,

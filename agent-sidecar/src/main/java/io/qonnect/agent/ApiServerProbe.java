@@ -7,12 +7,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Tracks whether the member's API server is reachable, which the heartbeats report. Any response to the agent's regular
- * request shows that the server is reachable. A busy server may queue or reject this request, so the server counts as
- * unreachable only when {@code /livez}, which is never queued, does not respond either.
+ * Tracks whether the member cluster's API server is reachable, which the heartbeats report. Any response to the agent's
+ * regular request shows that the server is reachable. A busy server may queue or reject this request, so the server
+ * counts as unreachable only when {@code /livez}, which is never queued, does not respond either.
  */
 final class ApiServerProbe {
-    /** Interval of the regular request to the API server. */
+    /** Interval of the periodic request that shows whether the API server is reachable. */
     private static final long PROBE_MILLIS = 1_000;
 
     /**
@@ -22,9 +22,9 @@ final class ApiServerProbe {
     private static final long IDLE_PROBE_MILLIS = 3_500;
 
     /**
-     * Delay before the next request after a request got no response. The lead treats the cluster as lost once the
-     * server has been reported unreachable for a second. The delay is short so that a single missed response does not
-     * have this effect.
+     * Delay before the next request after a request got no response. QONNECT's lead process treats the cluster as lost
+     * once the server has been reported unreachable for a second. The delay is short so that a single missed response
+     * does not have this effect.
      */
     private static final long RETRY_MILLIS = 100;
 

@@ -20,8 +20,8 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) {
-        Logging.configure();
-        AgentSettings.Read read = AgentSettings.of(System.getenv());
+        LoggingConfigurer.configure();
+        AgentSettings.ParseResult read = AgentSettings.of(System.getenv());
         AgentSettings settings = read.settings();
         Health health = new Health();
         List<String> problems = new ArrayList<>(read.problems());
@@ -38,13 +38,13 @@ public final class Main {
         });
         try {
             AgentMetrics metrics = new AgentMetrics(health);
-            boolean anew = true;
-            while (anew) {
+            boolean restart = true;
+            while (restart) {
                 Agent agent = new Agent(settings, metrics);
                 Thread stop = new Thread(agent::close, "stop");
                 Runtime.getRuntime().addShutdownHook(stop);
-                anew = agent.run();
-                if (anew) {
+                restart = agent.run();
+                if (restart) {
                     Runtime.getRuntime().removeShutdownHook(stop);
                 }
             }

@@ -5,7 +5,10 @@ import io.qonnect.kb.link.ProbePeers;
 import io.qonnect.kb.report.NetworkReport;
 import java.util.List;
 
-/** Probes a list of peers in rounds. The probing thread is started only when there is a peer to probe. */
+/**
+ * Probes the network connections to a list of peers, such as other clusters, in rounds. The probing thread is started
+ * only when there is a peer to probe.
+ */
 final class PeerProbeScheduler implements AutoCloseable {
     private final PeriodicTaskRunner timer;
     private final Runnable roundEnded;
@@ -19,7 +22,7 @@ final class PeerProbeScheduler implements AutoCloseable {
         this.roundEnded = roundEnded;
     }
 
-    /** Replaces the peers, and begins a round if they have changed. */
+    /** Replaces the peers to probe, and begins a round of probes if they have changed. */
     synchronized void probe(List<ProbePeers.Peer> newest) {
         if (newest.equals(peers.peers())) {
             return;

@@ -1,7 +1,7 @@
 package io.qonnect.agent;
 
 import io.qonnect.agent.kubernetes.ApiDiscovery;
-import io.qonnect.agent.operators.OperatorSurvey;
+import io.qonnect.agent.operators.OperatorDiscovery;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.kb.cluster.ServedApi;
 import java.util.function.Consumer;
@@ -19,13 +19,13 @@ final class ServedApiReporter implements Runnable {
     private static final int RUNS_PER_SURVEY = 3;
 
     private final ApiDiscovery discovery;
-    private final OperatorSurvey operators;
+    private final OperatorDiscovery operators;
     private final Consumer<ServedApi> report;
     private @Nullable ServedApi kinds;
     private @Nullable ServedApi reported;
     private int runsToSurvey;
 
-    ServedApiReporter(ApiDiscovery discovery, OperatorSurvey operators, Consumer<ServedApi> report) {
+    ServedApiReporter(ApiDiscovery discovery, OperatorDiscovery operators, Consumer<ServedApi> report) {
         this.discovery = discovery;
         this.operators = operators;
         this.report = report;

@@ -4,7 +4,7 @@ import io.qonnect.agent.fence.AgentSilenceTimer;
 import io.qonnect.agent.kubernetes.ExclusiveWorkloadStopper;
 import io.qonnect.agent.kubernetes.client.KubeClients;
 import io.qonnect.agent.kubernetes.client.KubeHttp;
-import io.qonnect.agent.kubernetes.stores.KubeLeases;
+import io.qonnect.agent.kubernetes.stores.FenceLeaseStore;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,23 +19,23 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Watches the agent of one cluster. When the agent may have been silent for the whole fence timeout, the watchdog stops
- * the cluster's exclusive workloads, and repeats this until the agent renews its Lease again. The watchdog talks only
- * to the API server and stores nothing locally, so several watchdogs may run for one cluster, and each may be restarted
- * at any time.
+ * the workloads that must never run in two clusters (exclusive workloads), and repeats this until the agent renews its
+ * Lease again. The watchdog talks only to the API server and stores nothing locally, so several watchdogs may run for
+ * one cluster, and each may be restarted at any time.
  */
 final class Watchdog implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(Watchdog.class);
     private static final int CHECKS_PER_FENCE = 20;
 
     /**
-     * Number of times that the watchdog renews its own Lease within one fence timeout. Renewals are frequent, because a
-     * starting agent waits for a renewal to learn that a watchdog is running.
+     * Number of times that the watchdog renews its own Lease within the time for which an agent may be silent. Renewals
+     * are frequent, because a starting agent waits for a renewal to learn that a watchdog is running.
      */
     private static final int RENEWALS_PER_FENCE = CHECKS_PER_FENCE;
 
     private final String name;
     private final Duration fence;
-    private final KubeLeases leases;
+    private final FenceLeaseStore leases;
     private final ExclusiveWorkloadStopper exclusives;
     private final Runnable onWatching;
     private final String holder = UUID.randomUUID().toString();
@@ -58,7 +58,7 @@ final class Watchdog implements Runnable {
         this.fence = fence;
         this.onWatching = onWatching;
         KubeHttp http = KubeClients.ofWatchdog(kubeconfig);
-        leases = new KubeLeases(http);
+        leases = new FenceLeaseStore(http);
         exclusives = new ExclusiveWorkloadStopper(http);
         silence = new AgentSilenceTimer(fence.toNanos(), System.nanoTime());
     }
@@ -77,17 +77,19 @@ final class Watchdog implements Runnable {
 
     private void check() {
         try {
-            long asked = System.nanoTime();
-            Optional<KubeLeases.Beating> agent = leases.agent();
+            long requestedAt = System.nanoTime();
+            Optional<FenceLeaseStore.AgentLeaseState> agent = leases.agent();
             if (!watching
                     && agent.filter(a -> a.written().isBefore(Instant.now().minus(fence)))
                             .isPresent()) {
-                silence.shortenFirstWait(asked);
+                silence.shortenFirstWait(requestedAt);
             }
-            silence.read(asked, agent.map(KubeLeases.Beating::beat).orElse(null));
-            if (!watching || asked - renewedAt >= fence.toNanos() / RENEWALS_PER_FENCE) {
+            silence.read(
+                    requestedAt,
+                    agent.map(FenceLeaseStore.AgentLeaseState::beat).orElse(null));
+            if (!watching || requestedAt - renewedAt >= fence.toNanos() / RENEWALS_PER_FENCE) {
                 leases.writeWatchdog(holder, fence, stopsOperated);
-                renewedAt = asked;
+                renewedAt = requestedAt;
                 if (!watching) {
                     watching = true;
                     onWatching.run();

@@ -13,8 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts the watchdog of exclusive components. Its settings are environment variables, see {@link WatchdogSettings}.
- * The watchdog is a separate process because it has to work when the agent is dead. Exit code 2 means invalid settings.
+ * Starts the watchdog of exclusive components (allowed in only one cluster at a time). Its settings are environment
+ * variables, see {@link WatchdogSettings}. The watchdog is a separate process because it has to work when the agent is
+ * dead. Exit code 2 means invalid settings.
  */
 public final class WatchdogMain {
     private static final Logger LOG = LoggerFactory.getLogger(WatchdogMain.class);
@@ -22,8 +23,8 @@ public final class WatchdogMain {
     private WatchdogMain() {}
 
     public static void main(String[] args) throws InterruptedException {
-        Logging.configure();
-        WatchdogSettings.Read read = WatchdogSettings.of(System.getenv());
+        LoggingConfigurer.configure();
+        WatchdogSettings.ParseResult read = WatchdogSettings.of(System.getenv());
         WatchdogSettings settings = read.settings();
         Health health = new Health();
         List<String> problems = new ArrayList<>(read.problems());

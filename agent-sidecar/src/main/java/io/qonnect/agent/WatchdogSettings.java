@@ -1,7 +1,7 @@
 package io.qonnect.agent;
 
 import io.qonnect.kb.access.EnvironmentReader;
-import io.qonnect.kb.access.TimeProfile;
+import io.qonnect.kb.access.TimeoutProfile;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
 record WatchdogSettings(
         List<Path> kubeconfigs, Duration fence, @Nullable Path readyFile) {
     /** The settings, or a list of all problems found in them. */
-    record Read(@Nullable WatchdogSettings settings, List<String> problems) {}
+    record ParseResult(@Nullable WatchdogSettings settings, List<String> problems) {}
 
-    static Read of(Map<String, String> environment) {
+    static ParseResult of(Map<String, String> environment) {
         List<String> problems = new ArrayList<>();
         List<Path> kubeconfigs = new ArrayList<>();
         for (String name : environment.getOrDefault("QONNECT_KUBECONFIG", "").split(File.pathSeparator, -1)) {
@@ -36,11 +36,11 @@ record WatchdogSettings(
                 }
             }
         }
-        TimeProfile profile = TimeProfile.of(environment, problems);
+        TimeoutProfile profile = TimeoutProfile.of(environment, problems);
         Path ready = new EnvironmentReader(environment, problems).readyFile();
         Duration fence = profile.choose(Duration.ofSeconds(40), Duration.ofSeconds(8));
         return problems.isEmpty()
-                ? new Read(new WatchdogSettings(kubeconfigs, fence, ready), problems)
-                : new Read(null, problems);
+                ? new ParseResult(new WatchdogSettings(kubeconfigs, fence, ready), problems)
+                : new ParseResult(null, problems);
     }
 }

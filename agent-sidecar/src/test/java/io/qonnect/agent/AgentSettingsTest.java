@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class AgentSettingsTest {
     @Test
     void reportsAllProblemsAtOnce() {
-        AgentSettings.Read read = AgentSettings.of(Map.of(
+        AgentSettings.ParseResult read = AgentSettings.of(Map.of(
                 "QONNECT_CLUSTER", "Edge 7", "QONNECT_PROFILE", "quick", "QONNECT_NAMESPACE_STAYS_SECONDS", "a while"));
 
         assertThat(read.settings()).isNull();
@@ -38,14 +38,14 @@ class AgentSettingsTest {
         }
     }
 
-    private static AgentSettings.Read withLatency(String to) {
+    private static AgentSettings.ParseResult withLatency(String to) {
         return AgentSettings.of(Map.of(
                 "QONNECT_BOOTSTRAP_SERVERS", "localhost:9092", "QONNECT_CLUSTER", "edge-7", "QONNECT_LATENCY_TO", to));
     }
 
     @Test
     void sendsFourHeartbeatsASecondInTheFastProfile() {
-        AgentSettings.Read read = AgentSettings.of(Map.of(
+        AgentSettings.ParseResult read = AgentSettings.of(Map.of(
                 "QONNECT_BOOTSTRAP_SERVERS", "localhost:9092", "QONNECT_CLUSTER", "edge-7", "QONNECT_PROFILE", "fast"));
 
         assertThat(Objects.requireNonNull(read.settings()).heartbeat()).isEqualTo(Duration.ofMillis(250));

@@ -2,7 +2,7 @@ package io.qonnect.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.agent.loop.LoopThreads;
+import io.qonnect.agent.loop.ThreadedAgentTaskExecutor;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -12,7 +12,7 @@ class HeartbeatTimerTest {
     @Test
     void continuesAfterAFailedHeartbeat() throws InterruptedException {
         CountDownLatch beats = new CountDownLatch(3);
-        try (LoopThreads loop = new LoopThreads(1)) {
+        try (ThreadedAgentTaskExecutor loop = new ThreadedAgentTaskExecutor(1)) {
             HeartbeatTimer heart = new HeartbeatTimer(loop, () -> {
                 beats.countDown();
                 throw new IllegalStateException("a bug");

@@ -2,7 +2,7 @@ package io.qonnect.cli;
 
 import io.qonnect.cli.render.Colours;
 import io.qonnect.cli.render.LineWrapper;
-import io.qonnect.client.SuggestedCommands;
+import io.qonnect.client.SuggestedCommandFormatter;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -17,7 +17,7 @@ import picocli.CommandLine.ParseResult;
  * @param err for progress, warnings and the next command
  * @param commands formats the commands that are suggested next
  */
-public record Console(PrintWriter out, PrintWriter err, SuggestedCommands commands) {
+public record Console(PrintWriter out, PrintWriter err, SuggestedCommandFormatter commands) {
     private static final int NARROWEST = 60;
 
     /** The options that select a federation. */
@@ -26,12 +26,16 @@ public record Console(PrintWriter out, PrintWriter err, SuggestedCommands comman
     /** Returns the console of a command, after its arguments were parsed. */
     public static Console of(CommandSpec command) {
         CommandLine line = command.commandLine();
-        ParseResult given = line.getParseResult();
+        ParseResult parseResult = line.getParseResult();
         String connection = CONNECTION.stream()
-                .filter(given::hasMatchedOption)
-                .map(option -> " " + option + " " + SuggestedCommands.word(given.matchedOptionValue(option, "")))
+                .filter(parseResult::hasMatchedOption)
+                .map(option -> " " + option + " "
+                        + SuggestedCommandFormatter.shellQuote(parseResult.matchedOptionValue(option, "")))
                 .collect(Collectors.joining());
-        return new Console(line.getOut(), line.getErr(), new SuggestedCommands(SuggestedCommands.PROGRAM, connection));
+        return new Console(
+                line.getOut(),
+                line.getErr(),
+                new SuggestedCommandFormatter(SuggestedCommandFormatter.PROGRAM, connection));
     }
 
     /**

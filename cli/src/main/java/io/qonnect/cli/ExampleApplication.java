@@ -1,6 +1,6 @@
 package io.qonnect.cli;
 
-import io.qonnect.client.SuggestedCommands;
+import io.qonnect.client.SuggestedCommandFormatter;
 import java.nio.file.Path;
 
 /** The example application that is shipped with QONNECT. */
@@ -11,12 +11,13 @@ public final class ExampleApplication {
      * Returns the folder of the Bookinfo example, as a relative path if the working directory is QONNECT's own folder.
      */
     public static String bookinfo() {
-        Path here = Path.of("").toAbsolutePath();
-        return bookinfo(Path.of(System.getProperty("qonnect.home", "")).toAbsolutePath(), here);
+        Path workingDirectory = Path.of("").toAbsolutePath();
+        return bookinfo(Path.of(System.getProperty("qonnect.home", "")).toAbsolutePath(), workingDirectory);
     }
 
-    static String bookinfo(Path home, Path here) {
+    static String bookinfo(Path home, Path workingDirectory) {
         Path folder = home.resolve("examples").resolve("bookinfo");
-        return SuggestedCommands.word((home.equals(here) ? here.relativize(folder) : folder).toString());
+        return SuggestedCommandFormatter.shellQuote(
+                (home.equals(workingDirectory) ? workingDirectory.relativize(folder) : folder).toString());
     }
 }

@@ -1,9 +1,9 @@
 package io.qonnect.cli;
 
-import io.qonnect.cli.command.LaboratoryCommand;
 import io.qonnect.cli.command.RootCommand;
+import io.qonnect.cli.command.TestbedCommand;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.SuggestedCommands;
+import io.qonnect.client.SuggestedCommandFormatter;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +38,7 @@ public final class Main {
 
     /** Runs one command and returns its exit code. Tests call this with their own writers. */
     public static int run(PrintWriter out, PrintWriter err, String... args) {
-        CommandLine commandLine = commandLine(SuggestedCommands.PROGRAM, args.length == 0 ? "" : args[0])
+        CommandLine commandLine = commandLine(SuggestedCommandFormatter.PROGRAM, args.length == 0 ? "" : args[0])
                 .setOut(out)
                 .setErr(err);
         int code = execute(commandLine, args);
@@ -99,15 +99,15 @@ public final class Main {
      */
     private static void addTestbedCommands(CommandSpec program) {
         if (program.subcommands().values().stream()
-                .noneMatch(listed -> listed.getCommand() instanceof LaboratoryCommand)) {
+                .noneMatch(listed -> listed.getCommand() instanceof TestbedCommand)) {
             return;
         }
-        Map<String, CommandLine> testbed = ServiceLoader.load(LaboratoryCommand.class).stream()
+        Map<String, CommandLine> testbed = ServiceLoader.load(TestbedCommand.class).stream()
                 .map(command -> new CommandLine(command.get()))
                 .collect(Collectors.toMap(CommandLine::getCommandName, Function.identity()));
         for (CommandLine listed : new LinkedHashSet<>(program.subcommands().values())) {
             String name = listed.getCommandName();
-            listed.setUnmatchedArgumentsAllowed(listed.getCommand() instanceof LaboratoryCommand);
+            listed.setUnmatchedArgumentsAllowed(listed.getCommand() instanceof TestbedCommand);
             program.removeSubcommand(name);
             program.addSubcommand(name, testbed.getOrDefault(name, listed));
         }
@@ -144,15 +144,16 @@ public final class Main {
         CommandLine command = problem.getCommandLine();
         PrintWriter err = command.getErr();
         err.println(problem.getMessage());
-        Optional<String> meant = KubectlHints.suggestionFor(args);
-        if (meant.isPresent()) {
-            err.println("The command here is: " + String.join(" ", SuggestedCommands.PROGRAM, meant.get()));
+        Optional<String> suggestion = KubectlHints.suggestionFor(args);
+        if (suggestion.isPresent()) {
+            err.println(
+                    "The command here is: " + String.join(" ", SuggestedCommandFormatter.PROGRAM, suggestion.get()));
         } else {
             CommandLine.UnmatchedArgumentException.printSuggestions(problem, err);
         }
         var spec = command.getCommandSpec();
         String path = spec.qualifiedName().substring(spec.root().name().length());
-        err.println("See: " + SuggestedCommands.PROGRAM + path + " --help");
+        err.println("See: " + SuggestedCommandFormatter.PROGRAM + path + " --help");
         return ExitCode.USAGE;
     }
 
@@ -178,7 +179,7 @@ public final class Main {
         if (problem instanceof CommandLine.ParameterException misuse) {
             return usageError(misuse, new String[0]);
         }
-        var fault = MachineFaultAdvice.of(problem);
+        var fault = LocalErrorHints.of(problem);
         if (fault.isPresent()) {
             fault.get().forEach(s -> err.println(Console.errColours().fault(s)));
             return ExitCode.NOT_ACCEPTED;

@@ -1,6 +1,6 @@
 package io.qonnect.cli;
 
-import io.qonnect.client.text.Texts;
+import io.qonnect.client.text.DisplayFormatter;
 import java.io.PrintWriter;
 import java.time.Duration;
 
@@ -55,12 +55,12 @@ public final class Spinner implements AutoCloseable {
     /**
      * Changes the text, but prints only its new part when there is no terminal.
      *
-     * @param news the part to print where there is no terminal; empty = print nothing
+     * @param newText the part to print where there is no terminal; empty = print nothing
      */
-    public synchronized void update(String what, String news) {
+    public synchronized void update(String what, String newText) {
         text = what;
-        if (!terminal && !news.isEmpty()) {
-            printLine(news);
+        if (!terminal && !newText.isEmpty()) {
+            printLine(newText);
         }
     }
 
@@ -97,7 +97,7 @@ public final class Spinner implements AutoCloseable {
     static String frame(long spentNanos, String text) {
         long millis = spentNanos / 1_000_000;
         char sign = FRAMES.charAt((int) (millis / FRAME_MILLIS % FRAMES.length()));
-        String line = sign + " " + Texts.plain(text);
+        String line = sign + " " + DisplayFormatter.plain(text);
         String shown = line.length() > WIDTH ? line.substring(0, WIDTH - 3) + "..." : line;
         return CLEAR + NO_WRAP + shown + WRAP;
     }

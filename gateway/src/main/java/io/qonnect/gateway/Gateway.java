@@ -3,13 +3,13 @@ package io.qonnect.gateway;
 import io.qonnect.gateway.api.OperationDispatcher;
 import io.qonnect.gateway.hub.HubSettings;
 import io.qonnect.gateway.hub.kubernetes.HubController;
-import io.qonnect.gateway.kafka.KafkaChangeWriter;
-import io.qonnect.gateway.kafka.ModelFeeds;
+import io.qonnect.gateway.kafka.KafkaUserChangeWriter;
+import io.qonnect.gateway.kafka.ModelUpdaters;
 import io.qonnect.gateway.model.GatewayModels;
 import io.qonnect.gateway.vertx.GatewayServer;
 import io.qonnect.gateway.vertx.WebhookServer;
 import io.qonnect.gateway.vertx.login.LoginFactory;
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -27,8 +27,8 @@ public final class Gateway implements AutoCloseable {
 
     private final GatewayModels models;
     private final GatewayServer server;
-    private final ModelFeeds feeds;
-    private final KafkaChangeWriter writer;
+    private final ModelUpdaters feeds;
+    private final KafkaUserChangeWriter writer;
     private @Nullable HubController hub;
     private @Nullable WebhookServer webhook;
     private int port;
@@ -47,11 +47,11 @@ public final class Gateway implements AutoCloseable {
         }
     }
 
-    private Gateway(GatewayServer server, KafkaAccess kafka, GatewayModels models) {
+    private Gateway(GatewayServer server, KafkaConnectionSettings kafka, GatewayModels models) {
         this.models = models;
         this.server = server;
-        feeds = new ModelFeeds(kafka, models);
-        writer = new KafkaChangeWriter(kafka);
+        feeds = new ModelUpdaters(kafka, models);
+        writer = new KafkaUserChangeWriter(kafka);
     }
 
     /**
@@ -62,7 +62,7 @@ public final class Gateway implements AutoCloseable {
     public static Gateway start(Map<String, String> environment) {
         List<String> problems = new ArrayList<>();
         GatewaySettings settings = GatewaySettings.of(environment, problems);
-        KafkaAccess kafka = KafkaAccess.of(environment, problems);
+        KafkaConnectionSettings kafka = KafkaConnectionSettings.of(environment, problems);
         Optional<HubSettings> hub = HubSettings.of(environment, problems);
         boolean loopback = settings.address().getAddress().isLoopbackAddress();
         Gateway gateway = new Gateway(
@@ -74,7 +74,7 @@ public final class Gateway implements AutoCloseable {
                 kafka,
                 GatewayModels.empty(settings.startedByUp()));
         if (problems.isEmpty()) {
-            hub.ifPresent(its -> gateway.prepareHub(its, problems));
+            hub.ifPresent(hubSettings -> gateway.prepareHub(hubSettings, problems));
         }
         try {
             if (problems.isEmpty()) {
@@ -101,7 +101,8 @@ public final class Gateway implements AutoCloseable {
     }
 
     /**
-     * Reads the credentials for the hub, and opens the port of the webhook. The hub does not have to be reachable yet.
+     * Reads the credentials for the hub, and opens the port of the webhook. The hub cluster does not have to be
+     * reachable yet.
      */
     private void prepareHub(HubSettings settings, List<String> problems) {
         try {

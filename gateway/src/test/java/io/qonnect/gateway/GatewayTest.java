@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.qonnect.gateway.fixture.ApiClient;
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -15,7 +15,7 @@ class GatewayTest {
     @Test
     void namesEveryWrongSettingAtOnce() {
         assertThatThrownBy(() -> Gateway.start(Map.of(
-                        KafkaAccess.SERVERS,
+                        KafkaConnectionSettings.SERVERS,
                         "127.0.0.1:1",
                         GatewaySettings.ADDRESS,
                         "http://x",
@@ -30,8 +30,8 @@ class GatewayTest {
         try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String port = String.valueOf(other.getLocalPort());
 
-            assertThatThrownBy(() ->
-                            Gateway.start(Map.of(KafkaAccess.SERVERS, "127.0.0.1:1", GatewaySettings.ADDRESS, port)))
+            assertThatThrownBy(() -> Gateway.start(
+                            Map.of(KafkaConnectionSettings.SERVERS, "127.0.0.1:1", GatewaySettings.ADDRESS, port)))
                     .hasMessageContainingAll(port, "cannot be opened", GatewaySettings.ADDRESS);
         }
     }
@@ -40,7 +40,10 @@ class GatewayTest {
     void startsWithoutKafkaAndShowsNoEmptyFederation() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Gateway gateway = Gateway.start(Map.of(
-                        KafkaAccess.SERVERS, "127.0.0.1:" + silent.getLocalPort(), GatewaySettings.ADDRESS, "0"))) {
+                        KafkaConnectionSettings.SERVERS,
+                        "127.0.0.1:" + silent.getLocalPort(),
+                        GatewaySettings.ADDRESS,
+                        "0"))) {
             ApiClient api = new ApiClient(gateway.port());
 
             api.get("/session").is(200);

@@ -1,6 +1,6 @@
 package io.qonnect.routes;
 
-import io.qonnect.kb.access.kafka.AccessRefusal;
+import io.qonnect.kb.access.kafka.AuthFailureExplainer;
 import io.qonnect.kb.record.ProductVersion;
 import io.qonnect.routes.config.ReplicaConfig;
 import io.qonnect.routes.config.ReplicaConfigReader;
@@ -70,7 +70,7 @@ public final class Main {
      */
     private static void fail(AtomicBoolean ending, Throwable failure) {
         if (ending.compareAndSet(false, true)) {
-            AccessRefusal.of(failure)
+            AuthFailureExplainer.of(failure)
                     .ifPresentOrElse(
                             why -> LOG.error(
                                     "The replica cannot continue and stops; its process must be restarted. why={}",

@@ -6,7 +6,7 @@ import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.topic.TopicFinding;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.kb.topic.kafka.TopicAdmin;
-import io.qonnect.planner.lead.Input;
+import io.qonnect.planner.lead.LeadInput;
 import io.qonnect.routes.camel.CamelRuntime;
 import io.qonnect.routes.config.ReplicaConfig;
 import io.qonnect.routes.etcd.EtcdLease;
@@ -82,8 +82,8 @@ public final class Replica implements AutoCloseable {
         admin = Admin.create(kafka.admin());
         camel = new CamelRuntime(kafka, mailbox, config.routesFolder(), fatal);
         lister = new TopicLister(kafka, admin);
-        reader = new InputReader(InputReader.Share.REST, kafka, mailbox, admin, lister, fatal);
-        members = new InputReader(InputReader.Share.MEMBERS, kafka, mailbox, admin, lister, fatal);
+        reader = new InputReader(InputReader.TopicGroup.REST, kafka, mailbox, admin, lister, fatal);
+        members = new InputReader(InputReader.TopicGroup.MEMBERS, kafka, mailbox, admin, lister, fatal);
         serviceLevels = new ServiceLevelFeed(kafka, mailbox, (failed, cause) -> fatal.accept(cause));
         log = new DecisionLogWriter(kafka, mailbox, admin);
         outbox = new KafkaOutbox(kafka);
@@ -92,15 +92,15 @@ public final class Replica implements AutoCloseable {
                 config.settings().systemId(),
                 config.settings().name(),
                 config.settings().leaseTtl(),
-                new LeaseRelay(mailbox, camel.leadership()));
-        LeadLoopAdapters.Lease giveUp = (epoch, stayOut) -> {
+                new LeaseEventForwarder(mailbox, camel.leadership()));
+        LeadLoopAdapters.Lease giveUp = (epoch, campaignBackoff) -> {
             camel.leadership().termEnded(epoch);
-            lease.giveUp(epoch, stayOut);
+            lease.giveUp(epoch, campaignBackoff);
         };
         loop = new LeadLoop(
                 config.settings(),
                 mailbox,
-                new LeadLoopAdapters(log, new BothReaders(reader, members), giveUp, outbox, camel.output()));
+                new LeadLoopAdapters(log, new CompositeInputs(reader, members), giveUp, outbox, camel.output()));
         streamsLag = new StreamsLagGauges(admin);
         thread = new Thread(() -> loop.runReportingErrors(fatal), "lead");
     }
@@ -118,8 +118,8 @@ public final class Replica implements AutoCloseable {
         reader.start();
         members.start();
         serviceLevels.start();
-        awaitHot();
-        loop.hot();
+        awaitCaughtUp();
+        loop.markHotStandby();
         if (Telemetry.hasMetrics()) {
             Telemetry.beforeScrape(loop::refreshGauges);
             Telemetry.beforeScrape(streamsLag::refresh);
@@ -145,7 +145,10 @@ public final class Replica implements AutoCloseable {
         return standby && closed.getCount() > 0;
     }
 
-    /** Sends an event. This also loads and connects the producer before the first term. */
+    /**
+     * Sends the event that announces this replica as ready. This also loads and connects the producer before the first
+     * leadership term.
+     */
     private void sendReadyEvent() {
         String name = config.settings().name();
         outbox.event(new Event(
@@ -219,9 +222,9 @@ public final class Replica implements AutoCloseable {
         }
     }
 
-    private void awaitHot() throws InterruptedException, ExecutionException {
+    private void awaitCaughtUp() throws InterruptedException, ExecutionException {
         long end = endOfDecisions();
-        CompletableFuture<Boolean> folded = loop.foldedUpTo(end);
+        CompletableFuture<Boolean> folded = loop.decisionsAppliedUpTo(end);
         while (!folded.isDone()) {
             try {
                 folded.get(CATCH_UP_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
@@ -230,7 +233,8 @@ public final class Replica implements AutoCloseable {
             }
         }
         try {
-            CompletableFuture.allOf(reader.hot(), members.hot()).get(CATCH_UP_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+            CompletableFuture.allOf(reader.initialCatchUp(), members.initialCatchUp())
+                    .get(CATCH_UP_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (TimeoutException e) {
             LOG.warn(
                     "Some input topics could not be read to their end; becoming a standby without them. waited={}",
@@ -275,8 +279,8 @@ public final class Replica implements AutoCloseable {
         admin.close(Duration.ofSeconds(1));
     }
 
-    /** Forwards the loop's requests to the two input readers. */
-    private record BothReaders(InputReader rest, InputReader members) implements LeadLoopAdapters.Inputs {
+    /** Forwards the main loop's requests to the two input readers. */
+    private record CompositeInputs(InputReader rest, InputReader members) implements LeadLoopAdapters.Inputs {
         @Override
         public void catchUp(long epoch) {
             rest.catchUp(epoch);
@@ -284,7 +288,7 @@ public final class Replica implements AutoCloseable {
         }
 
         @Override
-        public void readToEnd(long epoch, Input.ReportsReadTo answer) {
+        public void readToEnd(long epoch, LeadInput.ReportsReadTo answer) {
             members.readToEnd(epoch, answer);
         }
 

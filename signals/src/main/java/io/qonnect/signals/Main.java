@@ -1,12 +1,12 @@
 package io.qonnect.signals;
 
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.record.ProductVersion;
-import io.qonnect.signals.camel.SourceRoutes;
-import io.qonnect.signals.config.Source;
-import io.qonnect.signals.config.SourceFile;
-import io.qonnect.signals.kafka.ReadingWriter;
+import io.qonnect.signals.camel.MetricSourceRunner;
+import io.qonnect.signals.config.MetricSource;
+import io.qonnect.signals.config.MetricSourceFileReader;
+import io.qonnect.signals.kafka.KafkaReadingPublisher;
 import io.qonnect.telemetry.Health;
 import io.qonnect.telemetry.ReadyFile;
 import io.qonnect.telemetry.Telemetry;
@@ -18,7 +18,10 @@ import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the sources listed in a file until SIGTERM. Exit code 1: the process failed; 2: its settings are invalid. */
+/**
+ * Polls the metric sources listed in a file, such as price feeds, and publishes their values until SIGTERM. Exit code
+ * 1: the process failed; 2: its settings are invalid.
+ */
 public final class Main {
     private static final Logger LOG = LoggerFactory.getLogger(Main.class);
     private static final int USAGE = 2;
@@ -29,11 +32,11 @@ public final class Main {
         Map<String, String> environment = System.getenv();
         List<String> problems = new ArrayList<>();
         if (args.length > 0) {
-            problems.add(
-                    "qonnect-signals takes no arguments; name the file of sources in " + SourceFile.VARIABLE + ".");
+            problems.add("qonnect-signals takes no arguments; name the file of sources in "
+                    + MetricSourceFileReader.VARIABLE + ".");
         }
-        List<Source> sources = sources(environment, problems);
-        KafkaAccess kafka = KafkaAccess.of(environment, problems);
+        List<MetricSource> sources = sources(environment, problems);
+        KafkaConnectionSettings kafka = KafkaConnectionSettings.of(environment, problems);
         Health health = new Health();
         problems.addAll(Telemetry.start(environment, "signals", ProductVersion.CURRENT, health));
         if (!problems.isEmpty()) {
@@ -43,10 +46,10 @@ public final class Main {
 
         LOG.info(
                 "Starting signals sources={} brokers={}",
-                sources.stream().map(Source::name).toList(),
+                sources.stream().map(MetricSource::name).toList(),
                 kafka);
-        ReadingWriter writer = new ReadingWriter(kafka);
-        SourceRoutes routes = SourceRoutes.start(sources, writer::write);
+        KafkaReadingPublisher writer = new KafkaReadingPublisher(kafka);
+        MetricSourceRunner routes = MetricSourceRunner.start(sources, writer::write);
         health.setChecks(() -> true, () -> !writer.isFailing());
         CountDownLatch stopped = new CountDownLatch(1);
         Runtime.getRuntime()
@@ -61,13 +64,15 @@ public final class Main {
         stopped.await();
     }
 
-    private static List<Source> sources(Map<String, String> environment, List<String> problems) {
-        String file = environment.getOrDefault(SourceFile.VARIABLE, "").strip();
+    private static List<MetricSource> sources(Map<String, String> environment, List<String> problems) {
+        String file =
+                environment.getOrDefault(MetricSourceFileReader.VARIABLE, "").strip();
         if (file.isEmpty()) {
-            problems.add(SourceFile.VARIABLE + " is not set; it must be the path of a YAML file that lists sources.");
+            problems.add(MetricSourceFileReader.VARIABLE
+                    + " is not set; it must be the path of a YAML file that lists sources.");
             return List.of();
         }
-        ReadResult<List<Source>> sources = SourceFile.read(Path.of(file));
+        ReadResult<List<MetricSource>> sources = MetricSourceFileReader.read(Path.of(file));
         problems.addAll(sources.sentences());
         return sources.value().orElse(List.of());
     }

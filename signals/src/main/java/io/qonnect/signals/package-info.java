@@ -1,4 +1,4 @@
-/** The process that runs the sources of a file and publishes their readings. */
+/** The process that polls external metric sources, such as price feeds, and publishes their values to Kafka. */
 @NullMarked
 package io.qonnect.signals;
 

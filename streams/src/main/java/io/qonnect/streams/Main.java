@@ -1,6 +1,6 @@
 package io.qonnect.streams;
 
-import io.qonnect.kb.access.kafka.AccessRefusal;
+import io.qonnect.kb.access.kafka.AuthFailureExplainer;
 import io.qonnect.kb.record.ProductVersion;
 import io.qonnect.streams.kafka.StreamsProcess;
 import io.qonnect.streams.kafka.StreamsSettings;
@@ -25,7 +25,7 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) throws InterruptedException {
-        StreamsSettings.Read read = StreamsSettings.of(System.getenv());
+        StreamsSettings.ParseResult read = StreamsSettings.of(System.getenv());
         StreamsSettings settings = read.settings();
         Health health = new Health();
         List<String> problems = new ArrayList<>(read.problems());
@@ -37,7 +37,7 @@ public final class Main {
         }
         // without this handler one thread could die unnoticed while the others continue
         Thread.setDefaultUncaughtExceptionHandler((thread, bug) -> {
-            AccessRefusal.of(bug)
+            AuthFailureExplainer.of(bug)
                     .ifPresentOrElse(
                             why -> LOG.error("Streams failed and exits for a restart reason={}", why),
                             () -> LOG.error("Uncaught exception, exiting thread={}", thread.getName(), bug));

@@ -50,8 +50,9 @@ final class SpanRecorder {
     }
 
     @Nullable
-    String record(String name, @Nullable String parent, Instant begun, Map<String, String> attributes) {
-        SpanBuilder builder = tracer.spanBuilder(name).setStartTimestamp(begun).setParent(context(parent));
+    String record(String name, @Nullable String parent, Instant startedAt, Map<String, String> attributes) {
+        SpanBuilder builder =
+                tracer.spanBuilder(name).setStartTimestamp(startedAt).setParent(context(parent));
         attributes.forEach((key, value) -> builder.setAttribute("qonnect." + key, value));
         Span span = builder.startSpan();
         span.end(Instant.now());

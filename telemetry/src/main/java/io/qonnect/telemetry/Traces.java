@@ -7,9 +7,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records the processing steps of a wish as spans. Each step reads one record and writes other records. The span is
- * recorded when the step ends, and its {@code traceparent} is added to the written records. OpenTelemetry is loaded
- * only when an endpoint is set.
+ * Records the processing steps of a submitted application as spans. Each step reads one record and writes other
+ * records. The span is recorded when the step ends, and its {@code traceparent} is added to the written records.
+ * OpenTelemetry is loaded only when an endpoint is set.
  */
 public final class Traces {
     private static final List<String> ENDPOINTS =
@@ -45,8 +45,8 @@ public final class Traces {
      *     endpoint is set
      */
     public static @Nullable String span(
-            String name, @Nullable String parent, Instant begun, Map<String, String> attributes) {
+            String name, @Nullable String parent, Instant startedAt, Map<String, String> attributes) {
         SpanRecorder started = recorder;
-        return started == null ? parent : started.record(name, parent, begun, attributes);
+        return started == null ? parent : started.record(name, parent, startedAt, attributes);
     }
 }

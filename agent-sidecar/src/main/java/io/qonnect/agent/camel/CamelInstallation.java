@@ -1,9 +1,9 @@
 package io.qonnect.agent.camel;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.agent.operators.OperatorSurvey;
+import io.qonnect.agent.operators.OperatorDiscovery;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.agent.reconcile.api.MemberApi;
+import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.kb.cluster.ServedApi;
 import java.util.List;
 import java.util.Set;
@@ -22,14 +22,15 @@ public record CamelInstallation(List<JsonNode> operators, List<JsonNode> platfor
     private static final String PLATFORM = "IntegrationPlatform";
 
     public static boolean isDefinedIn(ServedApi served) {
-        return served.serves(CamelKind.API, "Integration");
+        return served.serves(CamelKindHandler.API, "Integration");
     }
 
-    public static CamelInstallation read(MemberApi api) throws ApiFailure {
-        List<JsonNode> platforms =
-                api.serves(CamelKind.API, PLATFORM) ? api.list(CamelKind.API, PLATFORM, "", "") : List.of();
+    public static CamelInstallation read(MemberClusterApi api) throws ApiFailure {
+        List<JsonNode> platforms = api.serves(CamelKindHandler.API, PLATFORM)
+                ? api.list(CamelKindHandler.API, PLATFORM, "", "")
+                : List.of();
         return new CamelInstallation(
-                api.list("apps/v1", "Deployment", "", CamelKind.GROUP + "/component=operator"),
+                api.list("apps/v1", "Deployment", "", CamelKindHandler.GROUP + "/component=operator"),
                 platforms.stream()
                         .filter(platform ->
                                 platform.at("/status/phase").asText().equals("Ready"))
@@ -41,7 +42,7 @@ public record CamelInstallation(List<JsonNode> operators, List<JsonNode> platfor
      * so platforms are considered only if no operator Deployment is found.
      */
     public boolean hasRunningOperator() {
-        return operators.isEmpty() ? !platforms.isEmpty() : operators.stream().anyMatch(OperatorSurvey::isReady);
+        return operators.isEmpty() ? !platforms.isEmpty() : operators.stream().anyMatch(OperatorDiscovery::isReady);
     }
 
     /** Returns whether an image is in the registry and organization to which this cluster pushes its builds. */
@@ -60,18 +61,18 @@ public record CamelInstallation(List<JsonNode> operators, List<JsonNode> platfor
      * namespace is available in all namespaces. Returns null if an IntegrationPlatform names a Kamelet repository,
      * because only the operator knows the Kamelets in that repository.
      */
-    public @Nullable List<String> kamelets(MemberApi api) throws ApiFailure {
+    public @Nullable List<String> kamelets(MemberClusterApi api) throws ApiFailure {
         boolean remote = platforms.stream()
                 .flatMap(platform -> platform.at("/status/kamelet/repositories").findValuesAsText("uri").stream())
                 .anyMatch(uri -> !uri.equals("none"));
-        if (remote || !api.serves(CamelKind.API, "Kamelet")) {
+        if (remote || !api.serves(CamelKindHandler.API, "Kamelet")) {
             return null;
         }
         Set<String> shared = Stream.concat(operators.stream(), platforms.stream())
                 .map(object -> object.at("/metadata/namespace").asText())
                 .collect(Collectors.toSet());
         Set<String> names = new TreeSet<>();
-        api.forEach(CamelKind.API, "Kamelet", "", "", kamelet -> {
+        api.forEach(CamelKindHandler.API, "Kamelet", "", "", kamelet -> {
             String namespace = kamelet.at("/metadata/namespace").asText();
             names.add((shared.contains(namespace) ? "" : namespace + "/")
                     + kamelet.at("/metadata/name").asText());

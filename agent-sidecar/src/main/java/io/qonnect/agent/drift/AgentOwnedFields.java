@@ -27,7 +27,7 @@ public final class AgentOwnedFields {
      */
     public static JsonNode tree(JsonNode object) {
         for (JsonNode entry : object.path("metadata").path("managedFields")) {
-            if (isOfAgent(entry)) {
+            if (isManagedByAgent(entry)) {
                 return entry.path("fieldsV1");
             }
         }
@@ -35,7 +35,7 @@ public final class AgentOwnedFields {
     }
 
     /** Returns whether an entry of {@code managedFields} describes the agent's apply. */
-    public static boolean isOfAgent(JsonNode entry) {
+    public static boolean isManagedByAgent(JsonNode entry) {
         return entry.path("manager").asText().equals(MANAGER)
                 && entry.path("operation").asText().equals("Apply")
                 && entry.path("subresource").asText().isEmpty();

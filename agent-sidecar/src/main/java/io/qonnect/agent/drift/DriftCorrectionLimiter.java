@@ -11,7 +11,7 @@ public final class DriftCorrectionLimiter {
     /**
      * Number of consecutive corrections after which the component counts as contested: somebody else keeps changing it.
      */
-    public static final int BEFORE_CONTEST = 5;
+    public static final int MAX_CONSECUTIVE_CORRECTIONS = 5;
 
     private static final long FIRST_MILLIS = Duration.ofSeconds(10).toMillis();
     private static final long MAX_MILLIS = Duration.ofMinutes(5).toMillis();
@@ -34,15 +34,15 @@ public final class DriftCorrectionLimiter {
 
     /** Returns whether somebody else keeps changing the component. */
     public boolean isContested(long now) {
-        return times > BEFORE_CONTEST && !isQuiet(now);
+        return times > MAX_CONSECUTIVE_CORRECTIONS && !isQuiet(now);
     }
 
     /** Returns the time in milliseconds until the component may be restored again. */
     public long waitMillis(long now) {
-        if (times < BEFORE_CONTEST || isQuiet(now)) {
+        if (times < MAX_CONSECUTIVE_CORRECTIONS || isQuiet(now)) {
             return 0;
         }
-        long pause = Math.min(MAX_MILLIS, FIRST_MILLIS << Math.min(times - BEFORE_CONTEST, 10));
+        long pause = Math.min(MAX_MILLIS, FIRST_MILLIS << Math.min(times - MAX_CONSECUTIVE_CORRECTIONS, 10));
         // the wait is capped at the length of the pause, as the clock may have been set back
         return Math.max(0, Math.min(pause, last + pause - now));
     }

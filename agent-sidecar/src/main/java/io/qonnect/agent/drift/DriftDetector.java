@@ -22,20 +22,20 @@ public final class DriftDetector {
     private final Map<ObjectRef, ComponentKey> owners = new HashMap<>();
 
     /** Objects that a command in progress is applying and that had no owner before, by component. */
-    private final Map<ComponentKey, Set<ObjectRef>> begun = new TreeMap<>();
+    private final Map<ComponentKey, Set<ObjectRef>> inProgress = new TreeMap<>();
 
-    private final Map<ObjectRef, Seen> seen = new HashMap<>();
+    private final Map<ObjectRef, Observation> seen = new HashMap<>();
 
     /**
      * Newest observation of an object since the object was applied. {@code fields} is null if the object was deleted.
      */
-    private record Seen(long version, @Nullable String fields) {}
+    private record Observation(long version, @Nullable String fields) {}
 
     /** Called before these objects are applied. Changes that others make in the meantime count as drift afterwards. */
     public void onApplyStarted(ComponentKey component, Collection<ObjectRef> refs) {
         for (ObjectRef ref : refs) {
             if (owners.putIfAbsent(ref, component) == null) {
-                begun.computeIfAbsent(component, c -> new HashSet<>()).add(ref);
+                inProgress.computeIfAbsent(component, c -> new HashSet<>()).add(ref);
             }
         }
     }
@@ -46,20 +46,20 @@ public final class DriftDetector {
      * @param left the fingerprint of every object of the command after the apply; empty if the command stops the
      *     component
      * @return the objects that others had deleted since the last apply and that were created again. Jobs are never
-     *     included, as a Job is created again only when a wish changes it
+     *     included, as a Job is created again only when its manifest changes
      */
     public List<ObjectRef> applied(ComponentKey component, Map<ObjectRef, ObjectFingerprint> left) {
         Map<ObjectRef, ObjectFingerprint> before = fingerprints.getOrDefault(component, Map.of());
-        List<ObjectRef> remade = new ArrayList<>();
+        List<ObjectRef> recreated = new ArrayList<>();
         left.forEach((ref, fingerprint) -> {
             ObjectFingerprint old = before.get(ref);
             boolean byUs = mayDisappear(ref);
             if (old != null && !old.uid().equals(fingerprint.uid()) && !byUs) {
-                remade.add(ref);
+                recreated.add(ref);
             }
         });
         Set<ObjectRef> known = new HashSet<>(before.keySet());
-        known.addAll(Objects.requireNonNullElse(begun.remove(component), Set.of()));
+        known.addAll(Objects.requireNonNullElse(inProgress.remove(component), Set.of()));
         known.forEach(ref -> {
             // another component may own the object by now
             if (!left.containsKey(ref) && owners.remove(ref, component)) {
@@ -68,7 +68,7 @@ public final class DriftDetector {
         });
         left.forEach((ref, fingerprint) -> {
             owners.put(ref, component);
-            Seen last = seen.get(ref);
+            Observation last = seen.get(ref);
             if (last != null && (last.version() <= fingerprint.version() || last.version() == Long.MAX_VALUE)) {
                 seen.remove(ref);
             }
@@ -78,7 +78,7 @@ public final class DriftDetector {
         } else {
             fingerprints.put(component, Map.copyOf(left));
         }
-        return remade;
+        return recreated;
     }
 
     /**
@@ -91,7 +91,7 @@ public final class DriftDetector {
 
     /** Records an observed object. Returns its component if the object has drifted, otherwise null. */
     public @Nullable ComponentKey onObserved(ObjectRef ref, ObjectFingerprint fingerprint) {
-        return note(ref, new Seen(fingerprint.version(), fingerprint.fields()));
+        return recordObservation(ref, new Observation(fingerprint.version(), fingerprint.fields()));
     }
 
     /**
@@ -101,7 +101,7 @@ public final class DriftDetector {
      * @return its component if the object should exist, otherwise null
      */
     public @Nullable ComponentKey onDeleted(ObjectRef ref, long version) {
-        return note(ref, new Seen(version, null));
+        return recordObservation(ref, new Observation(version, null));
     }
 
     /** Returns whether the component's last successful command applied other objects, but not this object. */
@@ -128,11 +128,11 @@ public final class DriftDetector {
         ObjectFingerprint left = component == null
                 ? null
                 : fingerprints.getOrDefault(component, Map.of()).get(ref);
-        Seen last = seen.get(ref);
+        Observation last = seen.get(ref);
         return left == null || (last != null && last.fields() == null && last.version() > left.version());
     }
 
-    private @Nullable ComponentKey note(ObjectRef ref, Seen now) {
+    private @Nullable ComponentKey recordObservation(ObjectRef ref, Observation now) {
         ComponentKey component = owners.get(ref);
         if (component != null) {
             seen.put(ref, now);
@@ -148,7 +148,7 @@ public final class DriftDetector {
 
     private boolean drifted(ComponentKey component, ObjectRef ref) {
         ObjectFingerprint left = fingerprints.getOrDefault(component, Map.of()).get(ref);
-        Seen last = seen.get(ref);
+        Observation last = seen.get(ref);
         return left != null
                 && last != null
                 && !(last.fields() == null && mayDisappear(ref))

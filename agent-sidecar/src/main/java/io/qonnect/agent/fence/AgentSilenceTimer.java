@@ -5,32 +5,32 @@ import org.jspecify.annotations.Nullable;
 /**
  * Estimates, for the watchdog, the time since Kafka last acknowledged a heartbeat of the agent. The only input is the
  * agent's {@link FenceLease}. The estimate may be too long but is never too short, so the watchdog may stop exclusive
- * workloads early but never late. Times are monotonic, in nanoseconds of the process that reads the Lease. Not thread
- * safe.
+ * workloads (allowed in only one cluster at a time) early but never late. Times are monotonic, in nanoseconds of the
+ * process that reads the Lease. Not thread safe.
  */
 public final class AgentSilenceTimer {
-    private final long fence;
+    private final long fenceTimeout;
     private @Nullable FenceLease seen;
 
-    /** Lower bound for the time at which the agent wrote the newest beat (renewal) that was read from the Lease. */
+    /** Lower bound for the time at which the agent wrote the newest renewal that was read from the Lease. */
     private long notBefore;
 
-    /** Time at which the last read request for the Lease was sent. That read returned the newest known beat. */
-    private long askedAt;
+    /** Time at which the last read request for the Lease was sent. That read returned the newest known renewal. */
+    private long lastRequestAt;
 
-    private long heardAt;
+    private long lastHeartbeatAt;
 
     /**
      * Creates a timer. Nothing is known about the agent's earlier heartbeats, so the agent gets half of the fence
      * timeout to show that it is alive.
      *
-     * @param fence how long the agent may be silent
+     * @param fenceTimeout how long the agent may be silent
      */
-    public AgentSilenceTimer(long fence, long now) {
-        this.fence = fence;
-        heardAt = now - fence / 2;
-        askedAt = heardAt;
-        notBefore = heardAt;
+    public AgentSilenceTimer(long fenceTimeout, long now) {
+        this.fenceTimeout = fenceTimeout;
+        lastHeartbeatAt = now - fenceTimeout / 2;
+        lastRequestAt = lastHeartbeatAt;
+        notBefore = lastHeartbeatAt;
     }
 
     /**
@@ -40,16 +40,16 @@ public final class AgentSilenceTimer {
      * the fence timeout to show that it is alive.
      */
     public void shortenFirstWait(long now) {
-        heardAt = Math.min(heardAt, now - fence * 4 / 5);
+        lastHeartbeatAt = Math.min(lastHeartbeatAt, now - fenceTimeout * 4 / 5);
     }
 
     /**
      * Records a read of the Lease. The read must come from the API server's store, not from a cache.
      *
-     * @param asked when the request was sent
+     * @param requestedAt when the request was sent
      * @param lease the Lease; null = there is none
      */
-    public void read(long asked, @Nullable FenceLease lease) {
+    public void read(long requestedAt, @Nullable FenceLease lease) {
         FenceLease before = seen;
         if (lease == null) {
             return;
@@ -58,30 +58,31 @@ public final class AgentSilenceTimer {
         if (before != null && same && lease.beat() > before.beat()) {
             // Renewal n shows that Kafka acknowledged a heartbeat sent after renewal n - 1. If the previous read saw
             // renewal n - 1, that heartbeat is newer than notBefore. Otherwise renewal n - 1 came after the previous
-            // read, so the heartbeat is newer than askedAt.
-            heard(lease.beat() == before.beat() + 1 ? notBefore : askedAt);
+            // read, so the heartbeat is newer than lastRequestAt.
+            recordHeartbeat(lease.beat() == before.beat() + 1 ? notBefore : lastRequestAt);
         }
         if (before == null || !same || lease.beat() > before.beat()) {
             seen = lease;
-            notBefore = askedAt;
+            notBefore = lastRequestAt;
         }
-        askedAt = asked;
+        lastRequestAt = requestedAt;
     }
 
-    private void heard(long at) {
-        if (at - heardAt > 0) {
-            heardAt = at;
+    private void recordHeartbeat(long at) {
+        if (at - lastHeartbeatAt > 0) {
+            lastHeartbeatAt = at;
         }
     }
 
     /**
-     * Returns whether exclusive components must not run, as the agent may have been silent for the whole fence timeout.
+     * Returns whether exclusive components (allowed in only one cluster at a time) must not run, as the agent may have
+     * been silent for the whole fence timeout.
      */
     public boolean isExpired(long now) {
-        return now - heardAt >= fence;
+        return now - lastHeartbeatAt >= fenceTimeout;
     }
 
-    /** Returns the last beat (renewal) read from the agent's Lease as text, for logs and annotations. */
+    /** Returns the last renewal read from the agent's Lease as text, for logs and annotations. */
     public String last() {
         return seen == null ? "none" : seen.text();
     }

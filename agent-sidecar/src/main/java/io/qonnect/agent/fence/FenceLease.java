@@ -9,10 +9,10 @@ package io.qonnect.agent.fence;
  * that was sent after 12:00:00. This conclusion does not depend on the agent's clock.
  *
  * @param incarnation random id of the agent's process
- * @param beat number of the beat, starting at 0
+ * @param beat number of the renewal, starting at 0
  */
 public record FenceLease(String incarnation, long beat) {
-    /** Returns the beat as text, for logs and to distinguish one silence of the agent from another. */
+    /** Returns this Lease renewal as text, for logs and to distinguish one silence of the agent from another. */
     public String text() {
         return incarnation + "/" + beat;
     }

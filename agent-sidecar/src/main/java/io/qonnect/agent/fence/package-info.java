@@ -1,4 +1,7 @@
-/** Rules for when an exclusive component may be started, and when it must be stopped because its cluster is silent. */
+/**
+ * Rules for when an exclusive component (allowed in only one cluster at a time) may be started, and when it must be
+ * stopped because its cluster is silent.
+ */
 @NullMarked
 package io.qonnect.agent.fence;
 

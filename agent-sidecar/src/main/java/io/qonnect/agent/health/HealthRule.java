@@ -19,6 +19,6 @@ public interface HealthRule {
      * @param failed whether it is Failed rather than InProgress
      */
     default HealthIssue healthIssue(JsonNode object, ObjectRef ref, boolean failed) {
-        return StatusConditions.healthIssue(object, ref, failed);
+        return StatusConditionReader.healthIssue(object, ref, failed);
     }
 }

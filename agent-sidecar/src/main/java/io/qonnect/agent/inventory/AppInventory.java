@@ -8,7 +8,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The inventory of an application, stored as one object in the agent's own namespace.
+ * Records which Kubernetes objects the agent manages for an application. Stored as one ConfigMap in the agent's own
+ * namespace.
  *
  * @param application the application
  * @param resourceVersion version of the object when it was read or written; null = it does not exist yet
@@ -21,7 +22,7 @@ public record AppInventory(
         AppKey application,
         @Nullable String resourceVersion,
         boolean namespaceCreated,
-        Map<String, ComponentEntry> components,
+        Map<String, InventoryEntry> components,
         @Nullable String problem) {
     public AppInventory {
         components = Collections.unmodifiableMap(new TreeMap<>(components));
@@ -50,7 +51,7 @@ public record AppInventory(
         if (problem != null) {
             return this;
         }
-        Map<String, ComponentEntry> left = new TreeMap<>(components);
+        Map<String, InventoryEntry> left = new TreeMap<>(components);
         left.values()
                 .removeIf(entry -> entry.goneSince() != null
                         && entry.goneSince().isBefore(time)

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
-import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.record.UnreadableRecordException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 /** Converts an {@link AppInventory} to a ConfigMap and back. */
 public final class InventoryCodec {
-    /** Label of the ConfigMaps that are inventories. */
+    /** Label of the ConfigMaps that store an {@link AppInventory}. */
     public static final String LABEL = "qonnect.io/inventory";
 
     private static final String PREFIX = "qonnect-";
@@ -36,8 +36,8 @@ public final class InventoryCodec {
         if (inventory.resourceVersion() != null) {
             metadata.put("resourceVersion", inventory.resourceVersion());
         }
-        ObjectNode marks = metadata.putObject("labels").put(LABEL, "true");
-        labels.forEach(marks::put);
+        ObjectNode labelsNode = metadata.putObject("labels").put(LABEL, "true");
+        labels.forEach(labelsNode::put);
         ObjectNode data = object.putObject("data");
         data.put(APPLICATION, inventory.application().toString());
         data.put(NAMESPACE_CREATED, Boolean.toString(inventory.namespaceCreated()));
@@ -67,7 +67,7 @@ public final class InventoryCodec {
     private static AppInventory decode(AppKey application, JsonNode object) {
         JsonNode data = object.path("data");
         String version = object.path("metadata").path("resourceVersion").asText();
-        Map<String, ComponentEntry> components = new TreeMap<>();
+        Map<String, InventoryEntry> components = new TreeMap<>();
         String problem = data.path(APPLICATION).asText().equals(application.toString())
                 ? null
                 : "the inventory " + name(application) + " does not belong to " + application;
@@ -75,8 +75,8 @@ public final class InventoryCodec {
             if (field.getKey().startsWith(COMPONENT)) {
                 try {
                     byte[] text = field.getValue().asText().getBytes(StandardCharsets.UTF_8);
-                    components.put(field.getKey().substring(COMPONENT.length()), Json.read(text, ComponentEntry.class));
-                } catch (UnreadableRecord e) {
+                    components.put(field.getKey().substring(COMPONENT.length()), Json.read(text, InventoryEntry.class));
+                } catch (UnreadableRecordException e) {
                     problem = "entry " + field.getKey() + " of the inventory " + name(application) + " is "
                             + e.getMessage();
                 }

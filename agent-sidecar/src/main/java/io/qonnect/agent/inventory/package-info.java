@@ -1,4 +1,6 @@
-/** The agent's records in the member cluster: for each component the highest stamp executed, and its objects. */
+/**
+ * The agent's records in the member cluster: for each component the highest decision stamp executed, and its objects.
+ */
 @NullMarked
 package io.qonnect.agent.inventory;
 

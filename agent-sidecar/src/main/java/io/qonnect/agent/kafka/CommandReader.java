@@ -1,17 +1,17 @@
 package io.qonnect.agent.kafka;
 
-import io.qonnect.agent.link.LinkListener;
+import io.qonnect.agent.link.ClusterLinkListener;
 import io.qonnect.agent.reconcile.PendingCommands;
 import io.qonnect.kb.access.LogThrottle;
-import io.qonnect.kb.access.kafka.AccessRefusal;
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.access.kafka.AuthFailureExplainer;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.link.ProbePeers;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.RecordHeaders;
-import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.topic.Topics;
 import java.time.Duration;
 import java.util.List;
@@ -52,10 +52,10 @@ public final class CommandReader implements Runnable, AutoCloseable {
     private final org.apache.kafka.clients.consumer.Consumer<String, byte[]> consumer;
     private final TopicPartition partition;
     private final Consumer<Command> commands;
-    private final LinkListener links;
-    private final Beginning beginning;
+    private final ClusterLinkListener links;
+    private final StartGate startGate;
     private final Runnable caughtUp;
-    private final CommandTraces traces;
+    private final CommandTracer traces;
 
     private final PendingCommands pending = new PendingCommands();
     private final Map<AppKey, Links> pendingLinks = new TreeMap<>();
@@ -65,7 +65,7 @@ public final class CommandReader implements Runnable, AutoCloseable {
     private boolean starting = true;
 
     /** Decides when the first command may be executed. */
-    public interface Beginning {
+    public interface StartGate {
         /**
          * Returns whether the reader may start to dispatch commands. Called after the existing commands have been read
          * and before any command is dispatched, and called again for as long as the result is false.
@@ -77,28 +77,28 @@ public final class CommandReader implements Runnable, AutoCloseable {
      * Creates the reader.
      *
      * @param commands receives each command, in this reader's thread
-     * @param links receives links and peers, before the commands that were read with them
-     * @param beginning called once the commands that existed at the start have been read
+     * @param links receives cross-cluster links and peers, before the commands that were read with them
+     * @param startGate called once the commands that existed at the start have been read
      * @param caughtUp called once these commands have been passed on
      * @param traces receives the trace of each command
      */
     public CommandReader(
-            KafkaAccess kafka,
+            KafkaConnectionSettings kafka,
             String cluster,
             Consumer<Command> commands,
-            LinkListener links,
-            Beginning beginning,
+            ClusterLinkListener links,
+            StartGate startGate,
             Runnable caughtUp,
-            CommandTraces traces) {
+            CommandTracer traces) {
         this(
                 new KafkaConsumer<>(
-                        ClientSettings.with(kafka, cluster, settings()),
+                        AgentKafkaSettings.with(kafka, cluster, settings()),
                         new StringDeserializer(),
                         new ByteArrayDeserializer()),
                 cluster,
                 commands,
                 links,
-                beginning,
+                startGate,
                 caughtUp,
                 traces);
     }
@@ -125,15 +125,15 @@ public final class CommandReader implements Runnable, AutoCloseable {
             org.apache.kafka.clients.consumer.Consumer<String, byte[]> consumer,
             String cluster,
             Consumer<Command> commands,
-            LinkListener links,
-            Beginning beginning,
+            ClusterLinkListener links,
+            StartGate startGate,
             Runnable caughtUp,
-            CommandTraces traces) {
+            CommandTracer traces) {
         this.links = links;
         this.consumer = consumer;
         this.partition = new TopicPartition(Topics.commands(cluster), 0);
         this.commands = commands;
-        this.beginning = beginning;
+        this.startGate = startGate;
         this.caughtUp = caughtUp;
         this.traces = traces;
     }
@@ -159,7 +159,7 @@ public final class CommandReader implements Runnable, AutoCloseable {
         try {
             if (starting) {
                 readTo(consumer.endOffsets(List.of(partition)).getOrDefault(partition, 0L));
-                if (beginning.mayDispatch()) {
+                if (startGate.mayDispatch()) {
                     dispatchPending();
                     starting = false;
                     caughtUp.run();
@@ -179,7 +179,7 @@ public final class CommandReader implements Runnable, AutoCloseable {
     }
 
     private void logFailure(KafkaException unanswered) {
-        Optional<String> refusal = AccessRefusal.of(unanswered);
+        Optional<String> refusal = AuthFailureExplainer.of(unanswered);
         String why = refusal.orElse(String.valueOf(unanswered.getMessage()));
         if (throttle.isDue(why, System.nanoTime())) {
             LOG.warn(
@@ -236,7 +236,7 @@ public final class CommandReader implements Runnable, AutoCloseable {
                         : Json.read(value, Links.class);
                 pendingLinks.put(read.application(), read);
             }
-        } catch (UnreadableRecord | IllegalArgumentException unreadable) {
+        } catch (UnreadableRecordException | IllegalArgumentException unreadable) {
             LOG.warn("dropped unreadable links offset={} why={}", record.offset(), unreadable.getMessage());
         }
     }
@@ -254,7 +254,7 @@ public final class CommandReader implements Runnable, AutoCloseable {
             RecordHeaders.trace(record.headers())
                     .ifPresent(trace -> traces.recordCommand(command.component(), command.stamp(), trace, starting));
             pending.add(command);
-        } catch (UnreadableRecord unreadable) {
+        } catch (UnreadableRecordException unreadable) {
             LOG.warn("dropped an unreadable command offset={} why={}", record.offset(), unreadable.getMessage());
         }
     }

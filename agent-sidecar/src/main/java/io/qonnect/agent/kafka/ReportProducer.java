@@ -2,8 +2,8 @@ package io.qonnect.agent.kafka;
 
 import io.qonnect.agent.loop.ReportSink;
 import io.qonnect.kb.access.LogThrottle;
-import io.qonnect.kb.access.kafka.AccessRefusal;
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.access.kafka.AuthFailureExplainer;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
@@ -44,13 +44,13 @@ import org.slf4j.LoggerFactory;
 /**
  * Writes a cluster's reports with a single producer. At most one record per key is in flight. Of the reports that wait
  * behind that record, only the newest is kept, so that memory use is bounded however long Kafka is unreachable. A
- * report that could not be sent is repeated after the next acknowledged heartbeat, since the agent's loop never repeats
- * reports. Thread safe and non-blocking.
+ * report that could not be sent is repeated after the next acknowledged heartbeat, since the agent's event loop never
+ * repeats reports. Thread safe and non-blocking.
  */
 public final class ReportProducer implements ReportSink, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ReportProducer.class);
 
-    /** Key of the empty test record, which all readers ignore. */
+    /** Key of the empty record that tests whether the topic is writable. All readers ignore this record. */
     private static final String TEST_KEY = "trial";
 
     private static final long TEST_TIMEOUT_SECONDS = 5;
@@ -67,8 +67,8 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
     private final Producer<String, byte[]> producer;
     private final String topic;
     private final String incarnation;
-    private final Acknowledged heartbeats;
-    private final CommandTraces traces;
+    private final HeartbeatAckListener heartbeats;
+    private final CommandTracer traces;
     private final String cluster;
     private final LogThrottle throttle = new LogThrottle();
     private final Map<String, LongFunction<@Nullable Report>> waiting = new LinkedHashMap<>();
@@ -89,7 +89,7 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
     private boolean closed;
 
     /** Receives the sequence number of each acknowledged heartbeat, and a monotonic time just before it was sent. */
-    public interface Acknowledged {
+    public interface HeartbeatAckListener {
         void heartbeat(long sequence, long sentNanos);
     }
 
@@ -101,10 +101,14 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
      * @param traces traces of the commands that the reports refer to
      */
     public ReportProducer(
-            KafkaAccess kafka, String cluster, String incarnation, Acknowledged heartbeats, CommandTraces traces) {
+            KafkaConnectionSettings kafka,
+            String cluster,
+            String incarnation,
+            HeartbeatAckListener heartbeats,
+            CommandTracer traces) {
         this(
                 new KafkaProducer<>(
-                        ClientSettings.with(kafka, cluster, settings()),
+                        AgentKafkaSettings.with(kafka, cluster, settings()),
                         new StringSerializer(),
                         new ByteArraySerializer()),
                 cluster,
@@ -117,8 +121,8 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
             Producer<String, byte[]> producer,
             String cluster,
             String incarnation,
-            Acknowledged heartbeats,
-            CommandTraces traces) {
+            HeartbeatAckListener heartbeats,
+            CommandTracer traces) {
         this.producer = producer;
         this.traces = traces;
         this.cluster = cluster;
@@ -142,7 +146,7 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
         } catch (java.util.concurrent.TimeoutException silent) {
             logNotWritable("the broker that leads it does not answer within " + TEST_TIMEOUT_SECONDS + " s");
         } catch (ExecutionException | KafkaException failed) {
-            logNotWritable(AccessRefusal.explain(failed));
+            logNotWritable(AuthFailureExplainer.explain(failed));
         }
         return false;
     }
@@ -158,7 +162,7 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
         try {
             return !producer.partitionsFor(topic).isEmpty();
         } catch (TimeoutException asked) {
-            if (AccessRefusal.of(asked).isPresent()) {
+            if (AuthFailureExplainer.of(asked).isPresent()) {
                 throw asked;
             }
             LOG.debug("the partitions of the topic are not known yet topic={}", topic);
@@ -261,7 +265,7 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
             } catch (java.util.concurrent.TimeoutException silent) {
                 break;
             } catch (ExecutionException | KafkaException failed) {
-                why = AccessRefusal.explain(failed);
+                why = AuthFailureExplainer.explain(failed);
                 TimeUnit.MILLISECONDS.sleep(LAST_HEARTBEAT_RETRY_MILLIS);
             }
         } while (end - System.nanoTime() > 0);
@@ -306,9 +310,9 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
     private Future<RecordMetadata> send(String key, LongFunction<@Nullable Report> report) {
         inFlight.add(key);
         long number = ++sequence;
-        ProducerRecord<String, byte[]> said = record(key, report.apply(number));
+        ProducerRecord<String, byte[]> outgoing = record(key, report.apply(number));
         long sent = System.nanoTime();
-        return producer.send(said, (metadata, failure) -> {
+        return producer.send(outgoing, (metadata, failure) -> {
             if (failure == null) {
                 acknowledged(key, number, sent);
             } else {
@@ -321,13 +325,13 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
      * Creates the Kafka record for a report. Only component reports get headers, because heartbeats belong to no trace
      * and make up most of the topic.
      */
-    private ProducerRecord<String, byte[]> record(String key, @Nullable Report said) {
+    private ProducerRecord<String, byte[]> record(String key, @Nullable Report outgoing) {
         ProducerRecord<String, byte[]> record =
-                new ProducerRecord<>(topic, key, said == null ? null : Json.bytes(said));
-        ComponentReport component = said == null ? null : said.component();
-        if (said != null && component != null) {
+                new ProducerRecord<>(topic, key, outgoing == null ? null : Json.bytes(outgoing));
+        ComponentReport component = outgoing == null ? null : outgoing.component();
+        if (outgoing != null && component != null) {
             String trace = traces.of(cluster, component);
-            String id = said.incarnation() + "/" + said.sequence();
+            String id = outgoing.incarnation() + "/" + outgoing.sequence();
             RecordHeaders.addTo(
                     record.headers(),
                     RecordHeaders.of("io.qonnect.report.v1", "agent-" + cluster, id, Instant.now(), trace));
@@ -344,9 +348,9 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
             }
             unanswered = 0;
             heartbeats.heartbeat(number, sent);
-            List<String> again = List.copyOf(unsent);
+            List<String> keysToResend = List.copyOf(unsent);
             unsent.clear();
-            again.forEach(this::sendWaiting);
+            keysToResend.forEach(this::sendWaiting);
         }
     }
 
@@ -358,7 +362,7 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
             sendWaiting(key);
             return;
         }
-        String why = AccessRefusal.explain(failure);
+        String why = AuthFailureExplainer.explain(failure);
         boolean first = unsent.isEmpty();
         if (throttle.isDue(why, System.nanoTime()) || first) {
             LOG.warn("reports cannot be sent and will be repeated key={} why={}", key, why);

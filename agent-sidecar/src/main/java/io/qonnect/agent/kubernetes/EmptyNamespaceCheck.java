@@ -1,7 +1,7 @@
 package io.qonnect.agent.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.agent.kubernetes.client.KindPaths;
+import io.qonnect.agent.kubernetes.client.ApiPathResolver;
 import io.qonnect.agent.kubernetes.client.KubeHttp;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import java.time.Duration;
@@ -64,9 +64,9 @@ final class EmptyNamespaceCheck {
     private static final Duration SAME_TIME = Duration.ofSeconds(30);
 
     private final KubeHttp http;
-    private final KindPaths kinds;
+    private final ApiPathResolver kinds;
 
-    EmptyNamespaceCheck(KubeHttp http, KindPaths kinds) {
+    EmptyNamespaceCheck(KubeHttp http, ApiPathResolver kinds) {
         this.http = http;
         this.kinds = kinds;
     }
@@ -131,22 +131,24 @@ final class EmptyNamespaceCheck {
     private Optional<String> findForeign(String namespace, String path, String plural, Map<String, String> unknown)
             throws ApiFailure {
         Map<String, String> pattern = new HashMap<>();
-        each(path.replace("/namespaces/" + namespace + "/", "/namespaces/" + KubeMemberApi.NAMESPACE + "/"), item -> {
-            if (unknown.containsKey(name(item))) {
-                pattern.put(name(item), created(item));
-            }
-        });
+        each(
+                path.replace("/namespaces/" + namespace + "/", "/namespaces/" + KubeMemberClusterApi.NAMESPACE + "/"),
+                item -> {
+                    if (unknown.containsKey(name(item))) {
+                        pattern.put(name(item), created(item));
+                    }
+                });
         List<String> others = new ArrayList<>(unknown.keySet());
         others.removeAll(pattern.keySet());
         if (others.isEmpty()) {
-            String begun = created(http.get("/api/v1/namespaces/" + namespace));
+            String createdAt = created(http.get("/api/v1/namespaces/" + namespace));
             pattern.forEach((name, there) -> {
                 String here = unknown.getOrDefault(name, "");
                 // An object that appeared in this namespace and in the agent's namespace at the same time counts as
                 // created by the platform. Secrets are an exception, because somebody may have copied a pull secret to
                 // both namespaces by hand.
-                boolean withPattern = !plural.equals(SECRETS) && isSameTime(here, there);
-                if (!withPattern && !isSameTime(here, begun)) {
+                boolean createdWithReference = !plural.equals(SECRETS) && isSameTime(here, there);
+                if (!createdWithReference && !isSameTime(here, createdAt)) {
                     others.add(name);
                 }
             });

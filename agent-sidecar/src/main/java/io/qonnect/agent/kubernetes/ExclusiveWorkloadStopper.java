@@ -5,10 +5,10 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.kubernetes.client.KubeHttp;
 import io.qonnect.agent.kubernetes.client.QueryParameter;
-import io.qonnect.agent.operators.OperatedKind.Resource;
-import io.qonnect.agent.operators.OperatedKinds;
+import io.qonnect.agent.operators.OperatorManagedKind.Resource;
+import io.qonnect.agent.operators.OperatorManagedKinds;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.agent.reconcile.api.FenceMark;
+import io.qonnect.agent.reconcile.api.FencedWorkloadMarker;
 import io.qonnect.kb.command.Command;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,14 +17,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Stops the workloads of exclusive components in a cluster. Reads them page by page, so that memory use does not depend
- * on their number.
+ * Stops the workloads of exclusive components (allowed in only one cluster at a time) in a cluster. Reads them page by
+ * page, so that memory use does not depend on their number.
  */
 public final class ExclusiveWorkloadStopper {
     private static final QueryParameter MANAGER = new QueryParameter("fieldManager", "qonnect-watchdog");
     private static final String EXCLUSIVE = "?labelSelector=" + Command.EXCLUSIVE.replace("/", "%2F") + "%3Dtrue";
     private static final Resource DEPLOYMENTS = new Resource("apps/v1", "deployments");
-    private static final List<Resource> OPERATED = OperatedKinds.ALL.stream()
+    private static final List<Resource> OPERATED = OperatorManagedKinds.ALL.stream()
             .flatMap(kind -> kind.resources().stream())
             .toList();
     private static final JsonNode NO_REPLICAS = JsonNodeFactory.instance
@@ -40,7 +40,7 @@ public final class ExclusiveWorkloadStopper {
     /**
      * Stops all exclusive workloads that are not stopped yet.
      *
-     * @param silence identifies the period in which the agent is silent, see {@link FenceMark#stop}
+     * @param silence identifies the period in which the agent is silent, see {@link FencedWorkloadMarker#stop}
      * @return namespace and name of the workloads stopped by this call
      * @throws ApiFailure the first failure; the other workloads were tried as well
      */
@@ -89,7 +89,10 @@ public final class ExclusiveWorkloadStopper {
         do {
             Map<String, Optional<ObjectNode>> patches = new LinkedHashMap<>();
             try {
-                next = http.page(list(resource), next, live -> patches.put(id(live), FenceMark.stop(live, silence)))
+                next = http.page(
+                                list(resource),
+                                next,
+                                live -> patches.put(id(live), FencedWorkloadMarker.stop(live, silence)))
                         .path("continue")
                         .asText();
             } catch (ApiFailure unread) {

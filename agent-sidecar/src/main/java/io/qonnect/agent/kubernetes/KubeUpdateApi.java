@@ -5,16 +5,16 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.drift.AgentOwnedFields;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.kubernetes.client.KindPaths;
+import io.qonnect.agent.kubernetes.client.ApiPathResolver;
 import io.qonnect.agent.kubernetes.client.KubeHttp;
 import io.qonnect.agent.kubernetes.client.QueryParameter;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.agent.reconcile.api.UpdateApi;
+import io.qonnect.agent.reconcile.api.ObjectUpdateApi;
 import io.qonnect.kb.record.Json;
 import java.time.Instant;
 
-/** {@link UpdateApi} of a real API server. */
-final class KubeUpdateApi implements UpdateApi {
+/** {@link ObjectUpdateApi} of a real API server. */
+final class KubeUpdateApi implements ObjectUpdateApi {
     private static final String JSON = "application/json";
     private static final String APPLY = "application/apply-patch+yaml";
     private static final String MERGE = "application/merge-patch+json";
@@ -23,14 +23,14 @@ final class KubeUpdateApi implements UpdateApi {
     private static final QueryParameter FORCE = new QueryParameter("force", "true");
 
     private final KubeHttp http;
-    private final KindPaths kinds;
+    private final ApiPathResolver kinds;
 
     /**
      * Creates the API.
      *
      * @param http client whose timeout allows for admission webhooks
      */
-    KubeUpdateApi(KubeHttp http, KindPaths kinds) {
+    KubeUpdateApi(KubeHttp http, ApiPathResolver kinds) {
         this.http = http;
         this.kinds = kinds;
     }

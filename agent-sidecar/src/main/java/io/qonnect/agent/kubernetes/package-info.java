@@ -1,4 +1,4 @@
-/** The member's Kubernetes API: calls, lists and watches. */
+/** The member cluster's Kubernetes API: calls, lists and watches. */
 @NullMarked
 package io.qonnect.agent.kubernetes;
 

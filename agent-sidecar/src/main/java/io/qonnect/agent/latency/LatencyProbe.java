@@ -23,14 +23,14 @@ public final class LatencyProbe implements Runnable {
 
     private final InetSocketAddress target;
     private final Consumer<OptionalDouble> listener;
-    private final SmoothedLatency trips = new SmoothedLatency();
+    private final SmoothedLatency smoothedLatency = new SmoothedLatency();
     private boolean answered = true;
 
     /**
      * Creates the probe.
      *
      * @param target the address, unresolved
-     * @param listener called after each measurement with the typical round trip in milliseconds; empty = most
+     * @param listener called after each measurement with the typical round-trip time in milliseconds; empty = most
      *     measurements failed
      */
     public LatencyProbe(InetSocketAddress target, Consumer<OptionalDouble> listener) {
@@ -40,16 +40,16 @@ public final class LatencyProbe implements Runnable {
 
     @Override
     public void run() {
-        trips.add(measure());
-        listener.accept(trips.typical());
+        smoothedLatency.add(measure());
+        listener.accept(smoothedLatency.typical());
     }
 
     private OptionalDouble measure() {
         try (Socket socket = new Socket()) {
             InetSocketAddress found = new InetSocketAddress(target.getHostString(), target.getPort());
-            long begun = System.nanoTime();
+            long startNanos = System.nanoTime();
             socket.connect(found, TIMEOUT_MILLIS);
-            double millis = (System.nanoTime() - begun) / NANOS;
+            double millis = (System.nanoTime() - startNanos) / NANOS;
             answered = true;
             return OptionalDouble.of(millis);
         } catch (IOException failed) {

@@ -4,20 +4,23 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.OptionalDouble;
 
-/** Combines many round trips into one value, which stays the same until the latency really changes. Not thread safe. */
+/**
+ * Combines many round-trip times into one value, which stays the same until the latency really changes. Not thread
+ * safe.
+ */
 public final class SmoothedLatency {
     private static final int SAMPLES = 15;
 
     /**
-     * Relative change that leads to a new value. Each new value causes every application of the federation to be scored
-     * again.
+     * Relative change of the latency at which a new value is reported. Each new value causes every application of the
+     * federation to be scored again.
      */
     private static final double MIN_CHANGE = 0.1;
 
     private final Deque<Double> last = new ArrayDeque<>();
     private OptionalDouble reported = OptionalDouble.empty();
 
-    /** Adds the newest round trip in milliseconds; empty = there was no answer. */
+    /** Adds the newest round-trip time in milliseconds; empty = there was no answer. */
     public void add(OptionalDouble millis) {
         last.addLast(millis.orElse(Double.POSITIVE_INFINITY));
         if (last.size() > SAMPLES) {
@@ -26,8 +29,8 @@ public final class SmoothedLatency {
     }
 
     /**
-     * Returns the median of the last round trips in milliseconds, or the previous value if that is still close; empty =
-     * most had no answer.
+     * Returns the median of the last round-trip times in milliseconds, or the previous value if that is still close;
+     * empty = most had no answer.
      */
     public OptionalDouble typical() {
         double[] sorted =

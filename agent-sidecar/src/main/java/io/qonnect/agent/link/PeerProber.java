@@ -48,9 +48,9 @@ public final class PeerProber {
     public List<NetworkReport.Connection> round(ProbePeers peers) {
         results.keySet()
                 .retainAll(peers.peers().stream().map(ProbePeers.Peer::cluster).toList());
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         peers.peers().stream()
-                .sorted(Comparator.comparingLong((ProbePeers.Peer peer) -> nanosSinceLastProbe(peer, begun))
+                .sorted(Comparator.comparingLong((ProbePeers.Peer peer) -> nanosSinceLastProbe(peer, startNanos))
                         .reversed())
                 .limit(PEERS_PER_ROUND)
                 .forEachOrdered(this::measure);
@@ -94,9 +94,9 @@ public final class PeerProber {
             if (peer.namedByApplication() && isLocalAddress(address)) {
                 throw new ConnectException("loopback and link-local addresses are not measured");
             }
-            long begun = System.nanoTime();
+            long startNanos = System.nanoTime();
             socket.connect(address, TIMEOUT_MILLIS);
-            double millis = (System.nanoTime() - begun) / 1e6;
+            double millis = (System.nanoTime() - startNanos) / 1e6;
             failure = peer.gateway() ? null : checkName(socket, peer.cluster());
             if (failure == null) {
                 times.add(OptionalDouble.of(millis));
@@ -133,7 +133,7 @@ public final class PeerProber {
         } catch (SocketTimeoutException silent) {
             answer = "";
         }
-        String name = answer.startsWith(ProbePort.GREETING) ? answer.substring(ProbePort.GREETING.length()) : "";
+        String name = answer.startsWith(ProbeServer.GREETING) ? answer.substring(ProbeServer.GREETING.length()) : "";
         if (name.equals(cluster)) {
             return null;
         }

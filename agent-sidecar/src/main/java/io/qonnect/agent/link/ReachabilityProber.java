@@ -3,7 +3,7 @@ package io.qonnect.agent.link;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.loop.AgentTaskExecutor;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.kb.link.LinkKind;
+import io.qonnect.kb.link.LinkObjectKind;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.kb.name.AppKey;
@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Checks whether the routes from this cluster to other clusters work: it connects to new load balancers, and reads the
- * ServiceImports of a cluster set. Links pass through this class before they reach the {@link LinkController}. Used only in
- * the loop's thread.
+ * ServiceImports of a cluster set. Links pass through this class before they reach the {@link ClusterLinkController}. Used
+ * only in the event loop's thread.
  */
 public final class ReachabilityProber {
     private static final Logger LOG = LoggerFactory.getLogger(ReachabilityProber.class);
@@ -29,54 +29,55 @@ public final class ReachabilityProber {
     private static final long READ_AGAIN_MILLIS = 5_000;
 
     /** Access to the network and to the API server. Both methods block. */
-    public interface Outside {
+    public interface NetworkAccess {
         /** Returns whether a TCP connection to an IP address is accepted. */
         boolean accepts(String address, int port);
 
-        ClusterSetState clusterSet() throws ApiFailure;
+        MultiClusterServiceState clusterSet() throws ApiFailure;
     }
 
-    private final AgentTaskExecutor threads;
+    private final AgentTaskExecutor taskExecutor;
     private final Executor blocking;
-    private final Outside outside;
+    private final NetworkAccess networkAccess;
     private final Consumer<Links> apply;
     private final Consumer<AppKey> report;
-    private final Map<AppKey, LoadBalancerGate> gates = new TreeMap<>();
+    private final Map<AppKey, LoadBalancerReadinessGate> gates = new TreeMap<>();
 
     /** The connection attempts that are in progress or are waiting to be repeated. */
     private final Set<Attempt> attempts = new HashSet<>();
 
-    private ClusterSetState clusterSet = ClusterSetState.UNREAD;
+    private MultiClusterServiceState clusterSet = MultiClusterServiceState.UNREAD;
     private boolean reading;
 
-    private record Attempt(AppKey application, LoadBalancerGate.Target target) {}
+    private record Attempt(AppKey application, LoadBalancerReadinessGate.Target target) {}
 
     /**
      * Creates the prober.
      *
-     * @param blocking runs the calls of {@code outside}
-     * @param apply receives the links to apply
+     * @param blocking runs the calls of {@code networkAccess}
+     * @param apply receives the cross-cluster links to apply
      * @param report called when the results for an application may have changed
      */
     public ReachabilityProber(
-            AgentTaskExecutor threads,
+            AgentTaskExecutor taskExecutor,
             Executor blocking,
-            Outside outside,
+            NetworkAccess networkAccess,
             Consumer<Links> apply,
             Consumer<AppKey> report) {
-        this.threads = threads;
+        this.taskExecutor = taskExecutor;
         this.blocking = blocking;
-        this.outside = outside;
+        this.networkAccess = networkAccess;
         this.apply = apply;
         this.report = report;
     }
 
     /**
-     * Accepts the links of an application. Stale links are passed on unchanged, and the {@link LinkController} drops them.
+     * Accepts the cross-cluster links of an application. Stale links are passed on unchanged, and the
+     * {@link ClusterLinkController} drops them.
      */
     public void accept(Links links) {
         AppKey application = links.application();
-        LoadBalancerGate gate = gates.computeIfAbsent(application, LoadBalancerGate::new);
+        LoadBalancerReadinessGate gate = gates.computeIfAbsent(application, LoadBalancerReadinessGate::new);
         if (links.stamp().equals(Stamp.NONE)) {
             gates.remove(application);
             apply.accept(links);
@@ -91,12 +92,12 @@ public final class ReachabilityProber {
 
     /** Returns an application's exported endpoints with the probe results and the cluster set's state added. */
     public Map<String, ServiceEndpoints> addTo(Map<String, ServiceEndpoints> exports, AppKey application) {
-        LoadBalancerGate gate = gates.get(application);
+        LoadBalancerReadinessGate gate = gates.get(application);
         if (gate == null) {
             return exports;
         }
         Map<String, ServiceEndpoints> all = new TreeMap<>(exports);
-        gate.closed()
+        gate.unreadyAddresses()
                 .forEach((service, closed) -> all.put(
                         service,
                         all.getOrDefault(service, ServiceEndpoints.NONE).withClosed(closed)));
@@ -110,31 +111,34 @@ public final class ReachabilityProber {
     }
 
     private void connect(AppKey application) {
-        LoadBalancerGate gate = gates.get(application);
-        for (LoadBalancerGate.Target target :
-                gate == null ? Set.<LoadBalancerGate.Target>of() : gate.targetsToProbe()) {
+        LoadBalancerReadinessGate gate = gates.get(application);
+        for (LoadBalancerReadinessGate.Target target :
+                gate == null ? Set.<LoadBalancerReadinessGate.Target>of() : gate.targetsToProbe()) {
             Attempt attempt = new Attempt(application, target);
             if (attempts.add(attempt)) {
                 blocking.execute(() -> {
-                    boolean accepted = outside.accepts(target.address(), target.port());
-                    threads.runInLoop(() -> connected(attempt, accepted));
+                    boolean accepted = networkAccess.accepts(target.address(), target.port());
+                    taskExecutor.runInLoop(() -> connected(attempt, accepted));
                 });
             }
         }
     }
 
     private void connected(Attempt attempt, boolean accepted) {
-        LoadBalancerGate gate = gates.get(attempt.application());
+        LoadBalancerReadinessGate gate = gates.get(attempt.application());
         if (gate != null) {
             apply.accept(gate.recordProbe(attempt.target(), accepted));
         }
-        threads.later(CONNECT_AGAIN_MILLIS, () -> {
+        taskExecutor.later(CONNECT_AGAIN_MILLIS, () -> {
             attempts.remove(attempt);
             connect(attempt.application());
         });
     }
 
-    /** Reads the state of the cluster set, and repeats the read for as long as any links use the cluster set. */
+    /**
+     * Reads the ServiceImports and ServiceExports (Multi-Cluster Services), and repeats the read for as long as any
+     * cross-cluster links use them.
+     */
     private void readClusterSet() {
         if (reading || usersOfClusterSet().isEmpty()) {
             return;
@@ -142,18 +146,18 @@ public final class ReachabilityProber {
         reading = true;
         blocking.execute(() -> {
             try {
-                ClusterSetState read = outside.clusterSet();
-                threads.runInLoop(() -> {
+                MultiClusterServiceState read = networkAccess.clusterSet();
+                taskExecutor.runInLoop(() -> {
                     clusterSet = read;
                     usersOfClusterSet().forEach(report);
                 });
             } catch (ApiFailure failure) {
                 LOG.info("exports and imports will be read again why={}", failure.getMessage());
             } finally {
-                threads.later(READ_AGAIN_MILLIS, () -> {
+                taskExecutor.later(READ_AGAIN_MILLIS, () -> {
                     reading = false;
                     if (usersOfClusterSet().isEmpty()) {
-                        clusterSet = ClusterSetState.UNREAD;
+                        clusterSet = MultiClusterServiceState.UNREAD;
                     }
                     readClusterSet();
                 });
@@ -163,19 +167,19 @@ public final class ReachabilityProber {
 
     private List<AppKey> usersOfClusterSet() {
         return gates.values().stream()
-                .map(LoadBalancerGate::newest)
+                .map(LoadBalancerReadinessGate::newest)
                 .filter(links -> !inClusterSet(links).isEmpty())
                 .map(Links::application)
                 .toList();
     }
 
     /**
-     * Returns the names of the Services that the links export to a cluster set, or call through a
+     * Returns the names of the Services that the cross-cluster links export to a cluster set, or call through a
      * {@code clusterset.local} name.
      */
     private static List<String> inClusterSet(Links links) {
         return links.objects().stream()
-                .filter(object -> LinkKind.SERVICE_EXPORT.isKindOf(object) || isAliasOfImport(object))
+                .filter(object -> LinkObjectKind.SERVICE_EXPORT.isKindOf(object) || isAliasOfImport(object))
                 .map(object -> object.at("/metadata/name").asText())
                 .toList();
     }

@@ -2,18 +2,18 @@ package io.qonnect.agent.loop;
 
 import io.qonnect.agent.drift.ObjectFingerprint;
 import io.qonnect.agent.inventory.AppInventory;
-import io.qonnect.agent.inventory.ComponentEntry;
+import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.observe.BatchWorkFinder;
+import io.qonnect.agent.observe.BatchJobFinder;
 import io.qonnect.agent.observe.NodeView;
 import io.qonnect.agent.observe.ObjectOwner;
 import io.qonnect.agent.observe.ObservedCluster;
-import io.qonnect.agent.operators.OperatedKinds;
+import io.qonnect.agent.operators.OperatorManagedKinds;
 import io.qonnect.agent.reconcile.CommandOutcome;
 import io.qonnect.agent.reconcile.CommandOutcome.Phase;
 import io.qonnect.agent.reconcile.Reconciler;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
@@ -42,53 +42,56 @@ import org.slf4j.LoggerFactory;
 public final class AgentLoop {
     private static final Logger LOG = LoggerFactory.getLogger(AgentLoop.class);
     private final Reconciler reconciler;
-    private final AgentTaskExecutor threads;
+    private final AgentTaskExecutor taskExecutor;
     private final Clock clock;
     private final ObservedCluster observed;
     private final NodeReporter nodes;
     private final NamespaceLocks namespaceLocks = new NamespaceLocks();
     private final NamespaceCleanup namespaces;
     private final DriftCorrector drift;
-    private final DroppedObjectCleanup droppedObjects;
+    private final ObsoleteObjectPruner droppedObjects;
     private final InventoryCleanup inventoryCleanup;
     private final ComponentReporter reporter;
     private final JobResultRecorder jobResults;
     private final ComponentInspector inspector;
     private final Map<AppKey, AppInventory> inventories = new TreeMap<>();
     private final Map<ComponentKey, ComponentState> components = new TreeMap<>();
-    private ApplicationListener listener = application -> {};
+    private ApplicationReconcileListener listener = application -> {};
     private boolean listed;
 
     /**
-     * Creates the loop.
+     * Creates the event loop.
      *
      * @param namespaceStays how long an empty namespace is kept after its components moved away, as they may come back
      */
     public AgentLoop(
             Reconciler reconciler,
-            AgentTaskExecutor threads,
+            AgentTaskExecutor taskExecutor,
             ReportSink reports,
             Clock clock,
             Duration namespaceStays) {
         this.reconciler = reconciler;
-        this.threads = threads;
+        this.taskExecutor = taskExecutor;
         this.clock = clock;
         this.observed = new ObservedCluster(clock);
-        this.nodes = new NodeReporter(observed, threads, reports, clock);
-        this.namespaces = new NamespaceCleanup(reconciler, threads, namespaceLocks, inventories, namespaceStays);
-        this.inventoryCleanup = new InventoryCleanup(reconciler, threads, clock, inventories, this::forgotten);
-        this.reporter = new ComponentReporter(threads, clock, reports, nodes, this::reportIfChanged);
-        this.jobResults = new JobResultRecorder(reconciler, threads, observed, inventories);
-        this.drift = new DriftCorrector(observed, threads, clock, this::putBack, this::reportIfChanged);
+        this.nodes = new NodeReporter(observed, taskExecutor, reports, clock);
+        this.namespaces = new NamespaceCleanup(reconciler, taskExecutor, namespaceLocks, inventories, namespaceStays);
+        this.inventoryCleanup = new InventoryCleanup(reconciler, taskExecutor, clock, inventories, this::forgotten);
+        this.reporter = new ComponentReporter(taskExecutor, clock, reports, nodes, this::reportIfChanged);
+        this.jobResults = new JobResultRecorder(reconciler, taskExecutor, observed, inventories);
+        this.drift = new DriftCorrector(observed, taskExecutor, clock, this::correctDrift, this::reportIfChanged);
         this.inspector = new ComponentInspector(
                 observed,
                 clock,
                 drift,
                 jobResults,
-                new BlockingPodRemover(reconciler, threads, observed),
-                new ScaleToZeroController(reconciler, threads, clock, observed, inventories, this::reportIfChanged),
-                new OperatorDetailReader(reconciler.api(), threads, observed, this::reportIfChanged, this::putBack));
-        this.droppedObjects = new DroppedObjectCleanup(threads, clock, drift, this::reportIfChanged, this::putBack);
+                new BlockingPodRemover(reconciler, taskExecutor, observed),
+                new ScaleToZeroController(
+                        reconciler, taskExecutor, clock, observed, inventories, this::reportIfChanged),
+                new BuildAndCrashInspector(
+                        reconciler.api(), taskExecutor, observed, this::reportIfChanged, this::correctDrift));
+        this.droppedObjects =
+                new ObsoleteObjectPruner(taskExecutor, clock, drift, this::reportIfChanged, this::correctDrift);
     }
 
     /** Loads the inventories stored in the cluster. Called once at the start, before the first command. */
@@ -100,7 +103,7 @@ public final class AgentLoop {
         }
     }
 
-    public void listen(ApplicationListener listener) {
+    public void listen(ApplicationReconcileListener listener) {
         this.listener = listener;
     }
 
@@ -155,8 +158,8 @@ public final class AgentLoop {
             return;
         }
         if (newest == null || command.stamp().isAbove(newest.stamp())) {
-            state.phaseTimeout = new PhaseTimeout();
-            state.sleep = new ScaleToZeroController.Sleep();
+            state.phaseTimeout = new CommandPhaseTimer();
+            state.scaleState = new ScaleToZeroController.ScaleToZeroState();
             state.droppedKeptSince = -1;
             state.removeDropped = false;
         }
@@ -199,37 +202,37 @@ public final class AgentLoop {
         state.rerunRequested = false;
         state.workRound++;
         drift.onApplyStarted(command);
-        boolean alone = state.removeDropped;
-        threads.work(key.application(), () -> {
-            CommandOutcome outcome = reconcile(command, alone);
-            threads.runInLoop(() -> reconciled(key, command, outcome));
+        boolean pruneAll = state.removeDropped;
+        taskExecutor.work(key.application(), () -> {
+            CommandOutcome outcome = reconcile(command, pruneAll);
+            taskExecutor.runInLoop(() -> reconciled(key, command, outcome));
         });
     }
 
     /** Executes a command. Called by a worker. */
-    private CommandOutcome reconcile(Command command, boolean alone) {
+    private CommandOutcome reconcile(Command command, boolean pruneAll) {
         AppKey application = command.component().application();
-        AppInventory known = threads.read(() -> inventory(application));
+        AppInventory known = taskExecutor.read(() -> inventory(application));
         Lock shared = namespaceLocks.shared(application.namespace());
         shared.lock();
         try {
-            return reconciler.reconcile(command, known, alone);
+            return reconciler.reconcile(command, known, pruneAll);
         } finally {
             shared.unlock();
         }
     }
 
-    private void reconciled(ComponentKey key, Command command, CommandOutcome came) {
+    private void reconciled(ComponentKey key, Command command, CommandOutcome result) {
         ComponentState state = state(key);
-        CommandOutcome outcome = state.phaseTimeout.judge(came, clock.millis());
+        CommandOutcome outcome = state.phaseTimeout.evaluate(result, clock.millis());
         inventories.put(key.application(), outcome.inventory());
         state.working = false;
         CommandOutcome last = state.outcome;
         state.outcome = outcome;
         state.tried = command;
         listener.onReconciled(key.application());
-        boolean again = outcome.phase() == Phase.Retry || outcome.phase() == Phase.Waiting;
-        if (again && (last == null || !Objects.equals(last.message(), outcome.message()))) {
+        boolean shouldRetry = outcome.phase() == Phase.Retry || outcome.phase() == Phase.Waiting;
+        if (shouldRetry && (last == null || !Objects.equals(last.message(), outcome.message()))) {
             LOG.info(
                     "the command will be retried component={} stamp={} why={}",
                     key,
@@ -240,7 +243,7 @@ public final class AgentLoop {
             drift.applied(command, outcome);
         }
         if (outcome.phase() == Phase.ObjectsGone && !inspector.isGone(key, outcome)) {
-            threads.later(PhaseTimeout.DELETION_MILLIS, () -> reportIfChanged(key));
+            taskExecutor.later(CommandPhaseTimer.DELETION_MILLIS, () -> reportIfChanged(key));
         }
         if (state.rerunRequested
                 || (state.command != null && state.command.stamp().isAbove(command.stamp()))) {
@@ -253,17 +256,18 @@ public final class AgentLoop {
 
     private void retryLater(
             ComponentKey key, ComponentState state, @Nullable CommandOutcome last, CommandOutcome outcome) {
-        if (outcome.pace() == Phase.Denied && (last == null || last.pace() != Phase.Denied)) {
+        if (outcome.backoffPhase() == Phase.Denied && (last == null || last.backoffPhase() != Phase.Denied)) {
             state.attempts = 0;
         }
-        long turn = state.workRound;
-        RetryDelays.after(outcome.pace(), state.attempts++)
-                .ifPresent(millis -> threads.later(Math.max(millis, outcome.waitMillis()), () -> retry(key, turn)));
+        long round = state.workRound;
+        CommandRetryPolicy.after(outcome.backoffPhase(), state.attempts++)
+                .ifPresent(
+                        millis -> taskExecutor.later(Math.max(millis, outcome.waitMillis()), () -> retry(key, round)));
     }
 
-    private void retry(ComponentKey key, long turn) {
+    private void retry(ComponentKey key, long round) {
         ComponentState state = state(key);
-        if (turn == state.workRound) {
+        if (round == state.workRound) {
             startWork(key, state);
         }
     }
@@ -294,7 +298,7 @@ public final class AgentLoop {
         drift.onDeleted(ref, version);
     }
 
-    private void putBack(ComponentKey key) {
+    private void correctDrift(ComponentKey key) {
         ComponentState state = state(key);
         if (!state.working) {
             startWork(key, state);
@@ -307,8 +311,8 @@ public final class AgentLoop {
             return;
         }
         if (owner.application().isEmpty() || owner.component().isEmpty()) {
-            // the labels of link objects and of operator-created pods name no component, so check every component that
-            // could own the object
+            // the labels of cross-cluster link objects and of operator-created pods name no component, so check every
+            // component that could own the object
             List.copyOf(components.keySet()).stream()
                     .filter(key -> mayOwn(key, owner))
                     .forEach(this::reportIfChanged);
@@ -328,8 +332,8 @@ public final class AgentLoop {
         if (!owner.application().isEmpty()) {
             return key.application().name().equals(owner.application());
         }
-        ComponentEntry entry = inventory(key.application()).components().get(key.component());
-        return entry != null && OperatedKinds.podOwners(entry.objects()).contains(owner);
+        InventoryEntry entry = inventory(key.application()).components().get(key.component());
+        return entry != null && OperatorManagedKinds.podOwners(entry.objects()).contains(owner);
     }
 
     /** Reports the state of a component, if the state has changed. */
@@ -338,8 +342,8 @@ public final class AgentLoop {
         if (!listed || state == null) {
             return;
         }
-        ComponentEntry entry = inventory(key.application()).components().get(key.component());
-        if (entry != null && inspector.hasJustGone(key, state, entry)) {
+        InventoryEntry entry = inventory(key.application()).components().get(key.component());
+        if (entry != null && inspector.isNewlyRemoved(key, state, entry)) {
             recordGone(key, state); // the component is reported once the inventory records it as gone
             return;
         }
@@ -348,7 +352,7 @@ public final class AgentLoop {
         if (seen != null && entry != null && ComponentReporter.isAwaitingStability(seen)) {
             reporter.checkAt(key, state, inspector.nextStabilityEnd(key, entry, inspectedAt));
         }
-        if (seen != null && entry != null && BatchWorkFinder.isSettling(observed, entry)) {
+        if (seen != null && entry != null && BatchJobFinder.isSettling(observed, entry)) {
             reporter.checkLater(key, state);
         }
         if (seen != null) {
@@ -362,20 +366,20 @@ public final class AgentLoop {
             return;
         }
         state.working = true;
-        threads.work(key.application(), () -> {
-            AppInventory before = threads.read(() -> inventory(key.application()));
+        taskExecutor.work(key.application(), () -> {
+            AppInventory before = taskExecutor.read(() -> inventory(key.application()));
             try {
                 AppInventory after = reconciler.recordGone(key, before, clock.instant());
-                threads.runInLoop(() -> onGoneRecorded(key, after));
-            } catch (ApiFailure | RuntimeException came) {
-                ApiFailure failure = ApiFailure.of(came);
+                taskExecutor.runInLoop(() -> onGoneRecorded(key, after));
+            } catch (ApiFailure | RuntimeException result) {
+                ApiFailure failure = ApiFailure.of(result);
                 LOG.info(
                         "the cleanup after a stopped component will be retried component={} why={}",
                         key,
                         failure.getMessage(),
                         failure.getCause());
                 AppInventory stored = failure.isConflict() ? reconciler.stored(key.application(), before) : before;
-                threads.runInLoop(() -> onRecordGoneFailed(key, stored, failure));
+                taskExecutor.runInLoop(() -> onRecordGoneFailed(key, stored, failure));
             }
         });
     }
@@ -387,13 +391,13 @@ public final class AgentLoop {
         reportIfChanged(key);
         listener.onReconciled(key.application());
         namespaces.left(key.application().namespace(), state.command != null && state.command.forGood());
-        ComponentEntry entry = inventory.components().get(key.component());
+        InventoryEntry entry = inventory.components().get(key.component());
         if (entry != null && !entry.givenUp().isEmpty()) {
             // run the application's commands again, so that another component takes over the objects that it shared
             // with the removed component
             runAgain(key.application());
         }
-        workAgain(key);
+        rerunIfRequested(key);
     }
 
     /**
@@ -405,10 +409,11 @@ public final class AgentLoop {
         inventories.put(key.application(), stored);
         ComponentState state = state(key);
         state.working = false;
-        long turn = state.workRound;
-        RetryDelays.after(Phase.of(failure), state.attempts)
-                .ifPresent(millis -> threads.later(Math.max(millis, failure.waitMillis()), () -> retry(key, turn)));
-        workAgain(key);
+        long round = state.workRound;
+        CommandRetryPolicy.after(Phase.of(failure), state.attempts)
+                .ifPresent(
+                        millis -> taskExecutor.later(Math.max(millis, failure.waitMillis()), () -> retry(key, round)));
+        rerunIfRequested(key);
     }
 
     /** Drops the state of a component that was removed long ago, unless a command for it is being executed. */
@@ -417,11 +422,11 @@ public final class AgentLoop {
         if (state != null && !state.working) {
             components.remove(key);
             reporter.forget(key);
-            observed.forgetCronJobs(ObjectLabels.owner(key));
+            observed.forgetCronJobs(OwnershipLabeler.owner(key));
         }
     }
 
-    private void workAgain(ComponentKey key) {
+    private void rerunIfRequested(ComponentKey key) {
         ComponentState state = state(key);
         if (state.rerunRequested) {
             startWork(key, state);

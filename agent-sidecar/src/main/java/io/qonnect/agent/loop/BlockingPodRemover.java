@@ -2,7 +2,7 @@ package io.qonnect.agent.loop;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.observe.ConditionEvaluator;
+import io.qonnect.agent.observe.ComponentConditionEvaluator;
 import io.qonnect.agent.observe.ObservedCluster;
 import io.qonnect.agent.observe.PodView;
 import io.qonnect.agent.reconcile.Reconciler;
@@ -17,21 +17,21 @@ import org.slf4j.LoggerFactory;
 /**
  * Deletes pods that block the rollout of a StatefulSet. Kubernetes replaces an old pod only once that pod is ready. A
  * pod that never becomes ready because of a mistake would therefore block the revision that corrects the mistake. Used
- * only in the loop's thread.
+ * only in the event loop's thread.
  */
 final class BlockingPodRemover {
     private static final Logger LOG = LoggerFactory.getLogger(BlockingPodRemover.class);
 
     private final Reconciler reconciler;
-    private final AgentTaskExecutor threads;
+    private final AgentTaskExecutor taskExecutor;
     private final ObservedCluster observed;
 
     /** Pods whose deletion is under way or was forbidden. */
     private final Set<ObjectRef> requested = new HashSet<>();
 
-    BlockingPodRemover(Reconciler reconciler, AgentTaskExecutor threads, ObservedCluster observed) {
+    BlockingPodRemover(Reconciler reconciler, AgentTaskExecutor taskExecutor, ObservedCluster observed) {
         this.reconciler = reconciler;
-        this.threads = threads;
+        this.taskExecutor = taskExecutor;
         this.observed = observed;
     }
 
@@ -41,24 +41,24 @@ final class BlockingPodRemover {
      * @param objects objects of the component
      */
     void replace(ComponentKey component, Collection<ObjectRef> objects) {
-        for (PodView pod : ConditionEvaluator.blockingPods(observed, objects)) {
+        for (PodView pod : ComponentConditionEvaluator.blockingPods(observed, objects)) {
             if (requested.add(pod.ref())) {
-                threads.work(component.application(), () -> delete(pod));
+                taskExecutor.work(component.application(), () -> delete(pod));
             }
         }
     }
 
     private void delete(PodView pod) {
-        boolean again = true;
+        boolean shouldRetry = true;
         try {
             reconciler.deletePod(pod.ref(), now -> isStillBlocking(pod, now));
             LOG.info("deleted an old pod that was not ready and blocked the rollout pod={}", pod.id());
         } catch (ApiFailure failure) {
-            again = !failure.isForbidden();
+            shouldRetry = !failure.isForbidden();
             LOG.warn("an old pod that is not ready cannot be deleted pod={} why={}", pod.id(), failure.getMessage());
         } finally {
-            if (again) {
-                threads.runInLoop(() -> requested.remove(pod.ref()));
+            if (shouldRetry) {
+                taskExecutor.runInLoop(() -> requested.remove(pod.ref()));
             }
         }
     }

@@ -1,17 +1,17 @@
 package io.qonnect.agent.loop;
 
-import io.qonnect.agent.inventory.ComponentEntry;
-import io.qonnect.agent.observe.BatchWorkFinder;
-import io.qonnect.agent.observe.EntryAddressFinder;
+import io.qonnect.agent.inventory.InventoryEntry;
+import io.qonnect.agent.observe.BatchJobFinder;
+import io.qonnect.agent.observe.EntryPointAddressFinder;
 import io.qonnect.agent.observe.JobCompletionEvaluator;
 import io.qonnect.agent.observe.ObjectOwner;
 import io.qonnect.agent.observe.ObservedCluster;
 import io.qonnect.agent.observe.PodView;
 import io.qonnect.agent.observe.StabilityPeriod;
-import io.qonnect.agent.operators.OperatedKinds;
+import io.qonnect.agent.operators.OperatorManagedKinds;
 import io.qonnect.agent.reconcile.CommandOutcome;
 import io.qonnect.agent.reconcile.CommandOutcome.Phase;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.ComponentReport;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Builds the report of a component from its inventory entry, the outcome of its last command, and what the watches
  * show. Also starts the work that the observed state calls for, such as recording a Job's result. Used only by the
- * loop's thread.
+ * event loop's thread.
  */
 final class ComponentInspector {
     private final ObservedCluster observed;
@@ -33,7 +33,7 @@ final class ComponentInspector {
     private final JobResultRecorder jobResults;
     private final BlockingPodRemover blockingPods;
     private final ScaleToZeroController scaleToZero;
-    private final OperatorDetailReader operators;
+    private final BuildAndCrashInspector operators;
 
     ComponentInspector(
             ObservedCluster observed,
@@ -42,7 +42,7 @@ final class ComponentInspector {
             JobResultRecorder jobResults,
             BlockingPodRemover blockingPods,
             ScaleToZeroController scaleToZero,
-            OperatorDetailReader operators) {
+            BuildAndCrashInspector operators) {
         this.observed = observed;
         this.clock = clock;
         this.drift = drift;
@@ -54,31 +54,32 @@ final class ComponentInspector {
 
     /** Returns the present report of a component; null = nothing is known of the component. */
     @Nullable
-    ComponentReport inspect(ComponentKey key, ComponentState state, @Nullable ComponentEntry entry) {
+    ComponentReport inspect(ComponentKey key, ComponentState state, @Nullable InventoryEntry entry) {
         ComponentReport unrecorded = unrecordedCommand(key, state, entry);
         if (entry == null) {
             return unrecorded;
         }
         if (entry.action() == Command.Action.Stop) {
             return (unrecorded == null ? stopped(key, state, entry) : unrecorded)
-                    .withWork(BatchWorkFinder.stopped(observed, ObjectLabels.owner(key)));
+                    .withWork(BatchJobFinder.stopped(observed, OwnershipLabeler.owner(key)));
         }
         List<String> kept = state.command == null ? List.of() : state.command.keep();
         return (unrecorded == null ? running(key, state, entry) : unrecorded)
-                .withWork(BatchWorkFinder.running(observed, ObjectLabels.owner(key), entry, kept));
+                .withWork(BatchJobFinder.running(observed, OwnershipLabeler.owner(key), entry, kept));
     }
 
     /** Returns when the next stability period of a component's pods ends; {@link Instant#MAX} = none is running. */
-    Instant nextStabilityEnd(ComponentKey key, ComponentEntry entry, Instant after) {
+    Instant nextStabilityEnd(ComponentKey key, InventoryEntry entry, Instant after) {
         List<PodView> pods = Stream.concat(
-                        Stream.of(ObjectLabels.owner(key)), OperatedKinds.podOwners(entry.objects()).stream())
+                        Stream.of(OwnershipLabeler.owner(key)),
+                        OperatorManagedKinds.podOwners(entry.objects()).stream())
                 .flatMap(owner -> observed.podsOf(owner).stream())
                 .toList();
         return StabilityPeriod.nextEnd(pods, observed.minStability(), after);
     }
 
     /** Whether a stopped component is gone, and its inventory entry does not say so yet. */
-    boolean hasJustGone(ComponentKey key, ComponentState state, ComponentEntry entry) {
+    boolean isNewlyRemoved(ComponentKey key, ComponentState state, InventoryEntry entry) {
         return entry.action() == Command.Action.Stop
                 && entry.goneSince() == null
                 && isGone(key, state.outcome)
@@ -86,29 +87,29 @@ final class ComponentInspector {
     }
 
     private @Nullable ComponentReport unrecordedCommand(
-            ComponentKey key, ComponentState state, @Nullable ComponentEntry entry) {
+            ComponentKey key, ComponentState state, @Nullable InventoryEntry entry) {
         CommandOutcome outcome = state.outcome;
         return outcome == null
                 ? null
                 : ComponentReportFactory.forUnrecordedCommand(key, state.tried, outcome, entry, observed);
     }
 
-    private ComponentReport running(ComponentKey key, ComponentState state, ComponentEntry entry) {
-        ComponentEntry expected = drift.expected(key, entry);
-        ComponentReport report =
-                ComponentReportFactory.running(key, state.command, state.outcome, expected, observed, drift.note(key));
-        jobResults.note(key, entry, expected.objects());
+    private ComponentReport running(ComponentKey key, ComponentState state, InventoryEntry entry) {
+        InventoryEntry expected = drift.expected(key, entry);
+        ComponentReport report = ComponentReportFactory.running(
+                key, state.command, state.outcome, expected, observed, drift.noticeFor(key));
+        jobResults.storeNewResults(key, entry, expected.objects());
         blockingPods.replace(key, expected.objects());
-        report = JobCompletionEvaluator.noted(report, entry.objects(), expected.objects(), observed)
-                .withEntries(EntryAddressFinder.of(expected.objects(), state.command, observed));
-        return operators.follow(scaleToZero.judge(state, entry, report), entry, state.command);
+        report = JobCompletionEvaluator.withCompletion(report, entry.objects(), expected.objects(), observed)
+                .withEntries(EntryPointAddressFinder.of(expected.objects(), state.command, observed));
+        return operators.inspect(scaleToZero.evaluate(state, entry, report), entry, state.command);
     }
 
-    private ComponentReport stopped(ComponentKey key, ComponentState state, ComponentEntry entry) {
+    private ComponentReport stopped(ComponentKey key, ComponentState state, InventoryEntry entry) {
         CommandOutcome outcome = state.outcome;
         boolean podsRemain = entry.goneSince() == null && outcome != null && outcome.phase() == Phase.ObjectsGone;
         return podsRemain && state.phaseTimeout.isOver(clock.millis())
-                ? ComponentReportFactory.staying(key, entry, observed)
+                ? ComponentReportFactory.leftoverReport(key, entry, observed)
                 : ComponentReportFactory.stopped(key, outcome, entry, observed);
     }
 
@@ -117,11 +118,11 @@ final class ComponentInspector {
         if (outcome == null || outcome.phase() != Phase.ObjectsGone) {
             return false;
         }
-        ComponentEntry entry = outcome.inventory().components().get(key.component());
-        ObjectOwner owner = ObjectLabels.owner(key);
+        InventoryEntry entry = outcome.inventory().components().get(key.component());
+        ObjectOwner owner = OwnershipLabeler.owner(key);
         boolean operated = entry != null
                 && !entry.orphaned()
-                && OperatedKinds.podOwners(entry.objects()).stream()
+                && OperatorManagedKinds.podOwners(entry.objects()).stream()
                         .anyMatch(pods -> !observed.podsOf(pods).isEmpty());
         return !operated
                 && Stream.concat(

@@ -1,15 +1,15 @@
 package io.qonnect.agent.loop;
 
-import io.qonnect.agent.inventory.ComponentEntry;
+import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.observe.ComponentVerdict;
-import io.qonnect.agent.observe.ConditionEvaluator;
+import io.qonnect.agent.observe.ComponentConditionEvaluator;
 import io.qonnect.agent.observe.HealthIssue;
 import io.qonnect.agent.observe.ObjectOwner;
 import io.qonnect.agent.observe.ObservedCluster;
+import io.qonnect.agent.observe.ObservedComponentHealth;
 import io.qonnect.agent.reconcile.CommandOutcome;
 import io.qonnect.agent.reconcile.CommandOutcome.Phase;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * functions.
  */
 final class ComponentReportFactory {
-    /** Number of claims that a report names; the rest are only counted. */
+    /** Number of volume claims that a report names; the rest are only counted. */
     private static final int MAX_NAMED_CLAIMS = 3;
 
     private static final String TERMINATING = "Terminating";
@@ -36,24 +36,28 @@ final class ComponentReportFactory {
             ComponentKey key,
             @Nullable Command command,
             @Nullable CommandOutcome outcome,
-            ComponentEntry entry,
+            InventoryEntry entry,
             ObservedCluster observed,
-            DriftCorrector.@Nullable Note note) {
-        ComponentVerdict verdict =
-                ConditionEvaluator.of(observed, ObjectLabels.owner(key), entry.stamp(), entry.objects());
+            DriftCorrector.@Nullable DriftNotice notice) {
+        ObservedComponentHealth verdict =
+                ComponentConditionEvaluator.of(observed, OwnershipLabeler.owner(key), entry.stamp(), entry.objects());
         if (outcome != null && isFinal(outcome)) {
-            // keep the observed pod counts although the command failed, as pods of the previous wish may still run
-            ComponentVerdict refused = verdict(outcome, verdict.ready(), verdict.wanted());
+            // keep the observed pod counts although the command failed, as pods of the previous version of the
+            // application may still run
+            ObservedComponentHealth refused = verdict(outcome, verdict.ready(), verdict.wanted());
             ComponentReport end = report(key, entry.stamp(), entry.generation(), refused, outcome);
             return TERMINATING.equals(end.reason()) ? withBlockingFinalizer(end, entry, observed) : end;
         }
         boolean applied = outcome == null ? command == null : outcome.phase() == Phase.Applied;
         if (!applied && verdict.condition() == CopyCondition.Available) {
-            verdict = new ComponentVerdict(CopyCondition.Progressing, false, verdict.ready(), verdict.wanted(), null);
+            verdict = new ObservedComponentHealth(
+                    CopyCondition.Progressing, false, verdict.ready(), verdict.wanted(), null);
         }
         ComponentReport report = report(key, entry.stamp(), entry.generation(), verdict, applied ? null : outcome);
-        ComponentReport told = applied ? report : withBlockingFinalizer(report, entry, observed);
-        return note == null || told.reason() != null ? told : told.withReason(note.reason(), note.message());
+        ComponentReport detailedReport = applied ? report : withBlockingFinalizer(report, entry, observed);
+        return notice == null || detailedReport.reason() != null
+                ? detailedReport
+                : detailedReport.withReason(notice.reason(), notice.message());
     }
 
     /**
@@ -61,7 +65,7 @@ final class ComponentReportFactory {
      * report names the finalizer.
      */
     static ComponentReport stopped(
-            ComponentKey key, @Nullable CommandOutcome outcome, ComponentEntry entry, ObservedCluster observed) {
+            ComponentKey key, @Nullable CommandOutcome outcome, InventoryEntry entry, ObservedCluster observed) {
         ComponentReport report = stopped(key, outcome, entry);
         return report.condition() == CopyCondition.Gone ? report : withBlockingFinalizer(report, entry, observed);
     }
@@ -71,17 +75,17 @@ final class ComponentReportFactory {
      * alone.
      */
     private static ComponentReport withBlockingFinalizer(
-            ComponentReport report, ComponentEntry entry, ObservedCluster observed) {
+            ComponentReport report, InventoryEntry entry, ObservedCluster observed) {
         boolean open = report.reason() == null || report.reason().equals(TERMINATING);
-        HealthIssue held = open ? observed.finalizerIssue(entry.objects()) : null;
-        return held == null ? report : report.withReason(held.reason(), held.message());
+        HealthIssue finalizerIssue = open ? observed.finalizerIssue(entry.objects()) : null;
+        return finalizerIssue == null ? report : report.withReason(finalizerIssue.reason(), finalizerIssue.message());
     }
 
     /** Returns the report of a component that should stop. The component is gone once the inventory says so. */
-    static ComponentReport stopped(ComponentKey key, @Nullable CommandOutcome outcome, ComponentEntry entry) {
+    static ComponentReport stopped(ComponentKey key, @Nullable CommandOutcome outcome, InventoryEntry entry) {
         boolean gone = entry.goneSince() != null;
         CopyCondition condition = gone ? CopyCondition.Gone : CopyCondition.Progressing;
-        ComponentVerdict verdict = new ComponentVerdict(condition, false, 0, 0, null);
+        ObservedComponentHealth verdict = new ObservedComponentHealth(condition, false, 0, 0, null);
         ComponentReport report = report(key, entry.stamp(), entry.generation(), verdict, gone ? null : outcome);
         return entry.kept().isEmpty() ? report : report.withKeptClaims(names(entry.kept()));
     }
@@ -90,8 +94,8 @@ final class ComponentReportFactory {
      * Returns the report of a stopped component whose own objects are deleted while something with its labels remains:
      * a pod on an unreachable node, or an object to which somebody else gave these labels.
      */
-    static ComponentReport staying(ComponentKey key, ComponentEntry entry, ObservedCluster observed) {
-        ObjectOwner owner = ObjectLabels.owner(key);
+    static ComponentReport leftoverReport(ComponentKey key, InventoryEntry entry, ObservedCluster observed) {
+        ObjectOwner owner = OwnershipLabeler.owner(key);
         String what = observed.workloadsOf(owner).stream()
                 .map(ObjectRef::text)
                 .findFirst()
@@ -110,7 +114,7 @@ final class ComponentReportFactory {
 
     /**
      * Returns the report for a command that could not be written to the inventory; null = there is no final result to
-     * report. The report uses the stamp of the command, not the stamp in the inventory.
+     * report. The report uses the decision stamp of the command, not the stamp in the inventory.
      *
      * @param command the last command that was tried
      * @param entry last inventory entry, possibly of an earlier command; null = there is none
@@ -119,7 +123,7 @@ final class ComponentReportFactory {
             ComponentKey key,
             @Nullable Command command,
             CommandOutcome outcome,
-            @Nullable ComponentEntry entry,
+            @Nullable InventoryEntry entry,
             ObservedCluster observed) {
         if (command == null || !isFinal(outcome)) {
             return null;
@@ -130,9 +134,9 @@ final class ComponentReportFactory {
         if (command.action() != Command.Action.Run || !command.stamp().isAbove(entry.stamp())) {
             return null;
         }
-        ComponentVerdict before =
-                ConditionEvaluator.of(observed, ObjectLabels.owner(key), entry.stamp(), entry.objects());
-        ComponentVerdict refused = verdict(outcome, before.ready(), before.wanted());
+        ObservedComponentHealth before =
+                ComponentConditionEvaluator.of(observed, OwnershipLabeler.owner(key), entry.stamp(), entry.objects());
+        ObservedComponentHealth refused = verdict(outcome, before.ready(), before.wanted());
         return report(key, command.stamp(), command.generation(), refused, outcome);
     }
 
@@ -151,20 +155,20 @@ final class ComponentReportFactory {
         };
     }
 
-    private static ComponentVerdict verdict(CommandOutcome outcome, int ready, int wanted) {
+    private static ObservedComponentHealth verdict(CommandOutcome outcome, int ready, int wanted) {
         CopyCondition condition = switch (outcome.phase()) {
             case Blocked -> CopyCondition.Blocked;
             case Fenced -> CopyCondition.Fenced;
             default -> CopyCondition.Failed;
         };
-        return new ComponentVerdict(condition, false, ready, wanted, null);
+        return new ObservedComponentHealth(condition, false, ready, wanted, null);
     }
 
     private static ComponentReport report(
             ComponentKey key,
             Stamp stamp,
             long generation,
-            ComponentVerdict verdict,
+            ObservedComponentHealth verdict,
             @Nullable CommandOutcome outcome) {
         HealthIssue issue = verdict.issue();
         String reason = issue != null ? issue.reason() : outcome == null ? null : outcome.reason();

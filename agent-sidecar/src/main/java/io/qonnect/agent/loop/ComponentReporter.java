@@ -2,7 +2,7 @@ package io.qonnect.agent.loop;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.command.Command;
-import io.qonnect.kb.kubernetes.SecretValues;
+import io.qonnect.kb.kubernetes.SecretValueRedactor;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends a component report when the state has changed, and merges the small steps of a rollout into one report. Used
- * only in the loop's thread.
+ * only in the event loop's thread.
  */
 final class ComponentReporter {
     private static final Duration PROGRESS_DELAY = Duration.ofMillis(250);
@@ -28,7 +28,7 @@ final class ComponentReporter {
     /** Delayed checks run at multiples of this time, so that the resulting reports share one request to Kafka. */
     private static final long SLOT_MILLIS = 250;
 
-    private final AgentTaskExecutor threads;
+    private final AgentTaskExecutor taskExecutor;
     private final Clock clock;
     private final ReportSink reports;
     private final NodeReporter nodes;
@@ -40,12 +40,12 @@ final class ComponentReporter {
      * @param recheck callback that passes the current state of a component to this reporter, if the state has changed
      */
     ComponentReporter(
-            AgentTaskExecutor threads,
+            AgentTaskExecutor taskExecutor,
             Clock clock,
             ReportSink reports,
             NodeReporter nodes,
             Consumer<ComponentKey> recheck) {
-        this.threads = threads;
+        this.taskExecutor = taskExecutor;
         this.clock = clock;
         this.reports = reports;
         this.nodes = nodes;
@@ -80,7 +80,8 @@ final class ComponentReporter {
         }
         List<JsonNode> objects = Stream.concat(command.objects().stream(), command.shared().stream())
                 .toList();
-        return report.withReason(report.reason(), SecretValues.of(objects).redact(message));
+        return report.withReason(
+                report.reason(), SecretValueRedactor.of(objects).redact(message));
     }
 
     void forget(ComponentKey component) {
@@ -98,8 +99,9 @@ final class ComponentReporter {
     }
 
     /**
-     * Returns whether a report shows only minor progress and may therefore be delayed. Progress is minor if the stamp
-     * is the same as in the last report, the condition is still Progressing, and as many pods are scheduled as before.
+     * Returns whether a report shows only minor progress and may therefore be delayed. Progress is minor if the
+     * decision stamp is the same as in the last report, the condition is still Progressing, and as many pods are
+     * scheduled as before.
      */
     private static boolean isMinorProgress(ComponentReport report, @Nullable ComponentReport last) {
         return last != null
@@ -125,7 +127,7 @@ final class ComponentReporter {
             return;
         }
         state.recheckAt = slot;
-        threads.later(slot - now.toEpochMilli(), () -> {
+        taskExecutor.later(slot - now.toEpochMilli(), () -> {
             if (state.recheckAt == slot) {
                 state.recheckAt = Long.MAX_VALUE;
                 state.recheckRunning = true;

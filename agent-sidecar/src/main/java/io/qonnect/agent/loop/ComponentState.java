@@ -5,9 +5,9 @@ import io.qonnect.kb.command.Command;
 import io.qonnect.kb.report.ComponentReport;
 import org.jspecify.annotations.Nullable;
 
-/** State of one component in the agent's loop. Not thread safe. */
+/** State of one component in the agent's event loop. Not thread safe. */
 final class ComponentState {
-    /** Newest command; null = the component is known only from the inventory. */
+    /** Newest command; null = the component is known only from the inventory stored in the cluster. */
     @Nullable
     Command command;
 
@@ -19,8 +19,8 @@ final class ComponentState {
     @Nullable
     Command tried;
 
-    PhaseTimeout phaseTimeout = new PhaseTimeout();
-    ScaleToZeroController.Sleep sleep = new ScaleToZeroController.Sleep();
+    CommandPhaseTimer phaseTimeout = new CommandPhaseTimer();
+    ScaleToZeroController.ScaleToZeroState scaleState = new ScaleToZeroController.ScaleToZeroState();
 
     /**
      * Time in milliseconds at which the agent began to keep dropped objects running; -1 = there are none. Dropped
@@ -38,7 +38,7 @@ final class ComponentState {
     /** Time of the next delayed check in milliseconds; {@link Long#MAX_VALUE} = none is scheduled. */
     long recheckAt = Long.MAX_VALUE;
 
-    /** Whether the delayed check is running now, so that even a small step is reported. */
+    /** Whether the delayed check is running now, so that even minor progress of a rollout is reported. */
     boolean recheckRunning;
 
     boolean working;
@@ -49,6 +49,8 @@ final class ComponentState {
     /** Number of attempts at the newest command without a final result. */
     long attempts;
 
-    /** Number of the current round of work. A retry that was scheduled in an earlier round is dropped. */
+    /**
+     * Counts how often a command was passed to a worker. A retry scheduled at a lower count is outdated and dropped.
+     */
     long workRound;
 }

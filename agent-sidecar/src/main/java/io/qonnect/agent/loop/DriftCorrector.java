@@ -3,12 +3,12 @@ package io.qonnect.agent.loop;
 import io.qonnect.agent.drift.DriftCorrectionLimiter;
 import io.qonnect.agent.drift.DriftDetector;
 import io.qonnect.agent.drift.ObjectFingerprint;
-import io.qonnect.agent.inventory.ComponentEntry;
+import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.ObservedCluster;
 import io.qonnect.agent.reconcile.CommandOutcome;
 import io.qonnect.agent.reconcile.Reconciler;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.ComponentKey;
@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Restores components that others have changed, and records the drift for the reports. A component is restored by
- * executing its newest command again, so a correction never does more than that command. Used only in the loop's
+ * executing its newest command again, so a correction never does more than that command. Used only in the event loop's
  * thread.
  */
 final class DriftCorrector {
@@ -41,52 +41,52 @@ final class DriftCorrector {
 
     private static final String NOT_PUT_BACK = EventReasons.NOT_PUT_BACK;
 
-    /** Time for which a correction is shown in the reports. */
-    private static final long NOTE_MILLIS = 60_000;
+    /** Time for which a component's reports mention that changes by others were reverted. */
+    private static final long NOTICE_MILLIS = 60_000;
 
     /**
      * How long a component's reports warn that its command was meant to adopt existing objects but found none. The
      * value equals the default deadline for a component to start, so that {@code publish --wait} sees the warning.
      */
-    private static final long START_MILLIS = 600_000;
+    private static final long ADOPTION_WARNING_MILLIS = 600_000;
 
     private final DriftDetector detector = new DriftDetector();
-    private final Map<ComponentKey, DriftCorrectionLimiter> putBacks = new TreeMap<>();
+    private final Map<ComponentKey, DriftCorrectionLimiter> correctionLimiters = new TreeMap<>();
     private final Set<ComponentKey> due = new HashSet<>();
-    private final Map<ComponentKey, Note> notes = new TreeMap<>();
+    private final Map<ComponentKey, DriftNotice> notices = new TreeMap<>();
 
-    /** Stamp with which each component was last applied. */
+    /** Decision stamp with which each component was last applied. */
     private final Map<ComponentKey, Stamp> stamps = new TreeMap<>();
 
     private final ObservedCluster observed;
-    private final AgentTaskExecutor threads;
+    private final AgentTaskExecutor taskExecutor;
     private final Clock clock;
-    private final Consumer<ComponentKey> putBack;
+    private final Consumer<ComponentKey> correctDrift;
     private final Consumer<ComponentKey> recheck;
 
     /**
-     * Note that is added to the reports of a component.
+     * Notice about changes by others that is added to the reports of a component.
      *
      * @param at when the drift was found, in milliseconds
      */
-    record Note(String reason, String message, long at) {}
+    record DriftNotice(String reason, String message, long at) {}
 
     /**
      * Creates the corrector.
      *
-     * @param putBack executes the component's newest command again, unless it is already being executed
+     * @param correctDrift executes the component's newest command again, unless it is already being executed
      * @param recheck reports the component's state, if the state has changed
      */
     DriftCorrector(
             ObservedCluster observed,
-            AgentTaskExecutor threads,
+            AgentTaskExecutor taskExecutor,
             Clock clock,
-            Consumer<ComponentKey> putBack,
+            Consumer<ComponentKey> correctDrift,
             Consumer<ComponentKey> recheck) {
         this.observed = observed;
-        this.threads = threads;
+        this.taskExecutor = taskExecutor;
         this.clock = clock;
-        this.putBack = putBack;
+        this.correctDrift = correctDrift;
         this.recheck = recheck;
     }
 
@@ -100,11 +100,11 @@ final class DriftCorrector {
 
     private void drifted(@Nullable ComponentKey component) {
         if (component != null && due.add(component)) {
-            DriftCorrectionLimiter past = putBacks.getOrDefault(component, new DriftCorrectionLimiter());
-            threads.later(Math.max(BATCH_MILLIS, past.waitMillis(clock.millis())), () -> {
+            DriftCorrectionLimiter limiter = correctionLimiters.getOrDefault(component, new DriftCorrectionLimiter());
+            taskExecutor.later(Math.max(BATCH_MILLIS, limiter.waitMillis(clock.millis())), () -> {
                 due.remove(component);
                 if (detector.drifted(component)) {
-                    putBack.accept(component);
+                    correctDrift.accept(component);
                 }
             });
         }
@@ -114,7 +114,7 @@ final class DriftCorrector {
      * Returns the inventory entry without the objects that are not expected to exist. These are Jobs that have already
      * run and were deleted, and objects whose kind the cluster no longer serves.
      */
-    ComponentEntry expected(ComponentKey component, ComponentEntry entry) {
+    InventoryEntry expected(ComponentKey component, InventoryEntry entry) {
         return entry.withObjects(entry.objects().stream()
                 .filter(ref -> entry.hasCreatedJob(ref)
                         ? observed.workload(ref) != null || !detector.isGone(ref)
@@ -136,71 +136,77 @@ final class DriftCorrector {
     void applied(Command command, CommandOutcome outcome) {
         ComponentKey component = command.component();
         List<String> found = new ArrayList<>(outcome.found());
-        List<ObjectRef> madeAnew = detector.applied(component, outcome.left());
-        // recreated objects count as drift only if the stamp is unchanged: a command with a newer stamp may itself have
-        // recreated objects that could not be updated
+        List<ObjectRef> recreated = detector.applied(component, outcome.left());
+        // recreated objects count as drift only if the decision stamp is unchanged: a command with a newer stamp may
+        // itself have recreated objects that could not be updated
         if (command.stamp().equals(stamps.put(component, command.stamp()))) {
-            madeAnew.forEach(ref -> found.add(ref.text() + " had been deleted"));
+            recreated.forEach(ref -> found.add(ref.text() + " had been deleted"));
         }
-        outcome.left().keySet().forEach(observed::follow);
+        outcome.left().keySet().forEach(observed::ensureWatched);
         if (outcome.phase() == CommandOutcome.Phase.ObjectsGone) {
-            observed.forgetFinished(ObjectLabels.owner(component));
+            observed.forgetFinished(OwnershipLabeler.owner(component));
         }
         if (outcome.left().isEmpty()) {
-            putBacks.remove(component);
-            notes.remove(component);
+            correctionLimiters.remove(component);
+            notices.remove(component);
             stamps.remove(component);
         } else if (!found.isEmpty()) {
-            noteCorrected(component, String.join("; ", found));
+            recordCorrected(component, String.join("; ", found));
         }
         if (Command.NOTHING_ADOPTED.equals(outcome.reason())) {
-            Note note = new Note(Command.NOTHING_ADOPTED, String.valueOf(outcome.message()), clock.millis());
-            notes.put(component, note);
-            threads.later(START_MILLIS, () -> forget(component, note));
+            DriftNotice notice =
+                    new DriftNotice(Command.NOTHING_ADOPTED, String.valueOf(outcome.message()), clock.millis());
+            notices.put(component, notice);
+            taskExecutor.later(ADOPTION_WARNING_MILLIS, () -> forget(component, notice));
         }
-        noteNotPutBack(component, String.join("; ", outcome.kept()));
+        recordUncorrected(component, String.join("; ", outcome.kept()));
         drifted(detector.drifted(component) ? component : null);
     }
 
-    private void noteCorrected(ComponentKey component, String found) {
+    private void recordCorrected(ComponentKey component, String found) {
         long now = clock.millis();
-        DriftCorrectionLimiter past = putBacks.computeIfAbsent(component, c -> new DriftCorrectionLimiter());
-        past.recordCorrection(now);
-        boolean contested = past.isContested(now);
-        Note note = contested
-                ? new Note(
+        DriftCorrectionLimiter limiter =
+                correctionLimiters.computeIfAbsent(component, c -> new DriftCorrectionLimiter());
+        limiter.recordCorrection(now);
+        boolean contested = limiter.isContested(now);
+        DriftNotice notice = contested
+                ? new DriftNotice(
                         EventReasons.CONTESTED,
                         found + "; it was put back and is changed again and again, so that it will be put back less and"
                                 + " less often",
                         now)
-                : new Note(EventReasons.DRIFT_CORRECTED, found + "; it was put back", now);
-        LOG.warn("drift component={} reason={} found={}", component, note.reason(), found);
-        notes.put(component, note);
-        threads.later(contested ? DriftCorrectionLimiter.quietMillis() : NOTE_MILLIS, () -> forget(component, note));
+                : new DriftNotice(EventReasons.DRIFT_CORRECTED, found + "; it was put back", now);
+        LOG.warn("drift component={} reason={} found={}", component, notice.reason(), found);
+        notices.put(component, notice);
+        taskExecutor.later(
+                contested ? DriftCorrectionLimiter.quietMillis() : NOTICE_MILLIS, () -> forget(component, notice));
     }
 
-    /** Records in the component's note which objects could not be restored. The note stays until that list changes. */
-    private void noteNotPutBack(ComponentKey component, String kept) {
-        Note last = notes.get(component);
-        String told = last != null && last.reason().equals(NOT_PUT_BACK) ? last.message() : "";
-        if (kept.isEmpty() && !told.isEmpty()) {
-            notes.remove(component);
-        } else if (!kept.equals(told)) {
+    /**
+     * Records in the component's drift notice which objects could not be restored. The notice stays until that list
+     * changes.
+     */
+    private void recordUncorrected(ComponentKey component, String kept) {
+        DriftNotice last = notices.get(component);
+        String lastNotice = last != null && last.reason().equals(NOT_PUT_BACK) ? last.message() : "";
+        if (kept.isEmpty() && !lastNotice.isEmpty()) {
+            notices.remove(component);
+        } else if (!kept.equals(lastNotice)) {
             LOG.warn("drift component={} reason={} found={}", component, NOT_PUT_BACK, kept);
-            notes.put(component, new Note(NOT_PUT_BACK, kept, clock.millis()));
+            notices.put(component, new DriftNotice(NOT_PUT_BACK, kept, clock.millis()));
         }
     }
 
-    private void forget(ComponentKey component, Note told) {
-        if (told.equals(notes.get(component))) {
-            notes.remove(component);
+    private void forget(ComponentKey component, DriftNotice lastNotice) {
+        if (lastNotice.equals(notices.get(component))) {
+            notices.remove(component);
             recheck.accept(component);
         }
     }
 
-    /** Returns the note to add to the reports of a component; null = there is none. */
+    /** Returns the drift notice to add to the reports of a component; null = there is none. */
     @Nullable
-    Note note(ComponentKey component) {
-        return notes.get(component);
+    DriftNotice noticeFor(ComponentKey component) {
+        return notices.get(component);
     }
 }

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Removes components from the inventories 30 days after they were stopped; runs once a day. The inventory entry of a
- * stopped component only serves to reject outdated commands, and no command is kept for 30 days. Used only in the
+ * stopped component only serves to reject outdated commands, and no command is kept for 30 days. Used only in the event
  * loop's thread.
  */
 final class InventoryCleanup {
@@ -25,7 +25,7 @@ final class InventoryCleanup {
     private static final Duration INTERVAL = Duration.ofDays(1);
 
     private final Reconciler reconciler;
-    private final AgentTaskExecutor threads;
+    private final AgentTaskExecutor taskExecutor;
     private final Clock clock;
     private final Map<AppKey, AppInventory> inventories;
     private final Consumer<ComponentKey> forgotten;
@@ -33,17 +33,17 @@ final class InventoryCleanup {
     /**
      * Creates the cleanup.
      *
-     * @param inventories the inventories of the loop
+     * @param inventories the event loop's cache of the stored inventories
      * @param forgotten called with each component that is in no inventory any more
      */
     InventoryCleanup(
             Reconciler reconciler,
-            AgentTaskExecutor threads,
+            AgentTaskExecutor taskExecutor,
             Clock clock,
             Map<AppKey, AppInventory> inventories,
             Consumer<ComponentKey> forgotten) {
         this.reconciler = reconciler;
-        this.threads = threads;
+        this.taskExecutor = taskExecutor;
         this.clock = clock;
         this.inventories = inventories;
         this.forgotten = forgotten;
@@ -57,23 +57,23 @@ final class InventoryCleanup {
                 forget(inventory.application(), before);
             }
         }
-        threads.later(INTERVAL.toMillis(), this::begin);
+        taskExecutor.later(INTERVAL.toMillis(), this::begin);
     }
 
     private void forget(AppKey application, Instant before) {
-        threads.work(application, () -> {
+        taskExecutor.work(application, () -> {
             AppInventory known =
-                    threads.read(() -> inventories.getOrDefault(application, AppInventory.none(application)));
+                    taskExecutor.read(() -> inventories.getOrDefault(application, AppInventory.none(application)));
             try {
                 AppInventory left = reconciler.forget(known, before);
-                threads.runInLoop(() -> forgotten(known, left));
+                taskExecutor.runInLoop(() -> forgotten(known, left));
             } catch (ApiFailure failure) {
                 LOG.info(
                         "the inventory cleanup failed and is retried tomorrow application={} why={}",
                         application,
                         failure.getMessage());
                 AppInventory stored = failure.isConflict() ? reconciler.stored(application, known) : known;
-                threads.runInLoop(() -> inventories.put(application, stored));
+                taskExecutor.runInLoop(() -> inventories.put(application, stored));
             }
         });
     }

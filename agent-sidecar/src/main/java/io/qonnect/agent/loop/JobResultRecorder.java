@@ -1,15 +1,15 @@
 package io.qonnect.agent.loop;
 
 import io.qonnect.agent.inventory.AppInventory;
-import io.qonnect.agent.inventory.ComponentEntry;
 import io.qonnect.agent.inventory.CreatedJob;
+import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.JobResult;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.JobCompletionEvaluator;
 import io.qonnect.agent.observe.ObservedCluster;
 import io.qonnect.agent.reconcile.Reconciler;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import java.util.HashSet;
@@ -21,13 +21,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Stores the results of Jobs in the inventories. A cluster deletes finished Jobs, so without the stored results a later
- * agent could not know whether the Jobs have finished. Used only in the loop's thread.
+ * agent could not know whether the Jobs have finished. Used only in the event loop's thread.
  */
 final class JobResultRecorder {
     private static final Logger LOG = LoggerFactory.getLogger(JobResultRecorder.class);
 
     private final Reconciler reconciler;
-    private final AgentTaskExecutor threads;
+    private final AgentTaskExecutor taskExecutor;
     private final ObservedCluster observed;
     private final Map<AppKey, AppInventory> inventories;
     private final Set<ComponentKey> writing = new HashSet<>();
@@ -35,15 +35,15 @@ final class JobResultRecorder {
     /**
      * Creates the recorder.
      *
-     * @param inventories the inventories of the loop
+     * @param inventories the event loop's cache of the stored inventories
      */
     JobResultRecorder(
             Reconciler reconciler,
-            AgentTaskExecutor threads,
+            AgentTaskExecutor taskExecutor,
             ObservedCluster observed,
             Map<AppKey, AppInventory> inventories) {
         this.reconciler = reconciler;
-        this.threads = threads;
+        this.taskExecutor = taskExecutor;
         this.observed = observed;
         this.inventories = inventories;
     }
@@ -52,10 +52,11 @@ final class JobResultRecorder {
     void remember(AppInventory stored) {
         stored.components().forEach((component, entry) -> {
             for (ObjectRef ref : entry.objects()) {
-                CreatedJob made = entry.hasCreatedJob(ref) ? entry.jobs().get(ref.name()) : null;
-                JobResult end = made == null ? null : made.end();
+                CreatedJob createdJob = entry.hasCreatedJob(ref) ? entry.jobs().get(ref.name()) : null;
+                JobResult end = createdJob == null ? null : createdJob.end();
                 if (end != null) {
-                    observed.finished(ref, ObjectLabels.owner(new ComponentKey(stored.application(), component)), end);
+                    observed.finished(
+                            ref, OwnershipLabeler.owner(new ComponentKey(stored.application(), component)), end);
                 }
             }
         });
@@ -64,17 +65,17 @@ final class JobResultRecorder {
     /**
      * Stores new results of a component's Jobs. After a failed write, the next check of the component tries again.
      *
-     * @param there objects of the component without the Jobs that are gone
+     * @param existing objects of the component without the Jobs that are gone
      */
-    void note(ComponentKey component, ComponentEntry entry, List<ObjectRef> there) {
-        ComponentEntry ended = JobCompletionEvaluator.ended(entry, there, observed);
+    void storeNewResults(ComponentKey component, InventoryEntry entry, List<ObjectRef> existing) {
+        InventoryEntry ended = JobCompletionEvaluator.withJobResults(entry, existing, observed);
         if (ended.equals(entry) || !writing.add(component)) {
             return;
         }
         AppKey application = component.application();
-        threads.work(application, () -> {
+        taskExecutor.work(application, () -> {
             AppInventory known =
-                    threads.read(() -> inventories.getOrDefault(application, AppInventory.none(application)));
+                    taskExecutor.read(() -> inventories.getOrDefault(application, AppInventory.none(application)));
             AppInventory now = known;
             try {
                 now = reconciler.recordResults(component, known, entry, ended);
@@ -91,7 +92,7 @@ final class JobResultRecorder {
     }
 
     private void written(ComponentKey component, AppInventory now) {
-        threads.runInLoop(() -> {
+        taskExecutor.runInLoop(() -> {
             writing.remove(component);
             inventories.put(now.application(), now);
         });

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Removes a namespace that the agent created, once no application uses the namespace any more. It does not matter for
- * which application the namespace was created. Used only in the loop's thread.
+ * which application the namespace was created. Used only in the event loop's thread.
  */
 final class NamespaceCleanup {
     private static final Logger LOG = LoggerFactory.getLogger(NamespaceCleanup.class);
@@ -34,7 +34,7 @@ final class NamespaceCleanup {
     private static final int MAX_NOT_EMPTY_ATTEMPTS = 4;
 
     private final Reconciler reconciler;
-    private final AgentTaskExecutor threads;
+    private final AgentTaskExecutor taskExecutor;
     private final NamespaceLocks locks;
     private final Map<AppKey, AppInventory> inventories;
     private final Duration retention;
@@ -54,20 +54,20 @@ final class NamespaceCleanup {
     /**
      * Creates the cleanup.
      *
-     * @param inventories the inventories of the loop
+     * @param inventories the event loop's cache of the stored inventories
      * @param retention how long a namespace is kept after its components moved to another cluster. They may have to
      *     return if that cluster is lost, and nothing can be created in a namespace that is being deleted, which takes
      *     Kubernetes five seconds or more
      */
     NamespaceCleanup(
             Reconciler reconciler,
-            AgentTaskExecutor threads,
+            AgentTaskExecutor taskExecutor,
             NamespaceLocks locks,
             Map<AppKey, AppInventory> inventories,
             Duration retention) {
         this.retention = retention;
         this.reconciler = reconciler;
-        this.threads = threads;
+        this.taskExecutor = taskExecutor;
         this.locks = locks;
         this.inventories = inventories;
     }
@@ -75,14 +75,14 @@ final class NamespaceCleanup {
     /**
      * Called when a component has left the namespace, possibly the last one.
      *
-     * @param forGood whether no wish names the component any more; otherwise it may come back
+     * @param forGood whether the component was deleted rather than moved; otherwise it may come back
      */
     void left(String namespace, boolean forGood) {
         if (forGood) {
             removeIfUnused(namespace, true, 0);
         } else {
             int departure = departures.merge(namespace, 1, Integer::sum);
-            threads.later(retention.toMillis(), () -> {
+            taskExecutor.later(retention.toMillis(), () -> {
                 if (departures.remove(namespace, departure)) {
                     removeIfUnused(namespace, false, 0);
                 }
@@ -91,28 +91,30 @@ final class NamespaceCleanup {
     }
 
     private void removeIfUnused(String namespace, boolean forGood, int attempts) {
-        List<AppInventory> there = inventories.values().stream()
+        List<AppInventory> existing = inventories.values().stream()
                 .filter(inventory -> inventory.application().namespace().equals(namespace))
                 .toList();
-        if (there.stream().noneMatch(AppInventory::runs)) {
-            there.stream()
+        if (existing.stream().noneMatch(AppInventory::runs)) {
+            existing.stream()
                     .filter(AppInventory::namespaceCreated)
                     .forEach(inventory -> remove(inventory.application(), forGood, attempts));
         }
     }
 
-    private void remove(AppKey maker, boolean forGood, int attempts) {
-        threads.work(maker, () -> {
-            AppInventory before = threads.read(() -> inventories.getOrDefault(maker, AppInventory.none(maker)));
-            Lock alone = locks.exclusive(maker.namespace());
+    private void remove(AppKey creator, boolean forGood, int attempts) {
+        taskExecutor.work(creator, () -> {
+            AppInventory before =
+                    taskExecutor.read(() -> inventories.getOrDefault(creator, AppInventory.none(creator)));
+            Lock alone = locks.exclusive(creator.namespace());
             alone.lock();
             try {
                 AppInventory after = reconciler.removeNamespace(before, forGood);
-                threads.runInLoop(() -> removalTried(after, attempts < MAX_NOT_EMPTY_ATTEMPTS, forGood, attempts, 0));
+                taskExecutor.runInLoop(
+                        () -> removalTried(after, attempts < MAX_NOT_EMPTY_ATTEMPTS, forGood, attempts, 0));
             } catch (ApiFailure failure) {
-                LOG.info("a namespace could not be removed name={} why={}", maker.namespace(), failure.getMessage());
-                AppInventory stored = failure.isConflict() ? reconciler.stored(maker, before) : before;
-                threads.runInLoop(
+                LOG.info("a namespace could not be removed name={} why={}", creator.namespace(), failure.getMessage());
+                AppInventory stored = failure.isConflict() ? reconciler.stored(creator, before) : before;
+                taskExecutor.runInLoop(
                         () -> removalTried(stored, failure.isRetriable(), forGood, attempts, failure.waitMillis()));
             } finally {
                 alone.unlock();
@@ -125,13 +127,14 @@ final class NamespaceCleanup {
      *
      * @param atLeastMillis minimum delay that the server asked for
      */
-    private void removalTried(AppInventory now, boolean again, boolean forGood, int attempts, long atLeastMillis) {
+    private void removalTried(
+            AppInventory now, boolean shouldRetry, boolean forGood, int attempts, long atLeastMillis) {
         inventories.put(now.application(), now);
-        if (now.namespaceCreated() && again) {
+        if (now.namespaceCreated() && shouldRetry) {
             long pause = Math.min(MAX_RETRY_MILLIS, FIRST_RETRY_MILLIS << Math.min(attempts, 10));
             String namespace = now.application().namespace();
             int retry = retries.merge(namespace, 1, Integer::sum);
-            threads.later(Math.max(pause, atLeastMillis), () -> {
+            taskExecutor.later(Math.max(pause, atLeastMillis), () -> {
                 if (retries.remove(namespace, retry)) {
                     removeIfUnused(namespace, forGood, attempts + 1);
                 }

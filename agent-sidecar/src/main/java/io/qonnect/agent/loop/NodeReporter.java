@@ -13,15 +13,15 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Reports changes of the cluster's nodes, merging the changes of a short time into one report. Used only in the loop's
- * thread.
+ * Reports changes of the cluster's nodes, merging the changes of a short time into one report. Used only in the event
+ * loop's thread.
  */
 final class NodeReporter {
     private static final long BATCH_MILLIS = 250;
     private static final Duration LATENCY_REPORT_INTERVAL = Duration.ofMinutes(1);
 
     private final ObservedCluster observed;
-    private final AgentTaskExecutor threads;
+    private final AgentTaskExecutor taskExecutor;
     private final ReportSink reports;
     private final Clock clock;
     private final Map<String, NodeView> nodes = new TreeMap<>();
@@ -38,9 +38,9 @@ final class NodeReporter {
 
     private Instant latencyReportedAt = Instant.MIN;
 
-    NodeReporter(ObservedCluster observed, AgentTaskExecutor threads, ReportSink reports, Clock clock) {
+    NodeReporter(ObservedCluster observed, AgentTaskExecutor taskExecutor, ReportSink reports, Clock clock) {
         this.observed = observed;
-        this.threads = threads;
+        this.taskExecutor = taskExecutor;
         this.reports = reports;
         this.clock = clock;
     }
@@ -72,7 +72,7 @@ final class NodeReporter {
     /** Called when a pod on this node has changed. */
     void changed(String name) {
         if (listed && !name.isEmpty() && changed.add(name)) {
-            threads.later(BATCH_MILLIS, () -> {
+            taskExecutor.later(BATCH_MILLIS, () -> {
                 changed.remove(name);
                 NodeView node = nodes.get(name);
                 if (node != null) {
@@ -84,8 +84,8 @@ final class NodeReporter {
 
     /**
      * Includes every node in the next batch of reports, even if the node has not changed. For example, after a
-     * component's pods are scheduled, the lead needs new node reports to release the capacity that it reserved for
-     * those pods. Calls in quick succession share one batch.
+     * component's pods are scheduled, QONNECT's lead process needs new node reports to release the capacity that it
+     * reserved for those pods. Calls in quick succession share one batch.
      */
     void forceReportAll() {
         nodes.keySet().forEach(name -> {

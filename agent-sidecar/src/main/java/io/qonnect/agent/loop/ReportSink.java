@@ -26,7 +26,7 @@ public interface ReportSink {
 
     void links(LinkReport report);
 
-    /** Deletes the record of an application that has no links any more. */
+    /** Deletes the record of an application that has no cross-cluster links any more. */
     void forgetLinks(AppKey application);
 
     void network(NetworkReport report);

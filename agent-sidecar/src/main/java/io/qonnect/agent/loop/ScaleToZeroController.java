@@ -1,13 +1,13 @@
 package io.qonnect.agent.loop;
 
 import io.qonnect.agent.inventory.AppInventory;
-import io.qonnect.agent.inventory.ComponentEntry;
-import io.qonnect.agent.observe.ConditionEvaluator;
+import io.qonnect.agent.inventory.InventoryEntry;
+import io.qonnect.agent.observe.ComponentConditionEvaluator;
 import io.qonnect.agent.observe.ObservedCluster;
 import io.qonnect.agent.reconcile.Reconciler;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.scaling.Autoscaler;
-import io.qonnect.agent.scaling.KedaPause;
+import io.qonnect.agent.scaling.KedaAutoscalerPauser;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
@@ -24,9 +24,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles components that an autoscaler may scale to zero ("put to sleep"). A new copy or version is held at one pod
- * until that pod is available, because only a running pod shows whether the code works. After that the component stays
- * Available while it scales to zero and back, unless a pod shows a fault. Used only in the loop's thread.
+ * Handles components that an autoscaler may scale to zero ("put to sleep"). A newly placed or updated component is held
+ * at one pod until that pod is available, because only a running pod shows whether the code works. After that the
+ * component stays Available while it scales to zero and back, unless a pod shows a fault. Used only in the event loop's
+ * thread.
  */
 final class ScaleToZeroController {
     private static final Logger LOG = LoggerFactory.getLogger(ScaleToZeroController.class);
@@ -40,14 +41,14 @@ final class ScaleToZeroController {
     private static final String UNREADY = "Unhealthy";
 
     private final Reconciler reconciler;
-    private final AgentTaskExecutor threads;
+    private final AgentTaskExecutor taskExecutor;
     private final Clock clock;
     private final ObservedCluster observed;
     private final Map<AppKey, AppInventory> inventories;
     private final Consumer<ComponentKey> recheck;
 
     /** The scale-to-zero state of one component, valid for its newest command. */
-    static final class Sleep {
+    static final class ScaleToZeroState {
         private boolean working;
         private boolean proven;
         private boolean asleep;
@@ -65,13 +66,13 @@ final class ScaleToZeroController {
      */
     ScaleToZeroController(
             Reconciler reconciler,
-            AgentTaskExecutor threads,
+            AgentTaskExecutor taskExecutor,
             Clock clock,
             ObservedCluster observed,
             Map<AppKey, AppInventory> inventories,
             Consumer<ComponentKey> recheck) {
         this.reconciler = reconciler;
-        this.threads = threads;
+        this.taskExecutor = taskExecutor;
         this.clock = clock;
         this.observed = observed;
         this.inventories = inventories;
@@ -81,7 +82,7 @@ final class ScaleToZeroController {
     /**
      * Returns the report to send for a running component: the observed report, adjusted for scaling to and from zero.
      */
-    ComponentReport judge(ComponentState state, ComponentEntry entry, ComponentReport seen) {
+    ComponentReport evaluate(ComponentState state, InventoryEntry entry, ComponentReport seen) {
         Command command = state.command;
         boolean available = seen.condition() == CopyCondition.Available;
         if (command == null || !command.stamp().equals(entry.stamp())) {
@@ -89,18 +90,19 @@ final class ScaleToZeroController {
         }
         List<Autoscaler> autoscalers = Autoscaler.of(command);
         List<Autoscaler> asleep = autoscalers.stream()
-                .filter(autoscaler -> autoscaler.sleeps() && ConditionEvaluator.isAtZero(observed, autoscaler.target()))
+                .filter(autoscaler ->
+                        autoscaler.sleeps() && ComponentConditionEvaluator.isAtZero(observed, autoscaler.target()))
                 .toList();
-        Sleep sleep = state.sleep;
+        ScaleToZeroState scaleState = state.scaleState;
         if (entry.unproven()) {
             List<Autoscaler> toWake =
-                    asleep.stream().filter(Autoscaler::needsProof).toList();
-            sleep.proven |= available && toWake.isEmpty();
-            if (!sleep.proven) {
-                hold(seen.component(), sleep, toWake);
+                    asleep.stream().filter(Autoscaler::needsStartupVerification).toList();
+            scaleState.proven |= available && toWake.isEmpty();
+            if (!scaleState.proven) {
+                hold(seen.component(), scaleState, toWake);
                 return available ? unproven(seen) : seen;
             }
-            release(seen.component(), sleep, entry, autoscalers);
+            release(seen.component(), scaleState, entry, autoscalers);
         }
         return proven(state, seen, !asleep.isEmpty());
     }
@@ -111,14 +113,14 @@ final class ScaleToZeroController {
     }
 
     private ComponentReport proven(ComponentState state, ComponentReport seen, boolean asleep) {
-        Sleep sleep = state.sleep;
-        if (sleep.asleep && !asleep) {
-            sleep.wakesUntil = clock.millis() + WAKING_MILLIS;
-            threads.later(WAKING_MILLIS, () -> recheck.accept(seen.component()));
+        ScaleToZeroState scaleState = state.scaleState;
+        if (scaleState.asleep && !asleep) {
+            scaleState.wakesUntil = clock.millis() + WAKING_MILLIS;
+            taskExecutor.later(WAKING_MILLIS, () -> recheck.accept(seen.component()));
         }
-        sleep.asleep = asleep;
+        scaleState.asleep = asleep;
         ComponentReport last = state.reported;
-        boolean keeps = (asleep || clock.millis() < sleep.wakesUntil)
+        boolean keeps = (asleep || clock.millis() < scaleState.wakesUntil)
                 && last != null
                 && last.condition() == CopyCondition.Available
                 && last.stamp().equals(seen.stamp())
@@ -127,7 +129,7 @@ final class ScaleToZeroController {
                         || seen.hasNormalWaitReason()
                         || seen.reason().equals(UNREADY));
         if (!keeps) {
-            sleep.wakesUntil = 0;
+            scaleState.wakesUntil = 0;
         }
         boolean idle = asleep && seen.wantedReplicas() == 0;
         return keeps || (idle && seen.condition() == CopyCondition.Available)
@@ -135,20 +137,21 @@ final class ScaleToZeroController {
                 : seen;
     }
 
-    private void hold(ComponentKey key, Sleep sleep, List<Autoscaler> asleep) {
+    private void hold(ComponentKey key, ScaleToZeroState scaleState, List<Autoscaler> asleep) {
         Autoscaler next = asleep.stream()
-                .filter(one -> !sleep.held.contains(one))
+                .filter(one -> !scaleState.held.contains(one))
                 .findFirst()
                 .orElse(null);
         if (next == null) {
             return;
         }
-        work(key, sleep, () -> {
-            KedaPause.Result result = new KedaPause(reconciler.api()).hold(Objects.requireNonNull(next.scaledObject()));
-            threads.runInLoop(() -> {
-                sleep.proven |= result == KedaPause.Result.PausedByOthers;
-                if (result == KedaPause.Result.Held) {
-                    sleep.held.add(next);
+        work(key, scaleState, () -> {
+            KedaAutoscalerPauser.Result result =
+                    new KedaAutoscalerPauser(reconciler.api()).hold(Objects.requireNonNull(next.scaledObject()));
+            taskExecutor.runInLoop(() -> {
+                scaleState.proven |= result == KedaAutoscalerPauser.Result.PausedByOthers;
+                if (result == KedaAutoscalerPauser.Result.Held) {
+                    scaleState.held.add(next);
                 }
             });
         });
@@ -158,25 +161,26 @@ final class ScaleToZeroController {
      * Ends the KEDA pause that holds the component at one pod, and then records in the inventory that a pod has been
      * available. This order ensures that no pause is left behind if the agent stops between the two steps.
      */
-    private void release(ComponentKey key, Sleep sleep, ComponentEntry entry, List<Autoscaler> autoscalers) {
-        work(key, sleep, () -> {
+    private void release(
+            ComponentKey key, ScaleToZeroState scaleState, InventoryEntry entry, List<Autoscaler> autoscalers) {
+        work(key, scaleState, () -> {
             try {
                 for (Autoscaler autoscaler : autoscalers) {
                     if (autoscaler.scaledObject() != null) {
-                        new KedaPause(reconciler.api()).release(autoscaler.scaledObject());
+                        new KedaAutoscalerPauser(reconciler.api()).release(autoscaler.scaledObject());
                     }
                 }
             } catch (ApiFailure failure) {
-                if (!failure.lacksRight()) {
+                if (!failure.lacksPermission()) {
                     throw failure;
                 }
             }
             AppKey application = key.application();
             AppInventory known =
-                    threads.read(() -> inventories.getOrDefault(application, AppInventory.none(application)));
-            AppInventory now =
-                    reconciler.recordResults(key, reconciler.stored(application, known), entry, entry.proven());
-            threads.runInLoop(() -> inventories.put(application, now));
+                    taskExecutor.read(() -> inventories.getOrDefault(application, AppInventory.none(application)));
+            AppInventory now = reconciler.recordResults(
+                    key, reconciler.stored(application, known), entry, entry.withStartupVerified());
+            taskExecutor.runInLoop(() -> inventories.put(application, now));
         });
     }
 
@@ -185,28 +189,28 @@ final class ScaleToZeroController {
     }
 
     /** Runs a request unless one is already running for the component, and checks the component again afterwards. */
-    private void work(ComponentKey key, Sleep sleep, Request request) {
-        if (sleep.working) {
+    private void work(ComponentKey key, ScaleToZeroState scaleState, Request request) {
+        if (scaleState.working) {
             return;
         }
-        sleep.working = true;
-        threads.work(key.application(), () -> {
+        scaleState.working = true;
+        taskExecutor.work(key.application(), () -> {
             try {
                 request.run();
             } catch (ApiFailure failure) {
-                if (failure.lacksRight()) {
+                if (failure.lacksPermission()) {
                     LOG.warn(
                             "a sleeping component cannot be woken and counts without proof; update the agent's rights"
                                     + " component={} why={}",
                             key,
                             failure.getMessage());
-                    threads.runInLoop(() -> sleep.proven = true);
+                    taskExecutor.runInLoop(() -> scaleState.proven = true);
                 } else {
                     LOG.info("the autoscaler will be asked again component={} why={}", key, failure.getMessage());
                 }
             } finally {
-                threads.runInLoop(() -> threads.later(RETRY_MILLIS, () -> {
-                    sleep.working = false;
+                taskExecutor.runInLoop(() -> taskExecutor.later(RETRY_MILLIS, () -> {
+                    scaleState.working = false;
                     recheck.accept(key);
                 }));
             }

@@ -1,7 +1,7 @@
 package io.qonnect.agent.observe;
 
-import io.qonnect.agent.inventory.ComponentEntry;
 import io.qonnect.agent.inventory.CreatedJob;
+import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
@@ -24,19 +24,20 @@ public final class JobCompletionEvaluator {
      * was running, counts as neither complete nor failed.
      *
      * @param objects all objects of the component
-     * @param there the component's objects without the Jobs that were created and have since been deleted
+     * @param existing the component's objects without the Jobs that were created and have since been deleted
      */
-    public static ComponentReport noted(
-            ComponentReport report, List<ObjectRef> objects, List<ObjectRef> there, ObservedCluster observed) {
+    public static ComponentReport withCompletion(
+            ComponentReport report, List<ObjectRef> objects, List<ObjectRef> existing, ObservedCluster observed) {
         if (report.condition() != CopyCondition.Available) {
             return report;
         }
         List<Optional<WorkloadView>> jobs = objects.stream()
                 .filter(JobCompletionEvaluator::isJob)
-                .map(ref -> Optional.ofNullable(there.contains(ref) ? observed.workload(ref) : observed.finished(ref)))
+                .map(ref ->
+                        Optional.ofNullable(existing.contains(ref) ? observed.workload(ref) : observed.finished(ref)))
                 .toList();
         Optional<HealthIssue> failure = objects.stream()
-                .filter(ref -> !there.contains(ref))
+                .filter(ref -> !existing.contains(ref))
                 .flatMap(ref -> Stream.ofNullable(observed.finished(ref)))
                 .flatMap(job -> Stream.ofNullable(job.failure()))
                 .findFirst();
@@ -44,7 +45,7 @@ public final class JobCompletionEvaluator {
             return failed(report, failure.get());
         }
         boolean done = !jobs.isEmpty()
-                && objects.stream().allMatch(ref -> isJob(ref) || !works(ref))
+                && objects.stream().allMatch(ref -> isJob(ref) || !doesOngoingWork(ref))
                 && jobs.stream()
                         .allMatch(job -> job.filter(WorkloadView::complete).isPresent());
         return done ? report.complete() : report;
@@ -53,19 +54,20 @@ public final class JobCompletionEvaluator {
     /**
      * Returns the inventory entry with the results of its Jobs added.
      *
-     * @param there the component's objects without the Jobs that were created and have since been deleted, as in
-     *     {@link #noted}
+     * @param existing the component's objects without the Jobs that were created and have since been deleted, as in
+     *     {@link #withCompletion}
      */
-    public static ComponentEntry ended(ComponentEntry entry, List<ObjectRef> there, ObservedCluster observed) {
+    public static InventoryEntry withJobResults(
+            InventoryEntry entry, List<ObjectRef> existing, ObservedCluster observed) {
         Map<String, CreatedJob> jobs = new TreeMap<>(entry.jobs());
         for (ObjectRef ref : entry.objects()) {
-            boolean here = there.contains(ref);
-            WorkloadView job = here ? observed.workload(ref) : observed.finished(ref);
-            CreatedJob made = entry.hasCreatedJob(ref) ? jobs.get(ref.name()) : null;
-            if (made != null
+            boolean exists = existing.contains(ref);
+            WorkloadView job = exists ? observed.workload(ref) : observed.finished(ref);
+            CreatedJob createdJob = entry.hasCreatedJob(ref) ? jobs.get(ref.name()) : null;
+            if (createdJob != null
                     && job != null
-                    && (!here || job.settledAt(entry.stamp().text()))) {
-                jobs.put(ref.name(), new CreatedJob(made.generation(), made.manifest(), job.end()));
+                    && (!exists || job.settledAt(entry.stamp().text()))) {
+                jobs.put(ref.name(), new CreatedJob(createdJob.generation(), createdJob.manifest(), job.end()));
             }
         }
         return entry.withJobs(jobs);
@@ -92,8 +94,8 @@ public final class JobCompletionEvaluator {
      * Returns whether an object does ongoing work. Custom resources are assumed to do so, since the agent does not know
      * what they do.
      */
-    private static boolean works(ObjectRef ref) {
-        return ConditionEvaluator.WORKLOADS.contains(ref.kind())
+    private static boolean doesOngoingWork(ObjectRef ref) {
+        return ComponentConditionEvaluator.WORKLOADS.contains(ref.kind())
                 || ref.kind().equals("CronJob")
                 || (ObjectView.isWaitedFor(ref) && !ref.kind().equals("PersistentVolumeClaim"));
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param ref name of the object
  * @param owner owner according to its labels
- * @param stamp stamp annotation; empty = none
+ * @param stamp decision stamp annotation; empty = none
  * @param deleting whether it is being deleted
  * @param health health of the object
  * @param operated the pods that its operator creates; null = the agent knows of no such pods
@@ -25,12 +25,12 @@ public record ObjectView(
         String stamp,
         boolean deleting,
         Health health,
-        @Nullable OperatedPods operated,
+        @Nullable OperatorManagedPods operated,
         @Nullable HealthIssue issue,
         @Nullable List<String> addresses,
         @Nullable CronJobView cronJob) {
     /** Built-in kinds that are healthy as soon as they exist. */
-    private static final Set<String> CURRENT_BY_BEING = Kind.names(Kind::isHealthyOnceCreated);
+    private static final Set<String> HEALTHY_ONCE_CREATED = Kind.names(Kind::isHealthyOnceCreated);
 
     /** Health of an object, in the terms of kstatus. */
     public enum Health {
@@ -39,11 +39,13 @@ public record ObjectView(
         Failed
     }
 
-    /** Returns whether an object has a health of its own: a claim or a custom resource. */
+    /** Returns whether an object has a health of its own: a volume claim or a custom resource. */
     static boolean isWaitedFor(ObjectRef ref) {
         String group = ref.group();
         boolean foreign = group.contains(".") && !group.endsWith(".k8s.io");
-        return foreign || !(CURRENT_BY_BEING.contains(ref.kind()) || ConditionEvaluator.WORKLOADS.contains(ref.kind()));
+        return foreign
+                || !(HEALTHY_ONCE_CREATED.contains(ref.kind())
+                        || ComponentConditionEvaluator.WORKLOADS.contains(ref.kind()));
     }
 
     public static boolean isCronJob(ObjectRef ref) {

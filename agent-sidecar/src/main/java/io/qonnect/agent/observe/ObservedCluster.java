@@ -53,7 +53,7 @@ public final class ObservedCluster {
     /**
      * Creates an empty state.
      *
-     * @param clock measures how long pods have been stable
+     * @param clock measures how long pods have run without failure
      */
     public ObservedCluster(Clock clock) {
         this.clock = clock;
@@ -134,7 +134,7 @@ public final class ObservedCluster {
 
     /**
      * Removes a workload and returns its last state. The result of a Job that a command created is kept. Jobs of a
-     * CronJob have no stamp and are not kept, as their number is unlimited.
+     * CronJob have no decision stamp and are not kept, as their number is unlimited.
      */
     public @Nullable WorkloadView workloadGone(ObjectRef ref) {
         WorkloadView before = workloads.remove(ref);
@@ -225,7 +225,7 @@ public final class ObservedCluster {
     /**
      * Stores the cause of a pod's crash as found in its log, if the pod still exists; empty = the log shows no cause.
      */
-    public void ended(ObjectRef pod, Optional<HealthIssue> cause) {
+    public void recordCrashCause(ObjectRef pod, Optional<HealthIssue> cause) {
         String id = pod.namespace() + "/" + pod.name();
         if (pods.containsKey(id)) {
             causes.put(id, cause);
@@ -249,13 +249,13 @@ public final class ObservedCluster {
     /** Returns an object that is not a workload. The first request for a kind starts its watch. */
     @Nullable
     ObjectView object(ObjectRef ref) {
-        follow(ref);
+        ensureWatched(ref);
         return objects.get(ref);
     }
 
     /** Starts the watch of an object's kind, unless it is running. */
-    public void follow(ObjectRef ref) {
-        boolean workload = ConditionEvaluator.WORKLOADS.contains(ref.kind()) && !ObjectView.isWaitedFor(ref);
+    public void ensureWatched(ObjectRef ref) {
+        boolean workload = ComponentConditionEvaluator.WORKLOADS.contains(ref.kind()) && !ObjectView.isWaitedFor(ref);
         if (!workload && kinds.add(ref.apiVersion() + " " + ref.kind())) {
             onKind.accept(ref.apiVersion(), ref.kind());
         }
@@ -275,15 +275,15 @@ public final class ObservedCluster {
     }
 
     /** Stores a pod and returns its previous state. */
-    public @Nullable PodView pod(PodView told) {
-        Instant readySince = readySince(told, pods.get(told.id()));
-        if (told.ready()) {
-            causes.remove(told.id());
+    public @Nullable PodView pod(PodView reportedPod) {
+        Instant readySince = readySince(reportedPod, pods.get(reportedPod.id()));
+        if (reportedPod.ready()) {
+            causes.remove(reportedPod.id());
         }
-        PodView before = remove(told.id());
-        PodView seen = told.of(ownerOf(told, before));
+        PodView before = remove(reportedPod.id());
+        PodView seen = reportedPod.withOwner(ownerOf(reportedPod, before));
         if (readySince != null) {
-            readySeen.put(told.id(), readySince);
+            readySeen.put(reportedPod.id(), readySince);
             seen = seen.withStableSince(readySince);
         }
         pods.put(seen.id(), seen);
@@ -312,11 +312,11 @@ public final class ObservedCluster {
      * when first seen. The time is taken from the agent's clock when the change is observed, since a busy cluster may
      * report the change late.
      */
-    private @Nullable Instant readySince(PodView told, @Nullable PodView before) {
-        if (!told.ready() || before == null) {
+    private @Nullable Instant readySince(PodView reportedPod, @Nullable PodView before) {
+        if (!reportedPod.ready() || before == null) {
             return null;
         }
-        return before.ready() ? readySeen.get(told.id()) : now();
+        return before.ready() ? readySeen.get(reportedPod.id()) : now();
     }
 
     /** Removes a pod and returns its last state. */

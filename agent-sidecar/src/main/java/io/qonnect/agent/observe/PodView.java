@@ -37,7 +37,7 @@ public record PodView(
         boolean ready,
         @Nullable HealthIssue issue,
         List<StabilityPeriod> trials,
-        @Nullable PodResult end,
+        @Nullable PodTermination end,
         List<String> claims) {
     /** Creates a pod without container details. */
     public PodView(
@@ -89,11 +89,11 @@ public record PodView(
         return !ready
                 || trials.stream()
                         .anyMatch(trial ->
-                                trial.death() != null && trial.over(least).isAfter(now));
+                                trial.death() != null && trial.endsAt(least).isAfter(now));
     }
 
     /** Returns the pod with another owner. */
-    PodView of(ObjectOwner other) {
+    PodView withOwner(ObjectOwner other) {
         return new PodView(
                 other,
                 name,
@@ -152,9 +152,10 @@ public record PodView(
      *
      * @param before result of the pod of the same controller that ended last; null = none has ended
      */
-    boolean proven(@Nullable PodResult before, Instant now, Duration least) {
+    boolean isReadyAndStable(@Nullable PodTermination before, Instant now, Duration least) {
         return ready
-                && trials(before).stream().noneMatch(trial -> trial.over(least).isAfter(now));
+                && trials(before).stream()
+                        .noneMatch(trial -> trial.endsAt(least).isAfter(now));
     }
 
     /**
@@ -162,7 +163,7 @@ public record PodView(
      * pod matters for Jobs, which replace a failed pod instead of restarting its container. If the previous pod
      * succeeded, no stability period is required and the list is empty.
      */
-    List<StabilityPeriod> trials(@Nullable PodResult before) {
+    List<StabilityPeriod> trials(@Nullable PodTermination before) {
         if (before == null) {
             return trials;
         }

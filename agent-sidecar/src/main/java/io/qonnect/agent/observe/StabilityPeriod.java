@@ -32,7 +32,7 @@ public record StabilityPeriod(
     /** Factor by which the minimum period is multiplied for a restarted container. */
     private static final int RESTART_FACTOR = 2;
 
-    /** Returns the period of a container that was not restarted. */
+    /** Returns the stability period of a container that was not restarted. */
     public static StabilityPeriod ofFirst(Instant since, boolean probed) {
         return new StabilityPeriod(since, probed, Duration.ZERO, null);
     }
@@ -43,14 +43,14 @@ public record StabilityPeriod(
      * period of its replacement.
      */
     public static Instant nextEnd(List<PodView> pods, Duration minimum, Instant after) {
-        PodResult last = pods.stream()
+        PodTermination last = pods.stream()
                 .map(PodView::end)
                 .filter(Objects::nonNull)
-                .max(Comparator.comparing(PodResult::at))
+                .max(Comparator.comparing(PodTermination::at))
                 .orElse(null);
         return pods.stream()
                 .flatMap(pod -> Stream.concat(pod.trials().stream(), pod.trials(last).stream()))
-                .map(period -> period.over(minimum))
+                .map(period -> period.endsAt(minimum))
                 .filter(after::isBefore)
                 .min(Comparator.naturalOrder())
                 .orElse(Instant.MAX);
@@ -60,18 +60,18 @@ public record StabilityPeriod(
         return then.isAfter(since) ? new StabilityPeriod(then, probed, lived, death) : this;
     }
 
-    /** Returns the period, taking the result of the previous pod into account. */
-    StabilityPeriod after(PodResult end) {
+    /** Returns the stability period, taking the result of the previous pod into account. */
+    StabilityPeriod after(PodTermination end) {
         return death != null ? this : new StabilityPeriod(since, probed, end.lived(), end.failure());
     }
 
     /**
-     * Returns when the period ends. A restarted container has to run one and a half times as long as its previous run
-     * lasted, since the time until a program crashes varies.
+     * Returns when the stability period ends. A restarted container has to run one and a half times as long as its
+     * previous run lasted, since the time until a program crashes varies.
      *
      * @param least minimum period for a container that has no readiness probe
      */
-    Instant over(Duration least) {
+    Instant endsAt(Duration least) {
         if (death == null) {
             return probed ? since : since.plus(least);
         }

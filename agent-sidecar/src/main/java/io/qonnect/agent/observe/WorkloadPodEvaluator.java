@@ -14,7 +14,7 @@ final class WorkloadPodEvaluator {
     private final List<PodView> live;
 
     /** Result of the pod that ended last; null = none has ended. */
-    private final @Nullable PodResult last;
+    private final @Nullable PodTermination last;
 
     WorkloadPodEvaluator(WorkloadView workload, ObservedCluster observed) {
         this.workload = workload;
@@ -28,7 +28,7 @@ final class WorkloadPodEvaluator {
                 .filter(this::isNewest)
                 .map(PodView::end)
                 .filter(Objects::nonNull)
-                .max(Comparator.comparing(PodResult::at))
+                .max(Comparator.comparing(PodTermination::at))
                 .orElse(null);
     }
 
@@ -46,8 +46,8 @@ final class WorkloadPodEvaluator {
     boolean available() {
         return workload.complete()
                 || (workload.rolledOut()
-                        && live.stream().allMatch(pod -> pod.proven(last, now, observed.minStability())))
-                || (isBetweenTasks() && live.stream().allMatch(pod -> PodDiagnosis.of(pod, last, observed) == null));
+                        && live.stream().allMatch(pod -> pod.isReadyAndStable(last, now, observed.minStability())))
+                || (isBetweenTasks() && live.stream().allMatch(pod -> PodDiagnoser.of(pod, last, observed) == null));
     }
 
     /**
@@ -61,24 +61,24 @@ final class WorkloadPodEvaluator {
     /** Returns why the workload is not available; null = unknown. */
     @Nullable
     HealthIssue healthIssue() {
-        HealthIssue said = workload.failure();
-        if (said != null && said.pausing()) {
-            return said;
+        HealthIssue workloadFailure = workload.failure();
+        if (workloadFailure != null && workloadFailure.pausing()) {
+            return workloadFailure;
         }
         HealthIssue pods = live.stream()
-                .map(pod -> isNewest(pod) ? PodDiagnosis.of(pod, last, observed) : holding(pod))
+                .map(pod -> isNewest(pod) ? PodDiagnoser.of(pod, last, observed) : podsBlockingRollout(pod))
                 .reduce(creationFailure(), HealthIssue::worse);
         if (last != null && last.at().plus(StabilityPeriod.MAX_DURATION).isAfter(now)) {
             pods = HealthIssue.worse(pods, last.failure());
         }
-        if (said == null || !said.lasting() || pods == null) {
-            return HealthIssue.worse(said, pods);
+        if (workloadFailure == null || !workloadFailure.lasting() || pods == null) {
+            return HealthIssue.worse(workloadFailure, pods);
         }
         // prefer the pod's issue to an exceeded rollout deadline: a slow image pull may still succeed, and after a
         // fault the pod's message is more specific
-        return pods.pausing() && said.reason().equals("ProgressDeadlineExceeded")
+        return pods.pausing() && workloadFailure.reason().equals("ProgressDeadlineExceeded")
                 ? pods
-                : new HealthIssue(pods.reason(), pods.message(), true).and(said.message());
+                : new HealthIssue(pods.reason(), pods.message(), true).and(workloadFailure.message());
     }
 
     /**
@@ -100,7 +100,7 @@ final class WorkloadPodEvaluator {
      * Returns the old pods that block the rollout of the newest revision. A StatefulSet replaces a pod only once that
      * pod is ready, even if the newest revision would fix the pod.
      */
-    List<PodView> holding() {
+    List<PodView> podsBlockingRollout() {
         return live.stream().filter(pod -> !isNewest(pod) && isBlocking(pod)).toList();
     }
 
@@ -110,7 +110,7 @@ final class WorkloadPodEvaluator {
         return old && !pod.ready() && workload.heldByOldPods();
     }
 
-    private @Nullable HealthIssue holding(PodView pod) {
+    private @Nullable HealthIssue podsBlockingRollout(PodView pod) {
         return isBlocking(pod)
                 ? new HealthIssue(
                         "OldPodNotReady",

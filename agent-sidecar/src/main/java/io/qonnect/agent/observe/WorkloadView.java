@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param ref name of the workload
  * @param owner owner according to its labels
- * @param stamp stamp annotation; empty = none
+ * @param stamp decision stamp annotation; empty = none
  * @param deleting whether it is being deleted
  * @param observed whether its controller has seen the newest generation
  * @param wanted number of wanted pods
@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
  * @param ready number of ready pods
  * @param available number of available pods
  * @param complete whether it is a Job that has succeeded
- * @param revision identifies pods of the newest revision: the revision number of a Deployment, the {@code
- *     controller-revision-hash} of a StatefulSet, the {@code pod-template-generation} of a DaemonSet; empty = unknown
+ * @param revision identifies pods of the newest revision: the revision number of a Deployment, the
+ *     {@code controller-revision-hash} of a StatefulSet, the {@code pod-template-generation} of a DaemonSet; empty =
+ *     unknown
  * @param heldByOldPods whether an old pod is replaced only once it is ready
  * @param failure issue that its controller reports; for a Job, its failure; for a workload that is being deleted, the
  *     blocking finalizer; null = nothing is known
@@ -58,17 +59,17 @@ public record WorkloadView(
                 : new JobResult(complete, failure.reason(), failure.message());
     }
 
-    /** Returns whether its controller has seen the version with this stamp. */
+    /** Returns whether its controller has seen the spec that was applied with this decision stamp. */
     boolean settledAt(String wantedStamp) {
         return !deleting && observed && stamp.equals(wantedStamp);
     }
 
     /**
      * Returns the issue of a workload that is not {@link #settledAt settled}, meaning that its controller has not seen
-     * the wanted stamp yet; null = no issue is known. Either a finalizer blocks the workload's deletion, or the
-     * controller cannot start the rollout. For example, if a quota or a webhook refuses the ReplicaSet, the controller
-     * reports the refusal without marking the generation as observed. Lasting failures are ignored, as they belong to
-     * an older revision.
+     * the wanted decision stamp yet; null = no issue is known. Either a finalizer blocks the workload's deletion, or
+     * the controller cannot start the rollout. For example, if a quota or a webhook refuses the ReplicaSet, the
+     * controller reports the refusal without marking the generation as observed. Lasting failures are ignored, as they
+     * belong to an older revision.
      */
     @Nullable
     HealthIssue unsettledAt(String wantedStamp) {

@@ -57,7 +57,7 @@ public record CommandOutcome(
         Refused,
         /** The agent lacks a right, or its credentials were rejected. */
         Denied,
-        /** The component is exclusive and does not run; only a newer command may start it. */
+        /** The component must never run in two clusters and does not run here; only a newer command may start it. */
         Fenced,
         /** A newer command was executed before; nothing was changed. */
         Stale,
@@ -66,7 +66,7 @@ public record CommandOutcome(
         /** The attempt failed for a temporary reason and is retried with growing delays. */
         Retry;
 
-        /** Returns the phase for a failure. */
+        /** Returns the phase in which a failed API request leaves a command. */
         public static Phase of(ApiFailure failure) {
             if (failure.isWaitingForDeletion()) {
                 return Waiting;
@@ -98,7 +98,7 @@ public record CommandOutcome(
      * Returns the phase that determines the delay before the next attempt. Returns Denied if the server refused to
      * restore some objects, even if all other objects are applied.
      */
-    public Phase pace() {
+    public Phase backoffPhase() {
         return kept.isEmpty() ? phase : Phase.Denied;
     }
 }

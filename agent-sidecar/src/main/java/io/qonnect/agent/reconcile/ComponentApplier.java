@@ -4,27 +4,27 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.drift.ObjectFingerprint;
 import io.qonnect.agent.inventory.AppInventory;
-import io.qonnect.agent.inventory.ComponentEntry;
 import io.qonnect.agent.inventory.CreatedJob;
+import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.agent.reconcile.api.FenceMark;
-import io.qonnect.agent.reconcile.api.MemberApi;
-import io.qonnect.agent.reconcile.api.MemberApi.Written;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
-import io.qonnect.agent.reconcile.api.UpdateApi;
+import io.qonnect.agent.reconcile.api.FencedWorkloadMarker;
+import io.qonnect.agent.reconcile.api.MemberClusterApi;
+import io.qonnect.agent.reconcile.api.MemberClusterApi.WriteResult;
+import io.qonnect.agent.reconcile.api.ObjectUpdateApi;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.claims.VolumeClaimManager;
-import io.qonnect.agent.reconcile.handover.AdoptedPodTemplate;
-import io.qonnect.agent.reconcile.handover.InheritedPodTemplate;
+import io.qonnect.agent.reconcile.handover.AdoptedPodTemplatePreserver;
+import io.qonnect.agent.reconcile.handover.InheritedPodTemplatePreserver;
 import io.qonnect.agent.reconcile.handover.ObjectAdopter;
-import io.qonnect.agent.reconcile.handover.ObjectHandover;
-import io.qonnect.agent.reconcile.handover.OperatorHandover;
+import io.qonnect.agent.reconcile.handover.ObjectOwnershipTransfer;
+import io.qonnect.agent.reconcile.handover.OperatorServiceAdopter;
 import io.qonnect.agent.reconcile.jobs.JobApplier;
 import io.qonnect.agent.reconcile.jobs.JobRunPolicy;
-import io.qonnect.agent.reconcile.links.LinkedServices;
-import io.qonnect.agent.reconcile.links.OwnServiceAliases;
+import io.qonnect.agent.reconcile.links.HostAliasInjector;
+import io.qonnect.agent.reconcile.links.StandInServiceRegistry;
+import io.qonnect.agent.reconcile.replace.ComponentUpdatePreparer;
 import io.qonnect.agent.reconcile.replace.ObjectReplacer;
-import io.qonnect.agent.reconcile.replace.UpdatePreparation;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import java.util.ArrayList;
@@ -38,30 +38,34 @@ import org.jspecify.annotations.Nullable;
 
 /** Applies the objects of components that should run. */
 final class ComponentApplier {
-    private final MemberApi api;
-    private final ObjectLabels objectLabels;
-    private final ExclusiveStartGuard exclusive;
-    private final PreflightCheck obstacles;
+    private final MemberClusterApi api;
+    private final OwnershipLabeler objectLabels;
+    private final ExclusiveWorkloadStartGuard exclusive;
+    private final PreflightCheck preflightCheck;
     private final InventoryWriter inventoryWriter;
-    private final LinkedServices linked;
+    private final StandInServiceRegistry linked;
 
-    ComponentApplier(MemberApi api, ObjectLabels objectLabels, ExclusivePermit permit, LinkedServices linked) {
+    ComponentApplier(
+            MemberClusterApi api,
+            OwnershipLabeler objectLabels,
+            ExclusiveComponentWriteGuard permit,
+            StandInServiceRegistry linked) {
         this.linked = linked;
         this.api = api;
         this.objectLabels = objectLabels;
-        this.exclusive = new ExclusiveStartGuard(api, objectLabels, permit);
-        this.obstacles = new PreflightCheck(api, objectLabels);
+        this.exclusive = new ExclusiveWorkloadStartGuard(api, objectLabels, permit);
+        this.preflightCheck = new PreflightCheck(api, objectLabels);
         this.inventoryWriter = new InventoryWriter(api);
     }
 
     /** Returns whether any object of a component that was started here still exists. */
-    boolean runs(ComponentKey component, @Nullable ComponentEntry before) throws ApiFailure {
+    boolean runs(ComponentKey component, @Nullable InventoryEntry before) throws ApiFailure {
         if (before == null || before.action() != Command.Action.Run) {
             return false;
         }
         for (ObjectRef ref : before.objects()) {
             if (api.find(ref)
-                    .filter(live -> objectLabels.isOfAComponent(live, component.application()))
+                    .filter(live -> objectLabels.belongsToAnyComponent(live, component.application()))
                     .isPresent()) {
                 return true;
             }
@@ -69,7 +73,7 @@ final class ComponentApplier {
         return false;
     }
 
-    Attempt attempt(Command command, Written written) {
+    Attempt attempt(Command command, WriteResult written) {
         return new Attempt(command, written);
     }
 
@@ -81,22 +85,23 @@ final class ComponentApplier {
         private final List<String> found = new ArrayList<>();
         private final List<String> kept = new ArrayList<>();
         private final ObjectAdopter adoption;
-        private final UpdatePreparation preparation;
-        private final ObjectWriter writer;
+        private final ComponentUpdatePreparer preparer;
+        private final KubeObjectWriter writer;
         private AppInventory inventory;
         private boolean foundNothing;
 
-        private Attempt(Command command, Written written) {
+        private Attempt(Command command, WriteResult written) {
             this.command = command;
             this.read = written.read();
             this.inventory = written.inventory();
-            UpdateApi updateApi = api.changes();
+            ObjectUpdateApi updateApi = api.changes();
             this.adoption = new ObjectAdopter(updateApi, objectLabels, command);
-            AutoscaledReplicas autoscaled = new AutoscaledReplicas(api, updateApi, command, this::noted);
-            ObjectReplacer replacing = new ObjectReplacer(api, updateApi, objectLabels, this::noted, this::mayExist);
-            this.preparation =
-                    new UpdatePreparation(api, updateApi, objectLabels, exclusive, replacing, autoscaled, command);
-            this.writer = new ObjectWriter(api, adoption, preparation, found, kept);
+            ReplicaCountPreserver autoscaled = new ReplicaCountPreserver(api, updateApi, command, this::inventoryEntry);
+            ObjectReplacer replacing =
+                    new ObjectReplacer(api, updateApi, objectLabels, this::inventoryEntry, this::mayExist);
+            this.preparer = new ComponentUpdatePreparer(
+                    api, updateApi, objectLabels, exclusive, replacing, autoscaled, command);
+            this.writer = new KubeObjectWriter(api, adoption, preparer, found, kept);
         }
 
         /** Returns the application's inventory as stored now. */
@@ -104,7 +109,7 @@ final class ComponentApplier {
             return inventory;
         }
 
-        /** Returns the resulting fingerprint of each object. */
+        /** Returns each object's fingerprint after the apply, used to detect later changes by others. */
         Map<ObjectRef, ObjectFingerprint> left() {
             return left;
         }
@@ -123,40 +128,41 @@ final class ComponentApplier {
         }
 
         /**
-         * Applies all objects of the command. If an obstacle blocks any object, no object is applied.
+         * Applies all objects of the command. If any object is blocked, for example by another owner, no object is
+         * applied.
          *
-         * @return the obstacle; empty = every object is applied
+         * @return the outcome that says what blocks the command; empty = every object is applied
          */
         Optional<CommandOutcome> apply() throws ApiFailure {
             Map<ObjectRef, Optional<JsonNode>> live = readObjects();
-            leaveShared(live);
-            new OperatorHandover(api, objectLabels, command).take(live);
+            skipSharedObjects(live);
+            new OperatorServiceAdopter(api, objectLabels, command).take(live);
             foundNothing = live.values().stream().allMatch(Optional::isEmpty);
-            Optional<CommandOutcome> held =
-                    obstacles.first(command, inventory, live).or(() -> fenceObstacle(live));
-            if (held.isEmpty()) {
+            Optional<CommandOutcome> blockingOutcome =
+                    preflightCheck.first(command, inventory, live).or(() -> fenceObstacle(live));
+            if (blockingOutcome.isEmpty()) {
                 adoption.prepare(live);
-                preparation.prepare(live, newJobsAndClaims(live));
+                preparer.prepare(live, newJobsAndClaims(live));
                 if (foundNothing) {
                     createIndependent(live);
                 }
             }
             for (JsonNode object : command.objects()) {
-                Optional<JsonNode> there = live.get(ObjectRef.of(object));
-                if (held.isPresent()) {
-                    return held;
+                Optional<JsonNode> existing = live.get(ObjectRef.of(object));
+                if (blockingOutcome.isPresent()) {
+                    return blockingOutcome;
                 }
-                if (there != null) {
-                    held = apply(object, there);
+                if (existing != null) {
+                    blockingOutcome = apply(object, existing);
                     recordJob(object);
                 }
             }
-            return held;
+            return blockingOutcome;
         }
 
-        /** Creates the {@link IndependentObjects} together, and removes them from the objects that remain to be applied. */
+        /** Creates the {@link IndependentObjectSelector} together, and removes them from the objects that remain to be applied. */
         private void createIndependent(Map<ObjectRef, Optional<JsonNode>> live) throws ApiFailure {
-            List<ObjectNode> marked = IndependentObjects.toCreate(command.objects(), live).stream()
+            List<ObjectNode> marked = IndependentObjectSelector.toCreate(command.objects(), live).stream()
                     .map(object -> objectLabels.mark(object, command.component(), command.stamp()))
                     .toList();
             for (JsonNode stored : api.applyAll(marked)) {
@@ -166,7 +172,7 @@ final class ComponentApplier {
         }
 
         /** Returns whether none of the objects existed when the attempt began. */
-        boolean foundNothing() {
+        boolean noObjectsExisted() {
             return foundNothing;
         }
 
@@ -175,40 +181,40 @@ final class ComponentApplier {
          * is skipped if another component has written it with a command that is at least as new, or if the cluster's
          * administrators provide an object of that name.
          */
-        private void leaveShared(Map<ObjectRef, Optional<JsonNode>> live) throws ApiFailure {
+        private void skipSharedObjects(Map<ObjectRef, Optional<JsonNode>> live) throws ApiFailure {
             for (ObjectRef ref : List.copyOf(live.keySet())) {
-                JsonNode there = live.getOrDefault(ref, Optional.empty()).orElse(null);
-                if (there != null
-                        && ObjectHandover.isShareable(ref)
-                        && (isWrittenByAnother(there) || isProvided(ref, there))) {
+                JsonNode existing = live.getOrDefault(ref, Optional.empty()).orElse(null);
+                if (existing != null
+                        && ObjectOwnershipTransfer.isShareable(ref)
+                        && (isWrittenByAnother(existing) || isProvided(ref, existing))) {
                     live.remove(ref);
                 }
             }
         }
 
         private boolean isWrittenByAnother(JsonNode live) {
-            return objectLabels.isOfAComponent(live, command.component().application())
-                    && ObjectHandover.isOfAnother(live, command.component(), inventory)
+            return objectLabels.belongsToAnyComponent(live, command.component().application())
+                    && ObjectOwnershipTransfer.isOwnedByOtherComponent(live, command.component(), inventory)
                     && !objectLabels.stampOf(live).isBelow(command.stamp());
         }
 
         private boolean isProvided(ObjectRef ref, JsonNode live) throws ApiFailure {
             return command.shared().stream().map(ObjectRef::of).anyMatch(ref::equals)
-                    && obstacles
+                    && preflightCheck
                             .first(command, inventory, Map.of(ref, Optional.of(live)))
                             .filter(obstacle -> obstacle.phase() == CommandOutcome.Phase.Blocked)
                             .isPresent();
         }
 
-        /** Returns the Jobs and claims that this command creates, or creates again. */
+        /** Returns the Jobs and volume claims that this command creates, or creates again. */
         private List<JsonNode> newJobsAndClaims(Map<ObjectRef, Optional<JsonNode>> live) {
             List<JsonNode> created = new ArrayList<>();
             for (JsonNode object : command.objects()) {
                 ObjectRef ref = ObjectRef.of(object);
-                Optional<JsonNode> there = live.getOrDefault(ref, Optional.empty());
+                Optional<JsonNode> existing = live.getOrDefault(ref, Optional.empty());
                 if (JobRunPolicy.isJob(ref)
-                        ? !JobRunPolicy.hasAlreadyRun(object, command, entry()) && !isStartedJob(object, there)
-                        : VolumeClaimManager.isClaim(ref) && there.isEmpty()) {
+                        ? !JobRunPolicy.hasAlreadyRun(object, command, entry()) && !isStartedJob(object, existing)
+                        : VolumeClaimManager.isClaim(ref) && existing.isEmpty()) {
                     created.add(object);
                 }
             }
@@ -216,19 +222,20 @@ final class ComponentApplier {
         }
 
         /**
-         * Returns the reason why existing workloads of an exclusive component must not be touched now; empty = they may
-         * be.
+         * Returns the reason why existing workloads of an exclusive component (allowed in only one cluster at a time)
+         * must not be touched now; empty = they may be.
          */
         private Optional<CommandOutcome> fenceObstacle(Map<ObjectRef, Optional<JsonNode>> live) {
             return live.entrySet().stream()
-                    .filter(each ->
-                            each.getValue().filter(FenceMark::isExclusive).isPresent())
+                    .filter(each -> each.getValue()
+                            .filter(FencedWorkloadMarker::isExclusive)
+                            .isPresent())
                     .flatMap(each -> exclusive.obstacle(command, inventory, each.getKey(), each.getValue()).stream())
                     .findFirst();
         }
 
         private void mayExist(ObjectRef ref) throws ApiFailure {
-            ComponentEntry entry = entry();
+            InventoryEntry entry = entry();
             if (entry != null) {
                 List<ObjectRef> objects = new ArrayList<>(entry.objects());
                 objects.add(ref);
@@ -238,8 +245,8 @@ final class ComponentApplier {
 
         /**
          * Reads all objects before the first one is changed. If an earlier attempt began to apply this command, objects
-         * whose kind is no longer served are left out, so that they do not make the other objects fail. Services that a
-         * link has replaced with a stand-in are left out, too.
+         * whose kind is no longer served are left out, so that they do not make the other objects fail. Services that
+         * currently route calls to other clusters are left out, too.
          */
         private Map<ObjectRef, Optional<JsonNode>> readObjects() throws ApiFailure {
             Map<ObjectRef, Optional<JsonNode>> live = new LinkedHashMap<>();
@@ -267,12 +274,14 @@ final class ComponentApplier {
 
         /**
          * Returns whether an earlier attempt has begun to apply this command. That is the case if a live object has the
-         * command's stamp, or if the inventory records a Job of the command's generation. The cluster must have served
-         * all of the command's kinds at that time, because nothing is applied otherwise.
+         * command's decision stamp, or if the inventory records a Job of the command's generation. The cluster must
+         * have served all of the command's kinds at that time, because nothing is applied otherwise.
          */
         private boolean wasApplied(Collection<Optional<JsonNode>> live) {
-            ComponentEntry entry = entry();
-            return live.stream().flatMap(Optional::stream).anyMatch(there -> objectLabels.isAt(there, command.stamp()))
+            InventoryEntry entry = entry();
+            return live.stream()
+                            .flatMap(Optional::stream)
+                            .anyMatch(existing -> objectLabels.hasStamp(existing, command.stamp()))
                     || (entry != null
                             && entry.jobs().values().stream()
                                     .anyMatch(job -> job.generation() == command.generation()));
@@ -284,19 +293,19 @@ final class ComponentApplier {
          */
         private void recordJob(JsonNode object) throws ApiFailure {
             ObjectRef ref = ObjectRef.of(object);
-            ComponentEntry entry = entry();
+            InventoryEntry entry = entry();
             if (entry != null && JobRunPolicy.isJob(ref) && left.containsKey(ref)) {
                 Map<String, CreatedJob> jobs = new TreeMap<>(entry.jobs());
-                jobs.put(ref.name(), JobRunPolicy.made(command, object, entry));
+                jobs.put(ref.name(), JobRunPolicy.toInventory(command, object, entry));
                 inventory = inventoryWriter.write(command.component(), inventory, entry.withJobs(jobs));
             }
         }
 
-        private Optional<ComponentEntry> noted() {
+        private Optional<InventoryEntry> inventoryEntry() {
             return Optional.ofNullable(entry());
         }
 
-        private @Nullable ComponentEntry entry() {
+        private @Nullable InventoryEntry entry() {
             return inventory.components().get(command.component().component());
         }
 
@@ -319,44 +328,45 @@ final class ComponentApplier {
             }
             ObjectRef ref = ObjectRef.of(object);
             Optional<JsonNode> now = api.get(ref);
-            Optional<CommandOutcome> obstacle = obstacles.first(command, inventory, Map.of(ref, now));
+            Optional<CommandOutcome> obstacle = preflightCheck.first(command, inventory, Map.of(ref, now));
             return obstacle.isPresent() ? obstacle : applyOn(now, object);
         }
 
         private Optional<CommandOutcome> applyOn(Optional<JsonNode> live, JsonNode object) throws ApiFailure {
             ObjectRef ref = ObjectRef.of(object);
             ObjectNode marked = objectLabels.mark(object, command.component(), command.stamp());
-            boolean hadItsRun = JobRunPolicy.hasAlreadyRun(object, command, entry()) || isStartedJob(object, live);
-            if (live.isEmpty() && hadItsRun) {
+            boolean alreadyRan = JobRunPolicy.hasAlreadyRun(object, command, entry()) || isStartedJob(object, live);
+            if (live.isEmpty() && alreadyRan) {
                 return Optional.empty();
             }
-            live.ifPresent(there -> expect(marked, there));
-            new OwnServiceAliases(api, objectLabels, linked, command).pin(marked, live);
+            live.ifPresent(existing -> expect(marked, existing));
+            new HostAliasInjector(api, objectLabels, linked, command).addHostAliases(marked, live);
             if (live.isPresent() && command.heard() == null) {
-                InheritedPodTemplate.keep(marked, live.get(), api.changes());
+                InheritedPodTemplatePreserver.keep(marked, live.get(), api.changes());
             }
-            if (FenceMark.isExclusive(object)) {
-                Optional<CommandOutcome> held = exclusive.obstacle(command, inventory, ref, live);
-                if (held.isPresent()) {
-                    return held;
+            if (FencedWorkloadMarker.isExclusive(object)) {
+                Optional<CommandOutcome> blockingOutcome = exclusive.obstacle(command, inventory, ref, live);
+                if (blockingOutcome.isPresent()) {
+                    return blockingOutcome;
                 }
                 if (live.isEmpty()) {
                     exclusive.prepare(marked);
                 }
             }
-            boolean again = live.isPresent()
-                    && objectLabels.isAt(live.get(), command.stamp())
-                    && !FenceMark.isPrepared(live.get());
-            if (again) {
+            boolean alreadyApplied = live.isPresent()
+                    && objectLabels.hasStamp(live.get(), command.stamp())
+                    && !FencedWorkloadMarker.isPrepared(live.get());
+            if (alreadyApplied) {
                 left.put(
                         ref,
                         ObjectFingerprint.of(writer.applySameStamp(
-                                new JobApplier(api, marked, live.get(), hadItsRun), marked, live.get())));
+                                new JobApplier(api, marked, live.get(), alreadyRan), marked, live.get())));
                 return Optional.empty();
             }
-            JsonNode there = live.orElse(null);
-            JsonNode stored = writer.applyNewStamp(new JobApplier(api, marked, there, hadItsRun), marked, there);
-            left.put(ref, ObjectFingerprint.of(there == null ? preparation.begin(marked, stored) : stored));
+            JsonNode existing = live.orElse(null);
+            JsonNode stored = writer.applyNewStamp(new JobApplier(api, marked, existing, alreadyRan), marked, existing);
+            left.put(
+                    ref, ObjectFingerprint.of(existing == null ? preparer.setInitialReplicas(marked, stored) : stored));
             return Optional.empty();
         }
 
@@ -367,18 +377,19 @@ final class ComponentApplier {
          */
         private void expect(ObjectNode marked, JsonNode live) {
             if (command.heard() == null) {
-                AdoptedPodTemplate.keep(marked, live);
+                AdoptedPodTemplatePreserver.keep(marked, live);
             }
-            ObjectLabels.expect(marked, live);
+            OwnershipLabeler.expect(marked, live);
         }
 
         /**
-         * Returns whether the object is an existing Job that this wish created, even if the inventory does not say so.
+         * Returns whether the object is an existing Job that was created from the same manifest, even if the inventory
+         * does not say so.
          */
         private boolean isStartedJob(JsonNode object, Optional<JsonNode> live) {
             return JobRunPolicy.isJob(ObjectRef.of(object))
-                    && live.filter(there -> JobRunPolicy.isOfThisWish(there, object)
-                                    || objectLabels.isAt(there, command.stamp()))
+                    && live.filter(existing -> JobRunPolicy.hasSameManifest(existing, object)
+                                    || objectLabels.hasStamp(existing, command.stamp()))
                             .isPresent();
         }
     }

@@ -3,7 +3,7 @@ package io.qonnect.agent.reconcile;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.record.Json;
 
 /**
@@ -21,14 +21,14 @@ public final class DefaultServiceAccount {
     }
 
     /** Returns the object to apply so that the agent owns no field of the ServiceAccount any more. */
-    static ObjectNode givenBack(JsonNode live) {
+    static ObjectNode withoutAgentFields(JsonNode live) {
         ObjectNode bare = Json.mapper().createObjectNode();
         bare.put("apiVersion", "v1").put("kind", "ServiceAccount");
         JsonNode metadata = live.path("metadata");
         bare.withObject("/metadata")
                 .put("name", metadata.path("name").asText())
                 .put("namespace", metadata.path("namespace").asText());
-        ObjectLabels.expect(bare, live);
+        OwnershipLabeler.expect(bare, live);
         return bare;
     }
 }

@@ -1,13 +1,13 @@
 package io.qonnect.agent.reconcile;
 
 import io.qonnect.agent.inventory.AppInventory;
-import io.qonnect.agent.inventory.ComponentEntry;
+import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.agent.reconcile.api.MemberApi;
-import io.qonnect.agent.reconcile.api.MemberApi.Written;
+import io.qonnect.agent.reconcile.api.MemberClusterApi;
+import io.qonnect.agent.reconcile.api.MemberClusterApi.WriteResult;
 import io.qonnect.agent.reconcile.claims.VolumeClaimManager;
-import io.qonnect.agent.reconcile.handover.ObjectHandover;
+import io.qonnect.agent.reconcile.handover.ObjectOwnershipTransfer;
 import io.qonnect.agent.scaling.Autoscaler;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
@@ -20,19 +20,21 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes the state of components to the inventory of their application. */
 final class InventoryWriter {
-    private final MemberApi api;
+    private final MemberClusterApi api;
 
-    InventoryWriter(MemberApi api) {
+    InventoryWriter(MemberClusterApi api) {
         this.api = api;
     }
 
     /**
-     * Writes the stamp and every object that may be created, before the first object is touched.
+     * Writes the decision stamp and every object that may be created to the inventory, before the first object is
+     * touched.
      *
-     * @param before last entry of the component; null = there is none
+     * @param before last inventory entry of the component; null = there is none
      * @param namespaceMissing whether the namespace is about to be created
      */
-    Written writeAhead(Command command, AppInventory known, @Nullable ComponentEntry before, boolean namespaceMissing)
+    WriteResult writeAhead(
+            Command command, AppInventory known, @Nullable InventoryEntry before, boolean namespaceMissing)
             throws ApiFailure {
         boolean runs = command.action() == Command.Action.Run;
         Set<ObjectRef> mayExist = new TreeSet<>(Reconciler.refs(command));
@@ -44,16 +46,16 @@ final class InventoryWriter {
             claimed.addAll(before.claimed());
         }
         boolean stays = before != null && !runs && before.stamp().equals(command.stamp());
-        boolean goesOn = before != null && runs && before.action() == Command.Action.Run;
+        boolean keepsRunning = before != null && runs && before.action() == Command.Action.Run;
         List<ObjectRef> refs = Reconciler.refs(command);
-        ComponentEntry entry = new ComponentEntry(
+        InventoryEntry entry = new InventoryEntry(
                 command.stamp(),
                 command.generation(),
-                // only Run or Stop is stored, so that an older agent can read the entry
+                // only Run or Stop is stored, so that an older agent can read the inventory entry
                 runs ? Command.Action.Run : Command.Action.Stop,
                 List.copyOf(mayExist),
                 stays && before != null ? before.goneSince() : null,
-                goesOn && before != null ? before.jobs() : Map.of(),
+                keepsRunning && before != null ? before.jobs() : Map.of(),
                 claimed,
                 before == null
                         ? List.of()
@@ -61,36 +63,36 @@ final class InventoryWriter {
                                 .filter(ref -> refs.stream().noneMatch(ref::isSameObjectAs))
                                 .toList(),
                 command.action() == Command.Action.Release,
-                runs && isUnproven(command, goesOn ? before : null));
+                runs && isUnproven(command, keepsRunning ? before : null));
         AppInventory next = new AppInventory(
                 known.application(),
                 known.resourceVersion(),
                 known.namespaceCreated() || namespaceMissing,
-                ObjectHandover.take(command, entry, known),
+                ObjectOwnershipTransfer.take(command, entry, known),
                 null);
-        return next.equals(known) ? new Written(known, Map.of()) : api.write(next, refs);
+        return next.equals(known) ? new WriteResult(known, Map.of()) : api.write(next, refs);
     }
 
     /**
      * Returns whether the component must have an available pod before its autoscaler may scale it to zero.
      *
-     * @param before entry of the component if it runs here already
+     * @param before inventory entry of the component if it runs here already
      */
-    private static boolean isUnproven(Command command, @Nullable ComponentEntry before) {
+    private static boolean isUnproven(Command command, @Nullable InventoryEntry before) {
         boolean isNew = before == null || before.generation() != command.generation();
         return (before != null && before.unproven())
-                || (isNew && Autoscaler.of(command).stream().anyMatch(Autoscaler::needsProof));
+                || (isNew && Autoscaler.of(command).stream().anyMatch(Autoscaler::needsStartupVerification));
     }
 
-    /** Writes the entry of a component, unless it is stored already. */
-    AppInventory write(ComponentKey component, AppInventory current, ComponentEntry entry) throws ApiFailure {
+    /** Writes the inventory entry of a component, unless it is stored already. */
+    AppInventory write(ComponentKey component, AppInventory current, InventoryEntry entry) throws ApiFailure {
         return entry.equals(current.components().get(component.component()))
                 ? current
                 : api.write(with(current, component, entry));
     }
 
-    private static AppInventory with(AppInventory known, ComponentKey component, ComponentEntry entry) {
-        Map<String, ComponentEntry> components = new TreeMap<>(known.components());
+    private static AppInventory with(AppInventory known, ComponentKey component, InventoryEntry entry) {
+        Map<String, InventoryEntry> components = new TreeMap<>(known.components());
         components.put(component.component(), entry);
         return new AppInventory(
                 known.application(), known.resourceVersion(), known.namespaceCreated(), components, null);

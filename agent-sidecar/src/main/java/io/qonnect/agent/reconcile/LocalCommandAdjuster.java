@@ -2,15 +2,15 @@ package io.qonnect.agent.reconcile;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.agent.inventory.ComponentEntry;
+import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.operators.OperatedKind;
-import io.qonnect.agent.operators.OperatedKinds;
+import io.qonnect.agent.operators.OperatorManagedKind;
+import io.qonnect.agent.operators.OperatorManagedKinds;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.agent.reconcile.api.MemberApi;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.reconcile.api.MemberClusterApi;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.agent.reconcile.replace.ConfigChangePropagator;
 import io.qonnect.agent.reconcile.replace.ConfigHashSalter;
-import io.qonnect.agent.reconcile.replace.ConfigRevisions;
 import io.qonnect.kb.command.Command;
 import java.util.HashMap;
 import java.util.List;
@@ -19,9 +19,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Completes a command with changes that depend on the objects that already exist in this cluster. The lead cannot make
- * these changes, as it does not know these objects. Making the changes unconditionally would restart pods that do not
- * need them.
+ * Completes a command with changes that depend on the objects that already exist in this cluster. QONNECT's lead
+ * process cannot make these changes, as it does not know these objects. Making the changes unconditionally would
+ * restart pods that do not need them.
  */
 final class LocalCommandAdjuster {
     private LocalCommandAdjuster() {}
@@ -34,15 +34,15 @@ final class LocalCommandAdjuster {
      */
     static Command complete(
             Command command,
-            @Nullable ComponentEntry before,
-            MemberApi api,
-            ObjectLabels labels,
+            @Nullable InventoryEntry before,
+            MemberClusterApi api,
+            OwnershipLabeler labels,
             Map<ObjectRef, Optional<JsonNode>> read)
             throws ApiFailure {
         List<ObjectRef> concerned = command.objects().stream()
                 .map(ObjectRef::of)
-                .filter(ref -> ConfigRevisions.isConfiguration(ref)
-                        || OperatedKinds.of(ref).isPresent())
+                .filter(ref -> ConfigChangePropagator.isConfiguration(ref)
+                        || OperatorManagedKinds.of(ref).isPresent())
                 .toList();
         if (concerned.isEmpty()) {
             return command;
@@ -50,8 +50,8 @@ final class LocalCommandAdjuster {
         Map<ObjectRef, JsonNode> live = new HashMap<>();
         for (ObjectRef ref : concerned) {
             Optional<JsonNode> found = api.find(ref);
-            found.ifPresent(there -> live.put(ref, there));
-            if (found.isPresent() && ConfigRevisions.isConfiguration(ref)) {
+            found.ifPresent(existing -> live.put(ref, existing));
+            if (found.isPresent() && ConfigChangePropagator.isConfiguration(ref)) {
                 read.put(ref, found);
             }
         }
@@ -59,13 +59,15 @@ final class LocalCommandAdjuster {
                 command.objects().stream().<JsonNode>map(JsonNode::deepCopy).toList();
         for (JsonNode object : objects) {
             ObjectRef ref = ObjectRef.of(object);
-            Optional<OperatedKind> operated = OperatedKinds.of(ref);
+            Optional<OperatorManagedKind> operated = OperatorManagedKinds.of(ref);
             if (operated.isPresent()) {
                 operated.get().complete((ObjectNode) object, live.get(ref), command, api);
             }
         }
         new ConfigHashSalter(command, api, labels, live).salt(objects);
         return command.withObjects(
-                new ConfigRevisions(command, before, labels, live).follow(objects), command.shared(), command.keep());
+                new ConfigChangePropagator(command, before, labels, live).propagateChanges(objects),
+                command.shared(),
+                command.keep());
     }
 }

@@ -2,14 +2,14 @@ package io.qonnect.agent.reconcile;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.AppInventory;
-import io.qonnect.agent.inventory.ComponentEntry;
+import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.agent.reconcile.api.MemberApi;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.reconcile.api.MemberClusterApi;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.claims.VolumeClaimManager;
-import io.qonnect.agent.reconcile.handover.ObjectHandover;
-import io.qonnect.kb.application.manifest.ResourcePolicy;
+import io.qonnect.agent.reconcile.handover.ObjectOwnershipTransfer;
+import io.qonnect.kb.application.manifest.HelmResourcePolicy;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.AppKey;
 import java.util.ArrayList;
@@ -22,16 +22,16 @@ import org.jspecify.annotations.Nullable;
  * labels.
  */
 final class ObjectRemover {
-    private final MemberApi api;
-    private final ObjectLabels objectLabels;
+    private final MemberClusterApi api;
+    private final OwnershipLabeler objectLabels;
     private final VolumeClaimManager claims;
     private final Command command;
     private final AppInventory inventory;
     private final List<ObjectRef> givenUp = new ArrayList<>();
 
     ObjectRemover(
-            MemberApi api,
-            ObjectLabels objectLabels,
+            MemberClusterApi api,
+            OwnershipLabeler objectLabels,
             VolumeClaimManager claims,
             Command command,
             AppInventory inventory) {
@@ -48,14 +48,14 @@ final class ObjectRemover {
     }
 
     /**
-     * Removes all objects of a component that should no longer run here. Claims that hold data are kept unless no wish
-     * names the component any more.
+     * Removes all objects of a component that should no longer run here. Claims that hold data are kept unless the
+     * component was deleted rather than moved.
      *
      * @return the objects that are still being deleted
      */
-    List<ObjectRef> removeAll(ComponentEntry entry) throws ApiFailure {
+    List<ObjectRef> removeAll(InventoryEntry entry) throws ApiFailure {
         List<ObjectRef> left = remove(entry.objects());
-        // claims come last, as existing StatefulSets would create them again
+        // volume claims come last, as existing StatefulSets would create them again
         return left.isEmpty() && !entry.orphaned()
                 ? claims.removeCreated(command.component(), entry, command.forGood())
                 : left;
@@ -75,10 +75,10 @@ final class ObjectRemover {
                     left.add(ref);
                 }
             } catch (ApiFailure failure) {
-                if (!failure.isAnswer() || failure.waitMillis() > 0) {
+                if (!failure.isServerResponse() || failure.waitMillis() > 0) {
                     throw failure;
                 }
-                refused = sooner(refused, failure);
+                refused = preferRetriable(refused, failure);
             }
         }
         if (refused != null) {
@@ -91,7 +91,7 @@ final class ObjectRemover {
      * Chooses which of two failures to throw. A retriable failure is preferred, because the command is then retried
      * sooner, and the retry repeats both removals.
      */
-    private static ApiFailure sooner(@Nullable ApiFailure one, ApiFailure other) {
+    private static ApiFailure preferRetriable(@Nullable ApiFailure one, ApiFailure other) {
         return one == null || (other.isRetriable() && !one.isRetriable()) ? other : one;
     }
 
@@ -102,17 +102,17 @@ final class ObjectRemover {
             return false;
         }
         if (objectLabels.isReleasedBy(live, application)
-                || ObjectHandover.isUsedByAnother(ref, command.component(), inventory)) {
+                || ObjectOwnershipTransfer.isUsedByAnother(ref, command.component(), inventory)) {
             givenUp.add(ref);
             return false;
         }
-        if (!objectLabels.isOfAComponent(live, application) || isOfNewerCommand(live)) {
+        if (!objectLabels.belongsToAnyComponent(live, application) || isOfNewerCommand(live)) {
             return false;
         }
         if (Reconciler.isDeleted(live)) {
             return true;
         }
-        if (command.action() == Command.Action.Release || (!movesAway() && ResourcePolicy.keeps(live))) {
+        if (command.action() == Command.Action.Release || (!movesAway() && HelmResourcePolicy.keeps(live))) {
             api.patchMetadata(ref, live, objectLabels.releasing(live, application));
             givenUp.add(ref);
             return false;
@@ -121,7 +121,7 @@ final class ObjectRemover {
             return false;
         }
         if (DefaultServiceAccount.is(ref)) {
-            api.apply(DefaultServiceAccount.givenBack(live), true);
+            api.apply(DefaultServiceAccount.withoutAgentFields(live), true);
             return false;
         }
         api.delete(ref, live);
@@ -129,14 +129,15 @@ final class ObjectRemover {
     }
 
     /**
-     * Returns whether a newer command of the same component has applied the object. Stamps of different components are
-     * not compared, because the last component that uses a shared object need not be the one that wrote it.
+     * Returns whether a newer command of the same component has applied the object. Decision stamps of different
+     * components are not compared, because the last component that uses a shared object need not be the one that wrote
+     * it.
      */
     private boolean isOfNewerCommand(JsonNode live) {
         return objectLabels.isOf(live, command.component()) && command.stamp().isBelow(objectLabels.stampOf(live));
     }
 
-    /** Returns whether the component only stops in this cluster, while the wish still lists its objects. */
+    /** Returns whether the component only stops in this cluster, while the application still lists its objects. */
     private boolean movesAway() {
         return command.action() == Command.Action.Stop && !command.forGood();
     }

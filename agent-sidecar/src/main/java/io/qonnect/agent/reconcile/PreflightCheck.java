@@ -5,26 +5,29 @@ import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.CommandOutcome.Phase;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.agent.reconcile.api.MemberApi;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.reconcile.api.MemberClusterApi;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.handover.ObjectAdopter;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.AppKey;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds obstacles to a command before the first of its objects is changed. */
+/**
+ * Finds what would block a command, such as an object with another owner, before the first of its objects is changed.
+ */
 final class PreflightCheck {
-    private final MemberApi api;
-    private final ObjectLabels objectLabels;
+    private final MemberClusterApi api;
+    private final OwnershipLabeler objectLabels;
 
-    PreflightCheck(MemberApi api, ObjectLabels objectLabels) {
+    PreflightCheck(MemberClusterApi api, OwnershipLabeler objectLabels) {
         this.api = api;
         this.objectLabels = objectLabels;
     }
 
     /**
-     * Returns the first obstacle; empty = there is none. Fails if an object is still being deleted.
+     * Returns the outcome for the first object that blocks the command; empty = there is none. Fails if an object is
+     * still being deleted.
      *
      * @param live the command's objects in the cluster; empty = the object does not exist
      */
@@ -54,15 +57,18 @@ final class PreflightCheck {
         if (!taken && !isAvailable(ref, live)) {
             // if the object belongs to another QONNECT application, wait instead of failing, as that application may be
             // about to delete the object
-            boolean ours = objectLabels.isOfSystem(live);
+            boolean isManaged = objectLabels.belongsToInstallation(live);
             return Optional.of(new CommandOutcome(
-                    ours ? Phase.Waiting : Phase.Blocked,
+                    isManaged ? Phase.Waiting : Phase.Blocked,
                     inventory,
                     CommandOutcome.ALREADY_EXISTS,
                     ref.text() + " exists and is not of " + command.component()
-                            + (ours ? " but of " + ObjectLabels.ownerOf(live).text() : "")
+                            + (isManaged
+                                    ? " but of "
+                                            + OwnershipLabeler.ownerOf(live).text()
+                                    : "")
                             + "; it was not touched. Remove or rename one of the two"
-                            + (ours ? "." : orTakeOver(live))));
+                            + (isManaged ? "." : orTakeOver(live))));
         }
         if (objectLabels.isOf(live, command.component()) && command.stamp().isBelow(objectLabels.stampOf(live))) {
             return Optional.of(new CommandOutcome(
@@ -76,10 +82,10 @@ final class PreflightCheck {
     }
 
     private static String orTakeOver(JsonNode live) {
-        String keeper = ObjectAdopter.controllerOf(live);
-        return keeper.isEmpty()
+        String controller = ObjectAdopter.controllerOf(live);
+        return controller.isEmpty()
                 ? ", or publish the application with --adopt (adopt: true), which takes over what is there."
-                : ": it cannot be taken over, as it is made by " + keeper + ".";
+                : ": it cannot be taken over, as it is made by " + controller + ".";
     }
 
     /**
@@ -88,7 +94,9 @@ final class PreflightCheck {
      */
     private boolean isAvailable(ObjectRef ref, JsonNode live) throws ApiFailure {
         return DefaultServiceAccount.is(ref)
-                && !ObjectLabels.isOurs(live)
-                && api.namespace(ref.namespace()).filter(ObjectLabels::isOurs).isPresent();
+                && !OwnershipLabeler.isOurs(live)
+                && api.namespace(ref.namespace())
+                        .filter(OwnershipLabeler::isOurs)
+                        .isPresent();
     }
 }

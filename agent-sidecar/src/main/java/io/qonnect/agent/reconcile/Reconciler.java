@@ -2,21 +2,21 @@ package io.qonnect.agent.reconcile;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.AppInventory;
-import io.qonnect.agent.inventory.ComponentEntry;
 import io.qonnect.agent.inventory.CreatedJob;
+import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.operators.OperatedKind;
-import io.qonnect.agent.operators.OperatedKinds;
-import io.qonnect.agent.reconcile.ApplicationNamespaces.Standing;
+import io.qonnect.agent.operators.OperatorManagedKind;
+import io.qonnect.agent.operators.OperatorManagedKinds;
+import io.qonnect.agent.reconcile.ApplicationNamespaceManager.NamespaceState;
 import io.qonnect.agent.reconcile.CommandOutcome.Phase;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.agent.reconcile.api.MemberApi;
-import io.qonnect.agent.reconcile.api.MemberApi.Written;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.reconcile.api.MemberClusterApi;
+import io.qonnect.agent.reconcile.api.MemberClusterApi.WriteResult;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.claims.VolumeClaimManager;
-import io.qonnect.agent.reconcile.handover.ObjectHandover;
+import io.qonnect.agent.reconcile.handover.ObjectOwnershipTransfer;
 import io.qonnect.agent.reconcile.jobs.JobRunPolicy;
-import io.qonnect.agent.reconcile.links.LinkedServices;
+import io.qonnect.agent.reconcile.links.StandInServiceRegistry;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
@@ -33,28 +33,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings a component into the state that its command describes. The stamp and every object that may be created are
- * written to the inventory before the first object is touched, so that a crash at any point loses neither.
+ * Brings a component into the state that its command describes. The decision stamp and every object that may be created
+ * are written to the inventory before the first object is touched, so that a crash at any point loses neither.
  */
 public final class Reconciler {
     private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
 
-    private final MemberApi api;
-    private final ApplicationNamespaces namespaces;
+    private final MemberClusterApi api;
+    private final ApplicationNamespaceManager namespaces;
     private final InventoryWriter inventoryWriter;
-    private final ObjectLabels objectLabels;
+    private final OwnershipLabeler objectLabels;
     private final VolumeClaimManager claims;
     private final ComponentApplier components;
-    private final LinkedServices linked = new LinkedServices();
+    private final StandInServiceRegistry linked = new StandInServiceRegistry();
 
     /** Creates a reconciler for which the agent's heartbeats always count as acknowledged. */
-    public Reconciler(MemberApi api, ObjectLabels objectLabels) {
-        this(api, objectLabels, ExclusivePermit.ALWAYS);
+    public Reconciler(MemberClusterApi api, OwnershipLabeler objectLabels) {
+        this(api, objectLabels, ExclusiveComponentWriteGuard.ALWAYS);
     }
 
-    public Reconciler(MemberApi api, ObjectLabels objectLabels, ExclusivePermit permit) {
+    public Reconciler(MemberClusterApi api, OwnershipLabeler objectLabels, ExclusiveComponentWriteGuard permit) {
         this.api = api;
-        this.namespaces = new ApplicationNamespaces(api);
+        this.namespaces = new ApplicationNamespaceManager(api);
         this.inventoryWriter = new InventoryWriter(api);
         this.claims = new VolumeClaimManager(api, objectLabels);
         this.objectLabels = objectLabels;
@@ -62,7 +62,7 @@ public final class Reconciler {
     }
 
     /** Returns the cluster's API, for requests that change no object of a command. */
-    public MemberApi api() {
+    public MemberClusterApi api() {
         return api;
     }
 
@@ -70,7 +70,7 @@ public final class Reconciler {
      * Returns the Services that are currently managed by links to other clusters. Commands do not change these
      * Services.
      */
-    public LinkedServices linkedServices() {
+    public StandInServiceRegistry linkedServices() {
         return linked;
     }
 
@@ -83,23 +83,23 @@ public final class Reconciler {
      * Executes a command. Executing the same command again changes nothing.
      *
      * @param known the application's inventory as last read or written
-     * @param alone whether to remove all objects that the command no longer lists; if not, those that may still serve
+     * @param pruneAll whether to remove all objects that the command no longer lists; if not, those that may still serve
      *     are kept, and stay in the inventory
      */
-    public CommandOutcome reconcile(Command command, AppInventory known, boolean alone) {
+    public CommandOutcome reconcile(Command command, AppInventory known, boolean pruneAll) {
         return known.problem() == null
-                ? act(command, known, alone)
+                ? executeCommand(command, known, pruneAll)
                 // read the inventory again: somebody may have repaired it, and there is no event for that
-                : act(command, stored(command.component().application(), known), alone);
+                : executeCommand(command, stored(command.component().application(), known), pruneAll);
     }
 
-    private CommandOutcome act(Command command, AppInventory known, boolean alone) {
+    private CommandOutcome executeCommand(Command command, AppInventory known, boolean pruneAll) {
         AppInventory current = known;
         try {
             if (known.problem() != null) {
                 return new CommandOutcome(Phase.Blocked, known, "InventoryUnreadable", known.problem());
             }
-            ComponentEntry before = known.components().get(command.component().component());
+            InventoryEntry before = known.components().get(command.component().component());
             if (before != null && command.stamp().isBelow(before.stamp())) {
                 return new CommandOutcome(
                         Phase.Stale,
@@ -109,23 +109,23 @@ public final class Reconciler {
                                 + before.stamp().text() + " was acted on; it was dropped");
             }
             String namespace = command.component().application().namespace();
-            Standing standing =
-                    command.action() == Command.Action.Run ? namespaces.checkAccess(namespace) : Standing.Open;
-            if (standing == Standing.Closed && !components.runs(command.component(), before)) {
+            NamespaceState namespaceState =
+                    command.action() == Command.Action.Run ? namespaces.checkAccess(namespace) : NamespaceState.Open;
+            if (namespaceState == NamespaceState.Closed && !components.runs(command.component(), before)) {
                 return new CommandOutcome(
-                        Phase.Blocked, known, "NamespaceNotAllowed", ApplicationNamespaces.closedText(namespace));
+                        Phase.Blocked, known, "NamespaceNotAllowed", ApplicationNamespaceManager.closedText(namespace));
             }
-            boolean namespaceMissing = standing == Standing.Missing;
+            boolean namespaceMissing = namespaceState == NamespaceState.Missing;
             Map<ObjectRef, Optional<JsonNode>> read = new TreeMap<>();
-            Command effective = ObjectHandover.effective(command, known);
+            Command effective = ObjectOwnershipTransfer.effective(command, known);
             if (command.action() == Command.Action.Run) {
                 effective = LocalCommandAdjuster.complete(effective, before, api, objectLabels, read);
             }
-            Written written = inventoryWriter.writeAhead(effective, known, before, namespaceMissing);
+            WriteResult written = inventoryWriter.writeAhead(effective, known, before, namespaceMissing);
             current = written.inventory();
             read.putAll(written.read());
             return command.action() == Command.Action.Run
-                    ? run(effective, new Written(current, read), namespaceMissing, alone)
+                    ? run(effective, new WriteResult(current, read), namespaceMissing, pruneAll)
                     : stop(command, current);
         } catch (ApiFailure | RuntimeException failure) {
             return failed(ApiFailure.of(failure), current, command);
@@ -146,7 +146,7 @@ public final class Reconciler {
      */
     private static String text(ApiFailure failure) {
         String message = String.valueOf(failure.getMessage());
-        return failure.lacksRight()
+        return failure.lacksPermission()
                 ? message
                         + ". Add the right to the ClusterRole qonnect-agent, as for the kinds that `qonnect rbac` lists"
                 : message;
@@ -185,23 +185,25 @@ public final class Reconciler {
                 .toList();
     }
 
-    private CommandOutcome run(Command command, Written written, boolean namespaceMissing, boolean alone)
+    private CommandOutcome run(Command command, WriteResult written, boolean namespaceMissing, boolean pruneAll)
             throws ApiFailure {
         if (namespaceMissing) {
             namespaces.create(command.component().application().namespace());
         }
         ComponentApplier.Attempt attempt = components.attempt(command, written);
         try {
-            Optional<CommandOutcome> held = attempt.apply();
-            if (held.isPresent()) {
-                return held.get();
+            Optional<CommandOutcome> blockingOutcome = attempt.apply();
+            if (blockingOutcome.isPresent()) {
+                return blockingOutcome.get();
             }
-            // remove dropped objects at once if the component is exclusive, or if the command ran only Jobs and so has
-            // no pods to wait for
-            boolean all = alone || command.heard() != null || attempt.left().isEmpty();
+            // remove dropped objects at once if the component is exclusive (allowed in only one cluster at a time), or
+            // if the command ran only Jobs and so has no pods to wait for
+            boolean all = pruneAll || command.heard() != null || attempt.left().isEmpty();
             AppInventory pruned = prune(command, attempt.inventory(), all);
             CommandOutcome applied = CommandOutcome.applied(pruned, attempt.left(), attempt.found(), attempt.kept());
-            return command.adopt() && attempt.foundNothing() && !attempt.left().isEmpty()
+            return command.adopt()
+                            && attempt.noObjectsExisted()
+                            && !attempt.left().isEmpty()
                     ? applied.as(
                             Phase.Applied,
                             Command.NOTHING_ADOPTED,
@@ -219,7 +221,7 @@ public final class Reconciler {
      * @param all whether to remove also objects that may still serve
      */
     private AppInventory prune(Command command, AppInventory current, boolean all) throws ApiFailure {
-        ComponentEntry entry = current.components().get(command.component().component());
+        InventoryEntry entry = current.components().get(command.component().component());
         if (entry == null) {
             return current;
         }
@@ -228,13 +230,13 @@ public final class Reconciler {
                 .filter(ref -> command.keep().contains(ref.id()))
                 .forEach(there::add);
         List<ObjectRef> going = new ArrayList<>();
-        DroppedObjects.of(command, entry)
-                .forEach(ref -> (all || !DroppedObjects.mayKeepServing(ref, entry) ? going : there).add(ref));
+        ObsoleteObjectFinder.of(command, entry)
+                .forEach(ref -> (all || !ObsoleteObjectFinder.mayKeepServing(ref, entry) ? going : there).add(ref));
         ObjectRemover remover = new ObjectRemover(api, objectLabels, claims, command, current);
         remover.remove(going);
         Map<String, CreatedJob> jobs = new TreeMap<>(entry.jobs());
         jobs.keySet().removeIf(name -> !command.keep().contains("Job/" + name));
-        jobs.putAll(JobRunPolicy.made(command, entry));
+        jobs.putAll(JobRunPolicy.toInventory(command, entry));
         return inventoryWriter.write(
                 command.component(),
                 current,
@@ -242,16 +244,16 @@ public final class Reconciler {
     }
 
     private CommandOutcome stop(Command command, AppInventory current) throws ApiFailure {
-        ComponentEntry entry = current.components().get(command.component().component());
+        InventoryEntry entry = current.components().get(command.component().component());
         if (entry == null) {
             return CommandOutcome.of(Phase.ObjectsGone, current);
         }
         ObjectRemover remover = new ObjectRemover(api, objectLabels, claims, command, current);
         List<ObjectRef> left = remover.removeAll(entry);
-        // when a component is stopped for good, the inventory no longer tracks its remaining claims, which are left to
-        // the cluster's administrators
+        // when a component is stopped for good, the inventory no longer tracks its remaining volume claims, which are
+        // left to the cluster's administrators
         boolean last = command.forGood() || entry.orphaned();
-        ComponentEntry rest = entry.givingUp(remover.givenUp()).withClaimed(last ? Set.of() : entry.claimed());
+        InventoryEntry rest = entry.givingUp(remover.givenUp()).withClaimed(last ? Set.of() : entry.claimed());
         return left.isEmpty()
                 ? CommandOutcome.of(Phase.ObjectsGone, inventoryWriter.write(command.component(), current, rest))
                 : new CommandOutcome(
@@ -262,12 +264,12 @@ public final class Reconciler {
     }
 
     /**
-     * Records that a stopped component is gone, and which claims it left behind. The inventory keeps the component's
-     * stamp. The API server is first asked directly for remaining pods, since the watch may have missed a pod and the
-     * component starts in another cluster as soon as it is reported gone.
+     * Records that a stopped component is gone, and which volume claims it left behind. The inventory keeps the
+     * component's decision stamp. The API server is first asked directly for remaining pods, since the watch may have
+     * missed a pod and the component starts in another cluster as soon as it is reported gone.
      */
     public AppInventory recordGone(ComponentKey component, AppInventory current, Instant since) throws ApiFailure {
-        ComponentEntry entry = current.components().get(component.component());
+        InventoryEntry entry = current.components().get(component.component());
         if (entry == null || entry.goneSince() != null) {
             return current;
         }
@@ -277,9 +279,9 @@ public final class Reconciler {
         return inventoryWriter.write(component, current, entry.gone(since, claims.remaining(component, entry)));
     }
 
-    private boolean hasOperatedPods(ComponentEntry entry) throws ApiFailure {
+    private boolean hasOperatedPods(InventoryEntry entry) throws ApiFailure {
         for (ObjectRef ref : entry.orphaned() ? List.<ObjectRef>of() : entry.objects()) {
-            Optional<OperatedKind> kind = OperatedKinds.of(ref);
+            Optional<OperatorManagedKind> kind = OperatorManagedKinds.of(ref);
             if (kind.isPresent()
                     && !api.list("v1", "Pod", ref.namespace(), kind.get().podLabel() + "=" + ref.name())
                             .isEmpty()) {
@@ -297,10 +299,11 @@ public final class Reconciler {
             return false;
         }
         AppKey application = component.application();
-        List<JsonNode> pods = api.list("v1", "Pod", application.namespace(), ObjectLabels.selector(component));
+        List<JsonNode> pods = api.list("v1", "Pod", application.namespace(), OwnershipLabeler.selector(component));
         // an empty list means that a pod ended between the two requests; count the pod as present until the next
         // attempt confirms that it is gone
-        return pods.isEmpty() || !pods.stream().allMatch(pod -> ObjectHandover.isGivenUp(pod, component, inventory));
+        return pods.isEmpty()
+                || !pods.stream().allMatch(pod -> ObjectOwnershipTransfer.isGivenUp(pod, component, inventory));
     }
 
     /**
@@ -309,7 +312,7 @@ public final class Reconciler {
      * meantime or the inventory is unreadable.
      */
     public AppInventory recordResults(
-            ComponentKey component, AppInventory current, ComponentEntry before, ComponentEntry ended)
+            ComponentKey component, AppInventory current, InventoryEntry before, InventoryEntry ended)
             throws ApiFailure {
         return current.problem() == null && before.equals(current.components().get(component.component()))
                 ? inventoryWriter.write(component, current, ended)

@@ -2,7 +2,7 @@ package io.qonnect.agent.scaling;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.operators.OperatedKinds;
+import io.qonnect.agent.operators.OperatorManagedKinds;
 import io.qonnect.kb.command.Command;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +39,9 @@ public record Autoscaler(ObjectRef target, @Nullable ObjectRef scaledObject, boo
         for (JsonNode object : command.objects()) {
             ObjectRef ref = ObjectRef.of(object);
             JsonNode spec = object.path("spec");
-            OperatedKinds.of(ref).flatMap(kind -> kind.autoscaler(object)).ifPresent(all::add);
+            OperatorManagedKinds.of(ref)
+                    .flatMap(kind -> kind.autoscaler(object))
+                    .ifPresent(all::add);
             if (ref.kind().equals(SCALED_OBJECT)) {
                 target(spec, command).ifPresent(target -> all.add(ofKeda(target, ref.name(), spec)));
             } else if (ref.kind().equals("HorizontalPodAutoscaler")) {
@@ -54,7 +56,7 @@ public record Autoscaler(ObjectRef target, @Nullable ObjectRef scaledObject, boo
      * Returns whether a new version must run one pod, to show that it works, before the autoscaler may scale it to
      * zero. This applies only to KEDA autoscalers that may scale to zero, because the agent uses KEDA to hold that pod.
      */
-    public boolean needsProof() {
+    public boolean needsStartupVerification() {
         return sleeps && scaledObject != null;
     }
 

@@ -35,7 +35,7 @@ class DriftCorrectionLimiterTest {
 
     @Test
     void countsTheSixthCorrectionAsAContest() {
-        for (int i = 0; i < DriftCorrectionLimiter.BEFORE_CONTEST; i++) {
+        for (int i = 0; i < DriftCorrectionLimiter.MAX_CONSECUTIVE_CORRECTIONS; i++) {
             limiter.recordCorrection(i);
             assertThat(limiter.isContested(i)).isFalse();
         }

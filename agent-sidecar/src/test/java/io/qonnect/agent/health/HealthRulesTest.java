@@ -24,6 +24,6 @@ class HealthRulesTest {
     /** The general rule must come last: it applies to every object, so a later rule would never run. */
     @Test
     void generalRuleIsLast() {
-        assertThat(HealthRules.ALL).last().isInstanceOf(ConditionsHealth.class);
+        assertThat(HealthRules.ALL).last().isInstanceOf(DefaultHealthRule.class);
     }
 }

@@ -2,7 +2,7 @@ package io.qonnect.agent.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.agent.link.LinkListener;
+import io.qonnect.agent.link.ClusterLinkListener;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.command.Command.Action;
 import io.qonnect.kb.link.Links;
@@ -31,7 +31,7 @@ class CommandReaderTest {
             consumer,
             "edge-1",
             command -> given.add(command.action() + " " + command.stamp().seq()),
-            new LinkListener() {
+            new ClusterLinkListener() {
                 @Override
                 public void links(Links links) {
                     given.add("links " + links.stamp().seq());
@@ -44,7 +44,7 @@ class CommandReaderTest {
             },
             this::mayGive,
             () -> given.add("caught up"),
-            new CommandTraces());
+            new CommandTracer());
     private long end;
 
     /**

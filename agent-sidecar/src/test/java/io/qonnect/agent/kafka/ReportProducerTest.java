@@ -2,14 +2,14 @@ package io.qonnect.agent.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.RecordHeaders;
-import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.Heartbeat;
@@ -40,7 +40,7 @@ class ReportProducerTest {
     private final MockProducer<String, byte[]> kafka =
             new MockProducer<>(false, null, new StringSerializer(), new ByteArraySerializer());
     private final List<Long> heard = new ArrayList<>();
-    private final CommandTraces traces = new CommandTraces();
+    private final CommandTracer traces = new CommandTracer();
     private final ReportProducer reports =
             new ReportProducer(kafka, "edge-1", "a", (sequence, sentNanos) -> heard.add(sequence), traces);
 
@@ -208,7 +208,7 @@ class ReportProducerTest {
     @Timeout(value = 20, unit = TimeUnit.SECONDS)
     void neverBlocksWhileNoBrokerIsReachable() {
         try (ReportProducer alone = new ReportProducer(
-                KafkaAccess.open("127.0.0.1:1"), "edge-1", "a", (sequence, sentNanos) -> {}, traces)) {
+                KafkaConnectionSettings.open("127.0.0.1:1"), "edge-1", "a", (sequence, sentNanos) -> {}, traces)) {
             alone.component(report(FRONT, CopyCondition.Available));
             alone.heartbeat(new Heartbeat(1_000, true, false));
         }
@@ -238,7 +238,7 @@ class ReportProducerTest {
     private static Report read(ProducerRecord<String, byte[]> record) {
         try {
             return Json.read(record.value(), Report.class);
-        } catch (UnreadableRecord bug) {
+        } catch (UnreadableRecordException bug) {
             throw new AssertionError(bug);
         }
     }
@@ -249,7 +249,7 @@ class ReportProducerTest {
      * would make the agent appear alive again.
      */
     @Test
-    void sendsServedApiBesideAHeartbeatUntilTheLastOne() throws InterruptedException, UnreadableRecord {
+    void sendsServedApiBesideAHeartbeatUntilTheLastOne() throws InterruptedException, UnreadableRecordException {
         Heartbeat heartbeat = new Heartbeat(1_000, true, false);
         ServedApi api = new ServedApi("v1.33.4", Map.of("v1", List.of("Pod")));
         reports.api(heartbeat, api);

@@ -2,8 +2,8 @@ package io.qonnect.agent.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.agent.observe.ComponentVerdict;
 import io.qonnect.agent.observe.HealthIssue;
+import io.qonnect.agent.observe.ObservedComponentHealth;
 import io.qonnect.kb.report.CopyCondition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +20,7 @@ class CamelStartTest {
 
     private final ClusterFixture cluster = new ClusterFixture();
 
-    private ComponentVerdict integration(String phase, int replicas, String ready, String reason) {
+    private ObservedComponentHealth integration(String phase, int replicas, String ready, String reason) {
         return cluster.object(
                         "camel.apache.org/v1",
                         "Integration",
@@ -38,7 +38,7 @@ class CamelStartTest {
         cluster.camelPod(PLAIN, READY);
 
         assertThat(integration("Running", 1, "True", "DeploymentReady"))
-                .isEqualTo(new ComponentVerdict(CopyCondition.Progressing, true, 1, 1, null));
+                .isEqualTo(new ObservedComponentHealth(CopyCondition.Progressing, true, 1, 1, null));
         assertThat(cluster.at(4).verdict().condition()).isEqualTo(CopyCondition.Available);
     }
 
@@ -64,7 +64,7 @@ class CamelStartTest {
                         + ", lastState: {terminated: {exitCode: 1, reason: Error}}, state: {waiting: {reason: CrashLoopBackOff, message: 'back-off "
                         + backOff + " restarting failed container'}}}]");
 
-        ComponentVerdict verdict = integration("Error", 1, "False", "Error");
+        ObservedComponentHealth verdict = integration("Error", 1, "False", "Error");
 
         assertThat(verdict.condition()).isEqualTo(condition);
         assertThat(verdict.issue()).extracting(HealthIssue::reason).isEqualTo("CrashLoopBackOff");

@@ -3,18 +3,18 @@ package io.qonnect.agent.kubernetes;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.kubernetes.views.NonWorkloadViews;
-import io.qonnect.agent.kubernetes.views.ViewMapper;
-import io.qonnect.agent.observe.ComponentVerdict;
-import io.qonnect.agent.observe.ConditionEvaluator;
+import io.qonnect.agent.kubernetes.views.KubeObjectViewMapper;
+import io.qonnect.agent.kubernetes.views.NonWorkloadViewMapper;
+import io.qonnect.agent.observe.ComponentConditionEvaluator;
 import io.qonnect.agent.observe.EventMessage;
 import io.qonnect.agent.observe.ObjectOwner;
 import io.qonnect.agent.observe.ObservedCluster;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.observe.ObservedComponentHealth;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
@@ -32,7 +32,7 @@ import java.util.Set;
 public final class ClusterFixture {
     static final ComponentKey KEY = new ComponentKey(new AppKey("shop", "shop"), "web");
     static final Stamp STAMP = new Stamp(1, 2);
-    private static final ObjectOwner OWNER = ObjectLabels.owner(KEY);
+    private static final ObjectOwner OWNER = OwnershipLabeler.owner(KEY);
     private static final Instant BEGIN = Instant.parse("2026-01-01T10:00:00Z");
 
     private Instant now = BEGIN;
@@ -62,10 +62,10 @@ public final class ClusterFixture {
 
     /** Adds a workload named x. Its controller has seen the newest generation unless the status says otherwise. */
     ClusterFixture workload(String apiVersion, String kind, String spec, String status) {
-        observed.replicaSet(ViewMapper.replicaSet(replicaSet()));
+        observed.replicaSet(KubeObjectViewMapper.replicaSet(replicaSet()));
         ObjectNode object =
                 marked("x", spec, (status.contains("observedGeneration") ? "" : "observedGeneration: 2, ") + status);
-        observed.workload(ViewMapper.workload(object, apiVersion, kind));
+        observed.workload(KubeObjectViewMapper.workload(object, apiVersion, kind));
         refs.add(new ObjectRef(apiVersion, kind, "shop", "x"));
         return this;
     }
@@ -81,7 +81,7 @@ public final class ClusterFixture {
 
     /** Adds an object of another kind, named x. */
     ClusterFixture object(String apiVersion, String kind, String status) {
-        observed.object(NonWorkloadViews.view(marked("x", "", status), apiVersion, kind));
+        observed.object(NonWorkloadViewMapper.view(marked("x", "", status), apiVersion, kind));
         refs.add(new ObjectRef(apiVersion, kind, "shop", "x"));
         return this;
     }
@@ -95,7 +95,7 @@ public final class ClusterFixture {
                 .addObject()
                 .put("controller", true)
                 .put("name", controller);
-        observed.pod(ViewMapper.pod(pod));
+        observed.pod(KubeObjectViewMapper.pod(pod));
         return this;
     }
 
@@ -106,8 +106,8 @@ public final class ClusterFixture {
 
     /** Adds a pod of an adopted Deployment named x, without QONNECT's labels. */
     ClusterFixture adoptedPod(String name, String status) {
-        observed.pod(
-                ViewMapper.pod(yaml("{metadata: {name: " + name + ", namespace: shop, labels: {pod-template-hash: '7'},"
+        observed.pod(KubeObjectViewMapper.pod(
+                yaml("{metadata: {name: " + name + ", namespace: shop, labels: {pod-template-hash: '7'},"
                         + " ownerReferences: [{controller: true, name: x-7}]}, spec: {nodeName: n1}, status: {" + status
                         + "}}")));
         return this;
@@ -115,7 +115,7 @@ public final class ClusterFixture {
 
     /** Adds a pod that Camel K created for the integration named x, without QONNECT's labels. */
     ClusterFixture camelPod(String spec, String status) {
-        observed.pod(ViewMapper.pod(
+        observed.pod(KubeObjectViewMapper.pod(
                 yaml("{metadata: {name: x-1-a, namespace: shop, labels: {camel.apache.org/integration: x}},"
                         + " spec: {nodeName: n1, " + spec + "}, status: {" + status + "}}")));
         return this;
@@ -147,18 +147,18 @@ public final class ClusterFixture {
         return new EventMessage(reason, message, false, BEGIN);
     }
 
-    public ComponentVerdict verdict() {
-        return ConditionEvaluator.of(observed, OWNER, STAMP, List.copyOf(refs));
+    public ObservedComponentHealth verdict() {
+        return ComponentConditionEvaluator.of(observed, OWNER, STAMP, List.copyOf(refs));
     }
 
     private static ObjectNode marked(String name, String spec, String status) {
         ObjectNode object = (ObjectNode) yaml("{metadata: {name: " + name + ", namespace: shop, generation: 2}, spec: {"
                 + spec + "}, status: {" + status + "}}");
-        return new ObjectLabels("system").mark(object, KEY, STAMP);
+        return new OwnershipLabeler("system").mark(object, KEY, STAMP);
     }
 
     private static JsonNode yaml(String text) {
-        return StrictReader.read(text.getBytes(StandardCharsets.UTF_8))
+        return StrictDocumentParser.read(text.getBytes(StandardCharsets.UTF_8))
                 .orElseThrow()
                 .value();
     }

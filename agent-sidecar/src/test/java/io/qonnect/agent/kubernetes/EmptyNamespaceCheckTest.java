@@ -2,7 +2,7 @@ package io.qonnect.agent.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.agent.kubernetes.client.KindPaths;
+import io.qonnect.agent.kubernetes.client.ApiPathResolver;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,7 +19,8 @@ class EmptyNamespaceCheckTest {
     private static final String LONG_AGO = "2025-01-01T00:00:00Z";
 
     private final FakeApiServer server = new FakeApiServer();
-    private final EmptyNamespaceCheck contents = new EmptyNamespaceCheck(server.http(), new KindPaths(server.http()));
+    private final EmptyNamespaceCheck contents =
+            new EmptyNamespaceCheck(server.http(), new ApiPathResolver(server.http()));
 
     @BeforeEach
     void createEmptyNamespace() {

@@ -5,19 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.kubernetes.views.NonWorkloadViews;
-import io.qonnect.agent.kubernetes.views.ViewMapper;
-import io.qonnect.agent.observe.ComponentVerdict;
-import io.qonnect.agent.observe.ConditionEvaluator;
+import io.qonnect.agent.kubernetes.views.KubeObjectViewMapper;
+import io.qonnect.agent.kubernetes.views.NonWorkloadViewMapper;
+import io.qonnect.agent.observe.ComponentConditionEvaluator;
 import io.qonnect.agent.observe.HealthIssue;
 import io.qonnect.agent.observe.ObjectOwner;
 import io.qonnect.agent.observe.ObservedCluster;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.observe.ObservedComponentHealth;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.report.CopyCondition;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class HealthTest {
     private static final ComponentKey KEY = new ComponentKey(new AppKey("shop", "shop"), "web");
-    private static final ObjectOwner OWNER = ObjectLabels.owner(KEY);
+    private static final ObjectOwner OWNER = OwnershipLabeler.owner(KEY);
     private static final Stamp STAMP = new Stamp(1, 2);
 
     @ParameterizedTest
@@ -72,7 +72,7 @@ class HealthTest {
         assertThat(cluster.verdict().podsScheduled()).isFalse();
 
         cluster.adoptedPod("x-7-b", ready);
-        assertThat(cluster.verdict()).isEqualTo(new ComponentVerdict(CopyCondition.Available, true, 2, 2, null));
+        assertThat(cluster.verdict()).isEqualTo(new ObservedComponentHealth(CopyCondition.Available, true, 2, 2, null));
 
         cluster.observed.workloadGone(new ObjectRef("apps/v1", "Deployment", "shop", "x"));
         cluster.adoptedPod("x-7-b", ready);
@@ -142,7 +142,7 @@ class HealthTest {
     @ParameterizedTest
     @CsvSource({"Bound, 1, Available", "Bound, 0, Progressing", "Pending, 0, Progressing", "Lost, 0, Failed"})
     void waitsForAClaimThatPodsNeed(String phase, int available, CopyCondition condition) {
-        ComponentVerdict verdict = withClaim(phase, 1, available);
+        ObservedComponentHealth verdict = withClaim(phase, 1, available);
         assertThat(verdict.condition()).isEqualTo(condition);
         if (!phase.equals("Bound")) {
             assertThat(verdict.issue())
@@ -170,17 +170,17 @@ class HealthTest {
         assertThat(withClaim(claim, 1, 1).condition()).isEqualTo(CopyCondition.Progressing);
     }
 
-    private static ComponentVerdict withClaim(String phase, int pods, int available) {
+    private static ObservedComponentHealth withClaim(String phase, int pods, int available) {
         return withClaim(object("PersistentVolumeClaim", "", "phase: " + phase), pods, available);
     }
 
-    private static ComponentVerdict withClaim(ObjectNode claim, int pods, int available) {
+    private static ObservedComponentHealth withClaim(ObjectNode claim, int pods, int available) {
         ObservedCluster observed = new ObservedCluster();
         String counts = "replicas: " + pods + ", updatedReplicas: " + pods + ", availableReplicas: " + available;
-        observed.workload(
-                ViewMapper.workload(object("Deployment", "replicas: " + pods, counts), "apps/v1", "Deployment"));
-        observed.object(NonWorkloadViews.view(claim, "v1", "PersistentVolumeClaim"));
-        return ConditionEvaluator.of(
+        observed.workload(KubeObjectViewMapper.workload(
+                object("Deployment", "replicas: " + pods, counts), "apps/v1", "Deployment"));
+        observed.object(NonWorkloadViewMapper.view(claim, "v1", "PersistentVolumeClaim"));
+        return ComponentConditionEvaluator.of(
                 observed,
                 OWNER,
                 STAMP,
@@ -191,7 +191,7 @@ class HealthTest {
 
     @Test
     void reportsWhyADeploymentCannotCreatePods() {
-        ComponentVerdict verdict = verdict("apps/v1", "Deployment", "replicas: 1", """
+        ObservedComponentHealth verdict = verdict("apps/v1", "Deployment", "replicas: 1", """
             replicas: 0, unavailableReplicas: 1, conditions: [
               {type: Progressing, status: 'True', reason: NewReplicaSetCreated, message: it was made},
               {type: ReplicaFailure, status: 'True', reason: FailedCreate, message: exceeded quota}]\
@@ -203,7 +203,7 @@ class HealthTest {
 
     @Test
     void reportsTheCauseOfALastingFailure() {
-        ComponentVerdict verdict = verdict("apps/v1", "Deployment", "replicas: 1", """
+        ObservedComponentHealth verdict = verdict("apps/v1", "Deployment", "replicas: 1", """
             replicas: 0, conditions: [
               {type: ReplicaFailure, status: 'True', reason: FailedCreate, message: exceeded quota},
               {type: Progressing, status: 'False', reason: ProgressDeadlineExceeded, message: timed out}]\
@@ -225,7 +225,7 @@ class HealthTest {
         "InvalidImageName, 0, Failed"
     })
     void failsOnlyForLastingPodIssues(String reason, int restarts, CopyCondition condition) {
-        ComponentVerdict verdict = ofAStatefulSetWhosePodSays("containerStatuses: [{name: web, restartCount: "
+        ObservedComponentHealth verdict = ofAStatefulSetWhosePodSays("containerStatuses: [{name: web, restartCount: "
                 + restarts + ", state: {waiting: {reason: " + reason + ", message: it says}}}]");
 
         assertThat(verdict.condition()).isEqualTo(condition);
@@ -237,20 +237,21 @@ class HealthTest {
     /** Only the pod contains the reason; the workload just shows that a pod is not ready. */
     @Test
     void reportsWhyAPodIsUnschedulable() {
-        ComponentVerdict verdict = ofAStatefulSetWhosePodSays("conditions: [{type: PodScheduled, status: 'False',"
-                + " reason: Unschedulable, message: 'a claim is not bound'}]");
+        ObservedComponentHealth verdict =
+                ofAStatefulSetWhosePodSays("conditions: [{type: PodScheduled, status: 'False',"
+                        + " reason: Unschedulable, message: 'a claim is not bound'}]");
 
         assertThat(verdict.condition()).isEqualTo(CopyCondition.Progressing);
         assertThat(verdict.issue())
                 .isEqualTo(new HealthIssue("Unschedulable", "pod x-0 waits for a node: a claim is not bound", false));
     }
 
-    private static ComponentVerdict ofAStatefulSetWhosePodSays(String status) {
+    private static ObservedComponentHealth ofAStatefulSetWhosePodSays(String status) {
         ObservedCluster observed = new ObservedCluster();
-        observed.workload(
-                ViewMapper.workload(object("StatefulSet", "replicas: 1", "replicas: 1"), "apps/v1", "StatefulSet"));
-        observed.pod(ViewMapper.pod(podOfX(status)));
-        return ConditionEvaluator.of(
+        observed.workload(KubeObjectViewMapper.workload(
+                object("StatefulSet", "replicas: 1", "replicas: 1"), "apps/v1", "StatefulSet"));
+        observed.pod(KubeObjectViewMapper.pod(podOfX(status)));
+        return ComponentConditionEvaluator.of(
                 observed, OWNER, STAMP, List.of(new ObjectRef("apps/v1", "StatefulSet", "shop", "x")));
     }
 
@@ -277,10 +278,10 @@ class HealthTest {
                 .put("controller-revision-hash", "5d4c8f")
                 .put("pod-template-generation", generation);
         ObservedCluster observed = new ObservedCluster();
-        observed.workload(ViewMapper.workload(set, "apps/v1", "DaemonSet"));
-        observed.pod(ViewMapper.pod(pod));
+        observed.workload(KubeObjectViewMapper.workload(set, "apps/v1", "DaemonSet"));
+        observed.pod(KubeObjectViewMapper.pod(pod));
 
-        assertThat(ConditionEvaluator.of(
+        assertThat(ComponentConditionEvaluator.of(
                                 observed, OWNER, STAMP, List.of(new ObjectRef("apps/v1", "DaemonSet", "shop", "x")))
                         .condition())
                 .isEqualTo(condition);
@@ -318,9 +319,9 @@ class HealthTest {
         pod.withObject("/metadata/labels").put("controller-revision-hash", revision);
         ObjectNode set = object("StatefulSet", spec, "replicas: 1, updateRevision: x-2");
         ObservedCluster observed = new ObservedCluster();
-        observed.workload(ViewMapper.workload(set, "apps/v1", "StatefulSet"));
-        observed.pod(ViewMapper.pod(pod));
-        return ConditionEvaluator.of(
+        observed.workload(KubeObjectViewMapper.workload(set, "apps/v1", "StatefulSet"));
+        observed.pod(KubeObjectViewMapper.pod(pod));
+        return ComponentConditionEvaluator.of(
                         observed, OWNER, STAMP, List.of(new ObjectRef("apps/v1", "StatefulSet", "shop", "x")))
                 .issue();
     }
@@ -360,7 +361,8 @@ class HealthTest {
         ObservedCluster observed = new ObservedCluster();
         observed.onKind((version, name) -> asked.add(name));
         ObjectRef ref = new ObjectRef(parts[0], parts[1], "shop", "x");
-        assertThat(ConditionEvaluator.of(observed, OWNER, STAMP, List.of(ref)).condition())
+        assertThat(ComponentConditionEvaluator.of(observed, OWNER, STAMP, List.of(ref))
+                        .condition())
                 .isEqualTo(CopyCondition.Available);
         assertThat(asked).isEmpty();
     }
@@ -405,7 +407,7 @@ class HealthTest {
     void waitsForTheReadyConditionOfCamelK(
             String status, CopyCondition condition, int ready, int wanted, boolean scheduled) {
         for (String kind : List.of("Integration", "Pipe")) {
-            ComponentVerdict verdict = verdict("camel.apache.org/v1", kind, "{}", status);
+            ObservedComponentHealth verdict = verdict("camel.apache.org/v1", kind, "{}", status);
             assertThat(verdict.condition()).isEqualTo(condition);
             assertThat(verdict.ready()).isEqualTo(ready);
             assertThat(verdict.wanted()).isEqualTo(wanted);
@@ -416,7 +418,7 @@ class HealthTest {
 
     @Test
     void reportsTheConditionThatBlocksAnObject() {
-        ComponentVerdict verdict = verdict("cert-manager.io/v1", "Certificate", "{}", """
+        ObservedComponentHealth verdict = verdict("cert-manager.io/v1", "Certificate", "{}", """
             conditions: [
               {type: Stalled, status: 'False', reason: Fine, message: nothing is wrong},
               {type: Ready, status: 'False', reason: Pending, message: waits for its issuer}]\
@@ -434,7 +436,7 @@ class HealthTest {
             containers: [{resources: {requests: {cpu: 500m, memory: '64'}}}, {}]\
             """, "");
 
-        assertThat(ViewMapper.pod(pod).requests()).isEqualTo(new Resources(2_100, 64, 0, 1));
+        assertThat(KubeObjectViewMapper.pod(pod).requests()).isEqualTo(new Resources(2_100, 64, 0, 1));
     }
 
     @Test
@@ -444,15 +446,16 @@ class HealthTest {
         observed.onKind((version, name) -> asked.add(version + " " + name));
         ObjectRef ref = new ObjectRef("cert-manager.io/v1", "Certificate", "shop", "x");
         for (int i = 0; i < 2; i++) {
-            assertThat(ConditionEvaluator.of(observed, OWNER, STAMP, List.of(ref))
+            assertThat(ComponentConditionEvaluator.of(observed, OWNER, STAMP, List.of(ref))
                             .condition())
                     .isEqualTo(CopyCondition.Progressing);
         }
         assertThat(asked).containsExactly("cert-manager.io/v1 Certificate");
-        observed.object(NonWorkloadViews.view(object("Certificate", "", ""), ref.apiVersion(), ref.kind()));
-        assertThat(ConditionEvaluator.of(observed, OWNER, STAMP, List.of(ref)).condition())
+        observed.object(NonWorkloadViewMapper.view(object("Certificate", "", ""), ref.apiVersion(), ref.kind()));
+        assertThat(ComponentConditionEvaluator.of(observed, OWNER, STAMP, List.of(ref))
+                        .condition())
                 .isEqualTo(CopyCondition.Available);
-        assertThat(ConditionEvaluator.of(observed, OWNER, new Stamp(1, 3), List.of(ref))
+        assertThat(ComponentConditionEvaluator.of(observed, OWNER, new Stamp(1, 3), List.of(ref))
                         .condition())
                 .isEqualTo(CopyCondition.Progressing);
     }
@@ -461,16 +464,16 @@ class HealthTest {
         return verdict(apiVersion, kind, spec, status).condition();
     }
 
-    private static ComponentVerdict verdict(String apiVersion, String kind, String spec, String status) {
+    private static ObservedComponentHealth verdict(String apiVersion, String kind, String spec, String status) {
         ObjectRef ref = new ObjectRef(apiVersion, kind, "shop", "x");
         JsonNode object = object(kind, spec.equals("{}") ? "" : spec, status);
         ObservedCluster observed = new ObservedCluster();
         if (apiVersion.startsWith("apps/") || apiVersion.startsWith("batch/")) {
-            observed.workload(ViewMapper.workload(object, apiVersion, kind));
+            observed.workload(KubeObjectViewMapper.workload(object, apiVersion, kind));
         } else {
-            observed.object(NonWorkloadViews.view(object, apiVersion, kind));
+            observed.object(NonWorkloadViewMapper.view(object, apiVersion, kind));
         }
-        return ConditionEvaluator.of(observed, OWNER, STAMP, List.of(ref));
+        return ComponentConditionEvaluator.of(observed, OWNER, STAMP, List.of(ref));
     }
 
     private static ObjectNode object(String kind, String spec, String status) {
@@ -479,9 +482,9 @@ class HealthTest {
                 : "observedGeneration: 2, ";
         String yaml = "{metadata: {name: x, namespace: shop, generation: 2}, spec: {" + spec + "}, status: {" + seen
                 + status + "}}";
-        ObjectNode object = (ObjectNode) StrictReader.read(yaml.getBytes(StandardCharsets.UTF_8))
+        ObjectNode object = (ObjectNode) StrictDocumentParser.read(yaml.getBytes(StandardCharsets.UTF_8))
                 .orElseThrow()
                 .value();
-        return new ObjectLabels("system").mark(object, KEY, STAMP);
+        return new OwnershipLabeler("system").mark(object, KEY, STAMP);
     }
 }

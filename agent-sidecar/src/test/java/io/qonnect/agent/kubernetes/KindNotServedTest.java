@@ -23,7 +23,7 @@ class KindNotServedTest {
     private static final String OBJECT = "/namespaces/shop/certificates/web";
 
     private final FakeApiServer server = new FakeApiServer();
-    private final KubeMemberApi api = new KubeMemberApi(server.http());
+    private final KubeMemberClusterApi api = new KubeMemberClusterApi(server.http());
 
     @AfterEach
     void end() {

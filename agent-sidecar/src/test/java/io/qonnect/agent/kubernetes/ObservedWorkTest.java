@@ -2,12 +2,12 @@ package io.qonnect.agent.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.agent.inventory.ComponentEntry;
+import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.observe.BatchWorkFinder;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.observe.BatchJobFinder;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.command.Command;
-import io.qonnect.kb.report.BatchWork;
+import io.qonnect.kb.report.BatchJobStatus;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -19,9 +19,9 @@ class ObservedWorkTest {
 
     private final ClusterFixture cluster = new ClusterFixture();
 
-    private BatchWork work() {
-        ComponentEntry entry = new ComponentEntry(ClusterFixture.STAMP, 1, Command.Action.Run, List.of(CRON_JOB), null);
-        return BatchWorkFinder.running(cluster.observed, ObjectLabels.owner(ClusterFixture.KEY), entry, List.of());
+    private BatchJobStatus work() {
+        InventoryEntry entry = new InventoryEntry(ClusterFixture.STAMP, 1, Command.Action.Run, List.of(CRON_JOB), null);
+        return BatchJobFinder.running(cluster.observed, OwnershipLabeler.owner(ClusterFixture.KEY), entry, List.of());
     }
 
     @Test
@@ -31,8 +31,10 @@ class ObservedWorkTest {
                 "CronJob",
                 "lastScheduleTime: '2026-01-01T10:00:00Z', active: [{kind: Job, name: x-29454360}]");
 
-        assertThat(work().schedules()).extracting(BatchWork.Schedule::lastRun).containsExactly(TEN);
-        assertThat(work().runs()).containsExactly(new BatchWork.Run("x-29454360", "x", null, false));
+        assertThat(work().schedules())
+                .extracting(BatchJobStatus.Schedule::lastRun)
+                .containsExactly(TEN);
+        assertThat(work().runs()).containsExactly(new BatchJobStatus.Run("x-29454360", "x", null, false));
     }
 
     /**
@@ -43,11 +45,15 @@ class ObservedWorkTest {
     void findsARunThatTheControllerFailedToRecord() {
         cluster.object("batch/v1", "CronJob", "lastScheduleTime: '2026-01-01T09:59:00Z'")
                 .pod("x-29454360-a", "x-29454360", "", "", "phase: Running");
-        assertThat(work().schedules()).extracting(BatchWork.Schedule::lastRun).containsExactly(TEN);
-        assertThat(work().runs()).extracting(BatchWork.Run::name).containsExactly("x-29454360");
+        assertThat(work().schedules())
+                .extracting(BatchJobStatus.Schedule::lastRun)
+                .containsExactly(TEN);
+        assertThat(work().runs()).extracting(BatchJobStatus.Run::name).containsExactly("x-29454360");
 
         cluster.pod("x-29454360-a", "x-29454360", "", "", "phase: Succeeded");
-        assertThat(work().schedules()).extracting(BatchWork.Schedule::lastRun).containsExactly(TEN);
+        assertThat(work().schedules())
+                .extracting(BatchJobStatus.Schedule::lastRun)
+                .containsExactly(TEN);
         assertThat(work().runs()).isEmpty();
     }
 
@@ -61,7 +67,7 @@ class ObservedWorkTest {
                         "",
                         "containerStatuses: [{name: main, state: {waiting: {reason: ImagePullBackOff}}}]");
 
-        assertThat(work().runs()).extracting(BatchWork.Run::stuck).containsExactly(true);
+        assertThat(work().runs()).extracting(BatchJobStatus.Run::stuck).containsExactly(true);
     }
 
     @Test
@@ -70,8 +76,8 @@ class ObservedWorkTest {
                 .observed
                 .objectGone(CRON_JOB);
 
-        assertThat(BatchWorkFinder.stopped(cluster.observed, ObjectLabels.owner(ClusterFixture.KEY))
+        assertThat(BatchJobFinder.stopped(cluster.observed, OwnershipLabeler.owner(ClusterFixture.KEY))
                         .schedules())
-                .containsExactly(new BatchWork.Schedule("x", true, TEN, Instant.EPOCH));
+                .containsExactly(new BatchJobStatus.Schedule("x", true, TEN, Instant.EPOCH));
     }
 }

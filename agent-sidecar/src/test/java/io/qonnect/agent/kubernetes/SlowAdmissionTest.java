@@ -51,7 +51,7 @@ class SlowAdmissionTest {
     @Test
     void waitsLongerForWritesThanForReads() throws Exception {
         KubeHttp http = FakeApiServer.http(server, 300);
-        KubeMemberApi api = new KubeMemberApi(http);
+        KubeMemberClusterApi api = new KubeMemberClusterApi(http);
         ObjectNode config =
                 Json.mapper().createObjectNode().put("apiVersion", "v1").put("kind", "ConfigMap");
         config.putObject("metadata").put("name", "web").put("namespace", "shop");

@@ -1,8 +1,8 @@
 package io.qonnect.agent.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.agent.kubernetes.views.NonWorkloadViews;
-import io.qonnect.agent.kubernetes.views.ViewMapper;
+import io.qonnect.agent.kubernetes.views.KubeObjectViewMapper;
+import io.qonnect.agent.kubernetes.views.NonWorkloadViewMapper;
 import io.qonnect.agent.loop.AgentLoop;
 import io.qonnect.agent.observe.ObjectView;
 import io.qonnect.agent.observe.PodView;
@@ -12,13 +12,13 @@ public final class WatchFeed {
     private WatchFeed() {}
 
     public static void pod(AgentLoop loop, JsonNode object, boolean deleted) {
-        PodView pod = ViewMapper.pod(object);
+        PodView pod = KubeObjectViewMapper.pod(object);
         var unused = deleted ? loop.watched().podGone(pod.id()) : loop.watched().pod(pod);
         loop.changed(pod.owner());
     }
 
     public static void object(AgentLoop loop, JsonNode object) {
-        ObjectView view = NonWorkloadViews.view(
+        ObjectView view = NonWorkloadViewMapper.view(
                 object, object.path("apiVersion").asText(), object.path("kind").asText());
         loop.watched().object(view);
         loop.changed(view.owner());

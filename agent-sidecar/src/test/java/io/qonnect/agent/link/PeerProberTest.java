@@ -24,7 +24,7 @@ class PeerProberTest {
     @Test
     void measuresUntilPortCloses() throws IOException {
         int port;
-        try (ProbePort fog = new ProbePort(ANY_PORT, "fog")) {
+        try (ProbeServer fog = new ProbeServer(ANY_PORT, "fog")) {
             port = fog.port();
             assertThat(probe(port).millis()).isNotNull();
         }
@@ -38,21 +38,21 @@ class PeerProberTest {
 
     @Test
     void namesClusterThatAnswersInstead() throws IOException {
-        try (ProbePort edge = new ProbePort(ANY_PORT, "edge")) {
+        try (ProbeServer edge = new ProbeServer(ANY_PORT, "edge")) {
             assertThat(probe(edge.port()).failure()).isEqualTo("the agent of edge answers there");
         }
     }
 
     @Test
     void repeatsNothingThatOthersAnswer() throws IOException {
-        try (ProbePort other = new ProbePort(ANY_PORT, "SSH-2.0 secret")) {
+        try (ProbeServer other = new ProbeServer(ANY_PORT, "SSH-2.0 secret")) {
             assertThat(probe(other.port()).failure()).isEqualTo("something that is no agent answers there");
         }
     }
 
     @Test
     void triesManyPeersInTurns() throws IOException {
-        try (ProbePort any = new ProbePort(ANY_PORT, "any")) {
+        try (ProbeServer any = new ProbeServer(ANY_PORT, "any")) {
             ProbePeers many = new ProbePeers(IntStream.range(0, 20)
                     .mapToObj(i -> new ProbePeers.Peer("c" + i, "way", "127.0.0.1", any.port(), true))
                     .toList());
@@ -65,7 +65,7 @@ class PeerProberTest {
     @ParameterizedTest
     @ValueSource(strings = {"127.0.0.1", "localhost", "0.0.0.0", "[::ffff:127.0.0.1]"})
     void measuresNoAddressOfItsOwnHostForAnApplication(String host) throws IOException {
-        try (ProbePort own = new ProbePort(ANY_PORT, "edge")) {
+        try (ProbeServer own = new ProbeServer(ANY_PORT, "edge")) {
             ProbePeers named = new ProbePeers(List.of(ProbePeers.Peer.at(host + ":" + own.port())));
 
             assertThat(prober.round(named).get(0).failure())

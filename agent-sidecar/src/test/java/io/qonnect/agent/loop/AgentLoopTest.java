@@ -10,7 +10,7 @@ import io.qonnect.agent.observe.PodView;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
 import io.qonnect.agent.reconcile.Reconciler;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
@@ -175,7 +175,7 @@ class AgentLoopTest {
         threads.pass(100);
         assertThat(api.namespace("shared")).isPresent();
         AgentLoop next = new AgentLoop(
-                new Reconciler(api, new ObjectLabels("qonnect")),
+                new Reconciler(api, new OwnershipLabeler("qonnect")),
                 threads,
                 recorded,
                 Clock.systemUTC(),
@@ -403,7 +403,7 @@ class AgentLoopTest {
     void reportsGoneDespiteAnInventoryConflict() throws Exception {
         loop.command(command(FIRST, 1, Command.Action.Run));
         PodView pod = new PodView(
-                ObjectLabels.owner(FIRST), "web-1", "n", "web", "", Resources.ZERO, false, true, true, null);
+                OwnershipLabeler.owner(FIRST), "web-1", "n", "web", "", Resources.ZERO, false, true, true, null);
         loop.watched().pod(pod);
         loop.command(command(FIRST, 2, Command.Action.Stop));
         api.write(api.inventory(FIRST.application()));

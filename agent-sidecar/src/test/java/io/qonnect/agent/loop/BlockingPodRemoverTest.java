@@ -8,7 +8,7 @@ import io.qonnect.agent.observe.ObjectOwner;
 import io.qonnect.agent.observe.PodView;
 import io.qonnect.agent.observe.WorkloadView;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  */
 class BlockingPodRemoverTest {
     private static final ComponentKey DB = ComponentKey.parse("shop/shop/db");
-    private static final ObjectOwner OWNER = ObjectLabels.owner(DB);
+    private static final ObjectOwner OWNER = OwnershipLabeler.owner(DB);
     private static final ObjectRef SET = new ObjectRef("apps/v1", "StatefulSet", "shop", "db");
     private static final ObjectRef POD = new ObjectRef("v1", "Pod", "shop", "db-0");
 

@@ -5,12 +5,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.kubernetes.WatchFeed;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.BuiltImage;
 import io.qonnect.kb.report.ComponentReport;
@@ -61,7 +61,7 @@ final class CamelReplay {
     }
 
     private static ObjectNode yaml(String text) {
-        return (ObjectNode) StrictReader.read(text.getBytes(StandardCharsets.UTF_8))
+        return (ObjectNode) StrictDocumentParser.read(text.getBytes(StandardCharsets.UTF_8))
                 .orElseThrow()
                 .value();
     }
@@ -119,8 +119,8 @@ final class CamelReplay {
                     metadata.set("labels", live.at("/metadata/labels"));
                     metadata.withObject("/annotations")
                             .set(
-                                    ObjectLabels.STAMP,
-                                    live.at("/metadata/annotations").path(ObjectLabels.STAMP));
+                                    OwnershipLabeler.STAMP,
+                                    live.at("/metadata/annotations").path(OwnershipLabeler.STAMP));
                     WatchFeed.object(loop, object);
                 });
         }

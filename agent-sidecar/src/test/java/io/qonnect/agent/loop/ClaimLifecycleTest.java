@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
@@ -165,7 +165,7 @@ class ClaimLifecycleTest {
                 .orElseThrow()
                 .path("metadata")
                 .path("labels")
-                .path(ObjectLabels.COMPONENT)
+                .path(OwnershipLabeler.COMPONENT)
                 .asText();
     }
 

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.AppInventory;
-import io.qonnect.agent.inventory.ComponentEntry;
+import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
 import io.qonnect.agent.reconcile.InMemoryMemberApi.Died;
 import io.qonnect.agent.reconcile.Reconciler;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
@@ -111,7 +111,7 @@ class CrashPointTest {
     private static void tell(InMemoryMemberApi api, List<Command> commands) {
         SimulatedThreads threads = new SimulatedThreads();
         AgentLoop loop = new AgentLoop(
-                new Reconciler(api, new ObjectLabels("qonnect")),
+                new Reconciler(api, new OwnershipLabeler("qonnect")),
                 threads,
                 new RecordedReports(),
                 threads.clock(),
@@ -151,7 +151,7 @@ class CrashPointTest {
         return state;
     }
 
-    private static String text(ComponentEntry entry) {
+    private static String text(InventoryEntry entry) {
         return entry.stamp().text() + " " + entry.action() + " " + entry.objects() + " "
                 + (entry.goneSince() == null ? "" : "gone");
     }

@@ -10,7 +10,7 @@ import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.ObjectView;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
@@ -209,7 +209,7 @@ class DriftCorrectorTest {
         loop.watched()
                 .object(new ObjectView(
                         monitor,
-                        ObjectLabels.owner(WEB),
+                        OwnershipLabeler.owner(WEB),
                         new Stamp(7, 2).text(),
                         false,
                         ObjectView.Health.Current,
@@ -217,7 +217,7 @@ class DriftCorrectorTest {
                         null,
                         null,
                         null));
-        loop.changed(ObjectLabels.owner(WEB));
+        loop.changed(OwnershipLabeler.owner(WEB));
         threads.pass(1_000);
         assertThat(last().condition()).isEqualTo(CopyCondition.Available);
 
@@ -257,7 +257,8 @@ class DriftCorrectorTest {
         // delay counts from shortly after the change was seen
         assertThat(putBacks)
                 .isBetween(
-                        DriftCorrectionLimiter.BEFORE_CONTEST + 5 + 8, DriftCorrectionLimiter.BEFORE_CONTEST + 5 + 13);
+                        DriftCorrectionLimiter.MAX_CONSECUTIVE_CORRECTIONS + 5 + 8,
+                        DriftCorrectionLimiter.MAX_CONSECUTIVE_CORRECTIONS + 5 + 13);
         ComponentReport last = reports.get(reports.size() - 1);
         assertThat(last.reason()).isEqualTo("Contested");
         assertThat(last.message()).contains("other-operator", "less and less often");

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.drift.ObjectFingerprint;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
-import io.qonnect.agent.reconcile.api.FenceMark;
+import io.qonnect.agent.reconcile.api.FencedWorkloadMarker;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
@@ -34,8 +34,8 @@ class FencedComponentTest {
     void staysStoppedUntilTheNextCommand() {
         loop.listed();
         loop.command(command(1));
-        ObjectNode patch =
-                FenceMark.stop(api.find(REF).orElseThrow(), "agent/7").orElseThrow();
+        ObjectNode patch = FencedWorkloadMarker.stop(api.find(REF).orElseThrow(), "agent/7")
+                .orElseThrow();
         patch.withObject("/metadata").remove("resourceVersion");
         loop.onObserved(REF, ObjectFingerprint.of(api.changedByOthers(REF, "qonnect-watchdog", patch)));
         threads.pass(600_000);

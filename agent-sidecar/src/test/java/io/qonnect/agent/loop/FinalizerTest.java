@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.PodView;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
@@ -107,8 +107,8 @@ class FinalizerTest {
     @Test
     void namesARemainingPodAfterAMinute() {
         api.deletedByOthers(HELD);
-        PodView pod =
-                new PodView(ObjectLabels.owner(WEB), "web-1", "n1", "web", "", Resources.ZERO, false, true, true, null);
+        PodView pod = new PodView(
+                OwnershipLabeler.owner(WEB), "web-1", "n1", "web", "", Resources.ZERO, false, true, true, null);
         loop.watched().pod(pod);
         loop.command(command(2, Command.Action.Stop));
         threads.pass(55_000);

@@ -10,7 +10,7 @@ import io.qonnect.agent.observe.HealthIssue;
 import io.qonnect.agent.observe.ObjectOwner;
 import io.qonnect.agent.observe.WorkloadView;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
@@ -102,7 +102,7 @@ class FinishedJobTest {
 
         JsonNode job = api.find(JOB).orElseThrow();
         assertThat(job.at("/spec/template/text").asText()).isEqualTo("db.a");
-        assertThat(job.at("/metadata/annotations").path(ObjectLabels.STAMP).asText())
+        assertThat(job.at("/metadata/annotations").path(OwnershipLabeler.STAMP).asText())
                 .isEqualTo(new Stamp(7, 4).text());
         assertThat(last().condition()).isEqualTo(CopyCondition.Progressing);
         assertThat(last().reason()).isNull();
@@ -143,7 +143,7 @@ class FinishedJobTest {
 
     private static Command template(long seq, long generation, String wished, String text) {
         ObjectNode job = object(JOB);
-        job.withObject("/metadata/annotations").put(Command.WISHED, wished);
+        job.withObject("/metadata/annotations").put(Command.MANIFEST_HASH_ANNOTATION, wished);
         job.withObject("/spec/template").put("text", text);
         return new Command(MIGRATION, new Stamp(7, seq), generation, Command.Action.Run, 1, List.of(job));
     }
@@ -254,7 +254,7 @@ class FinishedJobTest {
     private void seen(boolean complete, @Nullable HealthIssue failure) {
         int wanted = complete ? 0 : 1;
         String stamp = new Stamp(7, 1).text();
-        ObjectOwner owner = ObjectLabels.owner(MIGRATION);
+        ObjectOwner owner = OwnershipLabeler.owner(MIGRATION);
         loop.watched()
                 .workload(new WorkloadView(
                         JOB, owner, stamp, false, true, wanted, 0, 0, 0, 0, complete, "", false, failure));
@@ -265,7 +265,7 @@ class FinishedJobTest {
     private void gone() {
         loop.watched().workloadGone(JOB);
         loop.onDeleted(JOB, api.deletedByOthers(JOB));
-        loop.changed(ObjectLabels.owner(MIGRATION));
+        loop.changed(OwnershipLabeler.owner(MIGRATION));
         threads.pass(1_000);
     }
 

@@ -8,7 +8,7 @@ import io.qonnect.agent.observe.ObjectOwner;
 import io.qonnect.agent.observe.WorkloadView;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class RefusedWishTest {
     private static final ComponentKey WEB = ComponentKey.parse("shop/shop/web");
-    private static final ObjectOwner OWNER = ObjectLabels.owner(WEB);
+    private static final ObjectOwner OWNER = OwnershipLabeler.owner(WEB);
     private static final ObjectRef DEPLOYMENT = new ObjectRef("apps/v1", "Deployment", "shop", "web");
 
     private final InMemoryMemberApi api = new InMemoryMemberApi();

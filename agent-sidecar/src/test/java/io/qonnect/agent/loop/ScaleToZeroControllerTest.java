@@ -10,11 +10,11 @@ import io.qonnect.agent.observe.ObjectOwner;
 import io.qonnect.agent.observe.ObjectView;
 import io.qonnect.agent.observe.WorkloadView;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 /** Tests how the agent handles a Deployment that KEDA scales to zero. */
 class ScaleToZeroControllerTest {
     private static final ComponentKey WEB = ComponentKey.parse("shop/shop/web");
-    private static final ObjectOwner OWNER = ObjectLabels.owner(WEB);
+    private static final ObjectOwner OWNER = OwnershipLabeler.owner(WEB);
     private static final ObjectRef DEPLOYMENT = new ObjectRef("apps/v1", "Deployment", "shop", "web");
     private static final ObjectRef SCALER = new ObjectRef("keda.sh/v1alpha1", "ScaledObject", "shop", "web");
     private static final String PAUSED = "autoscaling.keda.sh/paused-replicas";
@@ -43,7 +43,7 @@ class ScaleToZeroControllerTest {
                         "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, namespace: shop}, spec: {}}",
                         "{apiVersion: keda.sh/v1alpha1, kind: ScaledObject, metadata: {name: web, namespace: shop},"
                                 + " spec: {scaleTargetRef: {name: web}" + scaler + "}}")
-                .map(text -> StrictReader.read(text.getBytes(StandardCharsets.UTF_8))
+                .map(text -> StrictDocumentParser.read(text.getBytes(StandardCharsets.UTF_8))
                         .orElseThrow()
                         .value())
                 .toList();

@@ -7,17 +7,17 @@ import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.CronJobView;
 import io.qonnect.agent.observe.ObjectOwner;
 import io.qonnect.agent.observe.ObjectView;
-import io.qonnect.agent.observe.OperatedPods;
+import io.qonnect.agent.observe.OperatorManagedPods;
 import io.qonnect.agent.observe.PodView;
 import io.qonnect.agent.observe.StabilityPeriod;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
-import io.qonnect.kb.report.BatchWork;
+import io.qonnect.kb.report.BatchJobStatus;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import java.time.Instant;
@@ -43,7 +43,7 @@ class UnannouncedChangesTest {
                 .put("kind", ref.kind());
         object.putObject("metadata").put("name", ref.name()).put("namespace", ref.namespace());
         loop.command(new Command(METER, STAMP, 1, Command.Action.Run, 1, List.of(object)));
-        ObjectOwner owner = ObjectLabels.owner(METER);
+        ObjectOwner owner = OwnershipLabeler.owner(METER);
         loop.watched()
                 .object(new ObjectView(
                         ref,
@@ -51,7 +51,7 @@ class UnannouncedChangesTest {
                         STAMP.text(),
                         false,
                         ObjectView.Health.Current,
-                        cronJob == null ? new OperatedPods(OF_PODS, 1, true, "", null, null, null, null) : null,
+                        cronJob == null ? new OperatorManagedPods(OF_PODS, 1, true, "", null, null, null, null) : null,
                         null,
                         null,
                         cronJob));
@@ -105,11 +105,11 @@ class UnannouncedChangesTest {
                 new ObjectRef("batch/v1", "CronJob", "shop", "bill"),
                 new CronJobView(true, Instant.EPOCH, null, List.of()));
         assertThat(last().workOrNone().schedules())
-                .containsExactly(new BatchWork.Schedule("bill", false, null, Instant.EPOCH));
+                .containsExactly(new BatchJobStatus.Schedule("bill", false, null, Instant.EPOCH));
 
         threads.pass(2_500);
         assertThat(last().workOrNone().schedules())
-                .containsExactly(new BatchWork.Schedule("bill", true, null, Instant.EPOCH));
+                .containsExactly(new BatchJobStatus.Schedule("bill", true, null, Instant.EPOCH));
         assertThat(threads.idle()).isTrue();
     }
 }

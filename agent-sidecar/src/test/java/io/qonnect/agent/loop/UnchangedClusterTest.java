@@ -10,7 +10,7 @@ import io.qonnect.agent.observe.PodView;
 import io.qonnect.agent.observe.StabilityPeriod;
 import io.qonnect.agent.observe.WorkloadView;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the reports on a component for which no watch events arrive: only time passes, or an object is not removed. */
 class UnchangedClusterTest {
     private static final ComponentKey WEB = ComponentKey.parse("shop/shop/web");
-    private static final ObjectOwner OWNER = ObjectLabels.owner(WEB);
+    private static final ObjectOwner OWNER = OwnershipLabeler.owner(WEB);
     private static final ObjectRef DEPLOYMENT = new ObjectRef("apps/v1", "Deployment", "shop", "web");
 
     private final InMemoryMemberApi api = new InMemoryMemberApi();

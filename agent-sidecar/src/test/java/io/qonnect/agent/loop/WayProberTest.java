@@ -3,7 +3,7 @@ package io.qonnect.agent.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.agent.link.ClusterSetState;
+import io.qonnect.agent.link.MultiClusterServiceState;
 import io.qonnect.agent.link.ReachabilityProber;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.link.ServiceEndpoints;
@@ -30,13 +30,13 @@ class WayProberTest {
     private final List<String> tried = new ArrayList<>();
     private final List<Links> applied = new ArrayList<>();
     private final List<AppKey> reported = new ArrayList<>();
-    private ClusterSetState clusterSet = ClusterSetState.UNREAD;
+    private MultiClusterServiceState clusterSet = MultiClusterServiceState.UNREAD;
     private long seq;
 
     private final ReachabilityProber ways = new ReachabilityProber(
             threads,
             task -> threads.later(1, task),
-            new ReachabilityProber.Outside() {
+            new ReachabilityProber.NetworkAccess() {
                 @Override
                 public boolean accepts(String address, int port) {
                     tried.add(address);
@@ -44,7 +44,7 @@ class WayProberTest {
                 }
 
                 @Override
-                public ClusterSetState clusterSet() {
+                public MultiClusterServiceState clusterSet() {
                     return clusterSet;
                 }
             },
@@ -153,7 +153,7 @@ class WayProberTest {
         assertThat(report().importedFrom()).isEmpty();
         threads.pass(10_000);
 
-        clusterSet = new ClusterSetState(Map.of("shop/api", List.of("b")), Map.of());
+        clusterSet = new MultiClusterServiceState(Map.of("shop/api", List.of("b")), Map.of());
         reported.clear();
         threads.pass(6_000);
 

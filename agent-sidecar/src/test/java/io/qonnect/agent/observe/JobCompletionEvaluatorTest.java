@@ -28,7 +28,8 @@ class JobCompletionEvaluatorTest {
     private boolean isDone(CopyCondition condition, List<ObjectRef> objects) {
         ComponentReport report = new ComponentReport(
                 ComponentKey.parse("shop/shop/migration"), new Stamp(7, 1), 1, condition, true, 0, 0, null, null);
-        return JobCompletionEvaluator.noted(report, objects, objects, observed).completed();
+        return JobCompletionEvaluator.withCompletion(report, objects, objects, observed)
+                .completed();
     }
 
     private static List<ObjectRef> with(ObjectRef... others) {

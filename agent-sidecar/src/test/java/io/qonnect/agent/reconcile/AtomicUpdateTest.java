@@ -6,11 +6,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.CommandOutcome.Phase;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.report.ReportPosition;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -29,7 +29,7 @@ class AtomicUpdateTest {
     private static final String UNTOUCHED = "; nothing was changed, and the previous version keeps running";
 
     private final InMemoryMemberApi api = new InMemoryMemberApi();
-    private final Reconciler reconciler = new Reconciler(api, new ObjectLabels("qonnect"));
+    private final Reconciler reconciler = new Reconciler(api, new OwnershipLabeler("qonnect"));
 
     @Test
     void changesNothingIfOneObjectIsRefused() {
@@ -228,7 +228,7 @@ class AtomicUpdateTest {
 
     private static Command command(long seq, @Nullable ReportPosition position, String... objects) {
         List<JsonNode> manifests = List.of(objects).stream()
-                .map(text -> StrictReader.read(text.getBytes(StandardCharsets.UTF_8))
+                .map(text -> StrictDocumentParser.read(text.getBytes(StandardCharsets.UTF_8))
                         .orElseThrow()
                         .value())
                 .toList();

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.CommandOutcome.Phase;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
@@ -19,7 +19,7 @@ class DefaultServiceAccountTest {
     private static final ObjectRef ACCOUNT = new ObjectRef("v1", "ServiceAccount", "shop", "default");
 
     private final InMemoryMemberApi api = new InMemoryMemberApi();
-    private final Reconciler reconciler = new Reconciler(api, new ObjectLabels("qonnect"));
+    private final Reconciler reconciler = new Reconciler(api, new OwnershipLabeler("qonnect"));
 
     /** Changing the default service account is the usual way to configure a private registry. */
     @Test

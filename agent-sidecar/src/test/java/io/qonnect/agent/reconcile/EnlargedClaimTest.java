@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.CommandOutcome.Phase;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
@@ -22,7 +22,7 @@ class EnlargedClaimTest {
     private static final ObjectRef DATABASE = new ObjectRef("apps/v1", "Deployment", "shop", "db");
 
     private final InMemoryMemberApi api = new InMemoryMemberApi();
-    private final Reconciler reconciler = new Reconciler(api, new ObjectLabels("qonnect"));
+    private final Reconciler reconciler = new Reconciler(api, new OwnershipLabeler("qonnect"));
 
     @Test
     void keepsItsSizeWhenANewerCommandComes() {
@@ -34,7 +34,7 @@ class EnlargedClaimTest {
 
         assertThat(newer.phase()).isEqualTo(Phase.Applied);
         assertThat(size()).isEqualTo("20Gi");
-        assertThat(new ObjectLabels("qonnect").stampOf(api.find(DISK).orElseThrow()))
+        assertThat(new OwnershipLabeler("qonnect").stampOf(api.find(DISK).orElseThrow()))
                 .isEqualTo(new Stamp(7, 2));
         assertThat(newer.kept())
                 .containsExactly(

@@ -6,11 +6,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.drift.AgentOwnedFields;
 import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.kubernetes.KubeMemberApi;
+import io.qonnect.agent.kubernetes.KubeMemberClusterApi;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.agent.reconcile.api.MemberApi;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
-import io.qonnect.agent.reconcile.api.UpdateApi;
+import io.qonnect.agent.reconcile.api.MemberClusterApi;
+import io.qonnect.agent.reconcile.api.ObjectUpdateApi;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.record.Json;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A member cluster in memory with the versions, preconditions and namespaces of a real API server. Records every write.
  */
-public final class InMemoryMemberApi implements MemberApi {
+public final class InMemoryMemberApi implements MemberClusterApi {
     /** API version that the cluster does not serve. */
     public static final String UNSERVED = "unserved.example/v1";
 
@@ -207,7 +207,7 @@ public final class InMemoryMemberApi implements MemberApi {
     }
 
     @Override
-    public UpdateApi changes() {
+    public ObjectUpdateApi changes() {
         return new InMemoryUpdateApi(this);
     }
 
@@ -311,7 +311,7 @@ public final class InMemoryMemberApi implements MemberApi {
             next.withObject("/spec").set("volumeName", live.at("/spec/volumeName"));
         }
         for (JsonNode entry : live == null ? MissingNode.getInstance() : live.at("/metadata/managedFields")) {
-            if (!AgentOwnedFields.isOfAgent(entry)) {
+            if (!AgentOwnedFields.isManagedByAgent(entry)) {
                 next.withObject("/metadata").withArray("managedFields").add(entry);
                 if (live != null && entry.at("/fieldsV1/f:spec").has("f:replicas")) {
                     next.withObject("/spec").set("replicas", live.at("/spec/replicas"));
@@ -447,7 +447,7 @@ public final class InMemoryMemberApi implements MemberApi {
         return pods.contains(component)
                 || objects.entrySet().stream()
                         .anyMatch(e -> e.getKey().kind().equals("Pod")
-                                && ObjectLabels.ownerOf(e.getValue()).equals(ObjectLabels.owner(component)));
+                                && OwnershipLabeler.ownerOf(e.getValue()).equals(OwnershipLabeler.owner(component)));
     }
 
     /** API versions that the cluster does not serve. */
@@ -528,10 +528,11 @@ public final class InMemoryMemberApi implements MemberApi {
             metadata.put("deletionTimestamp", "2026-01-01T00:00:00Z");
         }
         if (allowed.contains(name)) {
-            metadata.putObject("labels").put(ApplicationNamespaces.APPLICATIONS, ApplicationNamespaces.ALLOWED);
+            metadata.putObject("labels")
+                    .put(ApplicationNamespaceManager.APPLICATIONS, ApplicationNamespaceManager.ALLOWED);
         }
         if (labelled.contains(name)) {
-            ObjectLabels.OF_NAMESPACES.forEach(metadata.withObject("/labels")::put);
+            OwnershipLabeler.NAMESPACE_LABELS.forEach(metadata.withObject("/labels")::put);
         }
         if (privileged.contains(name)) {
             metadata.withObject("/labels").put("pod-security.kubernetes.io/enforce", "privileged");
@@ -558,7 +559,7 @@ public final class InMemoryMemberApi implements MemberApi {
         write("delete Namespace " + name);
         namespaces.remove(name);
         labelled.remove(name);
-        if (name.equals(KubeMemberApi.NAMESPACE)) {
+        if (name.equals(KubeMemberClusterApi.NAMESPACE)) {
             inventories.clear();
         }
         done();
@@ -587,14 +588,14 @@ public final class InMemoryMemberApi implements MemberApi {
     }
 
     @Override
-    public Written write(AppInventory inventory, List<ObjectRef> meanwhile) throws ApiFailure {
+    public WriteResult write(AppInventory inventory, List<ObjectRef> meanwhile) throws ApiFailure {
         Map<ObjectRef, Optional<JsonNode>> read = new TreeMap<>();
         for (ObjectRef ref : meanwhile) {
             if (!ref.apiVersion().equals(UNSERVED) && !removed.contains(ref.kind())) {
                 read.put(ref, get(ref));
             }
         }
-        return new Written(write(inventory), read);
+        return new WriteResult(write(inventory), read);
     }
 
     @Override

@@ -5,12 +5,12 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.agent.reconcile.api.UpdateApi;
+import io.qonnect.agent.reconcile.api.ObjectUpdateApi;
 import java.time.Instant;
 import java.util.Objects;
 
-/** {@link UpdateApi} of an in-memory cluster. */
-final class InMemoryUpdateApi implements UpdateApi {
+/** {@link ObjectUpdateApi} of an in-memory cluster. */
+final class InMemoryUpdateApi implements ObjectUpdateApi {
     private final InMemoryMemberApi api;
 
     InMemoryUpdateApi(InMemoryMemberApi api) {

@@ -6,12 +6,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.CronJobHandover;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,7 @@ class LocalCommandAdjusterTest {
     private static final String HASH = "/spec/template/metadata/annotations/qonnect.io~1config-hash";
 
     private final InMemoryMemberApi api = new InMemoryMemberApi();
-    private final ObjectLabels labels = new ObjectLabels("qonnect");
+    private final OwnershipLabeler labels = new OwnershipLabeler("qonnect");
     private final Reconciler reconciler = new Reconciler(api, labels);
 
     @ParameterizedTest
@@ -234,7 +234,7 @@ class LocalCommandAdjusterTest {
     }
 
     private static ObjectNode yaml(String fields) {
-        return (ObjectNode) StrictReader.read(("{" + fields + "}").getBytes(StandardCharsets.UTF_8))
+        return (ObjectNode) StrictDocumentParser.read(("{" + fields + "}").getBytes(StandardCharsets.UTF_8))
                 .orElseThrow()
                 .value();
     }

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.AppInventory;
-import io.qonnect.agent.inventory.ComponentEntry;
+import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.CommandOutcome.Phase;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
@@ -24,7 +24,7 @@ class ReconcilerTest {
     private static final ComponentKey REVIEWS = ComponentKey.parse("shop/shop/reviews");
 
     private final InMemoryMemberApi api = new InMemoryMemberApi();
-    private final Reconciler reconciler = new Reconciler(api, new ObjectLabels("qonnect"));
+    private final Reconciler reconciler = new Reconciler(api, new OwnershipLabeler("qonnect"));
 
     @Test
     void writesTheInventoryBeforeTheFirstObject() {
@@ -101,7 +101,7 @@ class ReconcilerTest {
         api.allowed.add("shop");
         act(run(1, "Service", "Deployment"));
         api.allowed.clear();
-        Reconciler next = new Reconciler(api, new ObjectLabels("qonnect"));
+        Reconciler next = new Reconciler(api, new OwnershipLabeler("qonnect"));
         ObjectRef service = ObjectRef.of(object("Service"));
 
         api.deletedByOthers(service);
@@ -190,7 +190,7 @@ class ReconcilerTest {
         ObjectNode worker = named("worker");
         act(run(1, object("Deployment"), worker));
         ObjectNode newer = Json.mapper().createObjectNode();
-        newer.withObject("/metadata/annotations").put(ObjectLabels.STAMP, new Stamp(7, 9).text());
+        newer.withObject("/metadata/annotations").put(OwnershipLabeler.STAMP, new Stamp(7, 9).text());
         api.afterApply = () -> api.changedByOthers(ObjectRef.of(worker), "agent", newer);
 
         CommandOutcome outcome = act(run(2, object("Deployment"), worker));
@@ -239,7 +239,7 @@ class ReconcilerTest {
                 .extracting(ObjectRef::text)
                 .containsExactlyInAnyOrder("Deployment shop/reviews", "Deployment shop/worker", "Service shop/reviews");
         assertThat(inventory().components().values())
-                .flatExtracting(ComponentEntry::objects)
+                .flatExtracting(InventoryEntry::objects)
                 .containsExactlyInAnyOrderElementsOf(api.objects.keySet());
     }
 
@@ -269,7 +269,7 @@ class ReconcilerTest {
 
         assertThat(api.objects).hasSize(1);
         assertThat(inventory().components().values())
-                .flatExtracting(ComponentEntry::objects)
+                .flatExtracting(InventoryEntry::objects)
                 .containsExactly(ObjectRef.of(autoscaler("autoscaling/v2")));
         assertThat(api.writes).noneMatch(w -> w.startsWith("delete"));
     }
@@ -384,7 +384,7 @@ class ReconcilerTest {
         for (int failing = 1; failing <= writes; failing++) {
             InMemoryMemberApi other = new InMemoryMemberApi();
             other.failWrite = failing;
-            Reconciler again = new Reconciler(other, new ObjectLabels("qonnect"));
+            Reconciler again = new Reconciler(other, new OwnershipLabeler("qonnect"));
             Command command = run(1, "Service", "Deployment");
 
             CommandOutcome first = again.reconcile(command, other.inventory(REVIEWS.application()));

@@ -26,7 +26,7 @@ import io.qonnect.cli.command.inspect.EventsCommand;
 import io.qonnect.cli.command.inspect.ExplainCommand;
 import io.qonnect.cli.command.inspect.GetCommand;
 import io.qonnect.cli.command.inspect.LogsCommand;
-import io.qonnect.cli.command.inspect.ReportCommand;
+import io.qonnect.cli.command.inspect.SavingsReportCommand;
 import io.qonnect.cli.command.inspect.WhatIfCommand;
 import java.util.List;
 import java.util.Set;
@@ -54,9 +54,9 @@ import picocli.CommandLine.Option;
 public final class RootCommand extends BaseCommand {
     /** The subcommands, in the order of the help. */
     private static final List<Class<?>> COMMANDS = List.of(
-            LaboratoryCommand.Demo.class,
-            LaboratoryCommand.Up.class,
-            LaboratoryCommand.Down.class,
+            TestbedCommand.Demo.class,
+            TestbedCommand.Up.class,
+            TestbedCommand.Down.class,
             PublishCommand.class,
             PublishReadingCommand.class,
             GetCommand.class,
@@ -77,7 +77,7 @@ public final class RootCommand extends BaseCommand {
             ResumeCommand.class,
             EventsCommand.class,
             WhatIfCommand.class,
-            ReportCommand.class,
+            SavingsReportCommand.class,
             BacktestCommand.class,
             DoctorCommand.class,
             AdoptEtcdCommand.class,
@@ -85,15 +85,16 @@ public final class RootCommand extends BaseCommand {
             RestoreCommand.class,
             ContextCommand.class,
             LogsCommand.class,
-            CompletionCommand.class,
-            CompleteCommand.class,
-            LaboratoryCommand.Bench.class,
-            LaboratoryCommand.Simulate.class,
-            LaboratoryCommand.Soak.class,
+            CompletionScriptCommand.class,
+            KubectlCompletionCommand.class,
+            TestbedCommand.Bench.class,
+            TestbedCommand.Simulate.class,
+            TestbedCommand.Soak.class,
             VersionCommand.class);
 
     /** The subcommands for shell completion, which need the parsers of all other subcommands. */
-    private static final Set<Class<?>> DESCRIBING = Set.of(CompletionCommand.class, CompleteCommand.class);
+    private static final Set<Class<?>> DESCRIBING =
+            Set.of(CompletionScriptCommand.class, KubectlCompletionCommand.class);
 
     @Option(
             names = {"-V", "--version"},

@@ -25,14 +25,15 @@ final class DescribePageBuilder {
     }
 
     /** Adds a section with the most recent of the selected events. */
-    DescribePageBuilder events(FederationView view, Predicate<Event> which) {
-        List<Event> all = view.events().stream().filter(which).toList();
+    DescribePageBuilder events(FederationView view, Predicate<Event> filter) {
+        List<Event> all = view.events().stream().filter(filter).toList();
         return section(
-                "Events", lastOf(MAX_EVENTS, all).stream().map(EventLine::text).toList());
+                "Events",
+                lastOf(MAX_EVENTS, all).stream().map(EventLineFormatter::text).toList());
     }
 
-    static <T> List<T> lastOf(int most, List<T> all) {
-        return all.subList(Math.max(0, all.size() - most), all.size());
+    static <T> List<T> lastOf(int max, List<T> all) {
+        return all.subList(Math.max(0, all.size() - max), all.size());
     }
 
     String text() {

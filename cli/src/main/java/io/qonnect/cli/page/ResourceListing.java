@@ -56,15 +56,17 @@ public record ResourceListing<T>(
     /**
      * Returns a table of items. If any item has a problem, the narrow table gets an additional column {@code REASON}.
      */
-    public Table table(List<T> some, boolean wide) {
+    public Table table(List<T> selected, boolean wide) {
         boolean wrong = !wide
-                && some.stream().flatMap(item -> reasons.apply(item).stream()).anyMatch(r -> !r.equals("-"));
+                && selected.stream()
+                        .flatMap(item -> reasons.apply(item).stream())
+                        .anyMatch(r -> !r.equals("-"));
         List<String> titles = new ArrayList<>(titles(wide));
         if (wrong) {
             titles.add("REASON");
         }
         Table table = new Table(titles);
-        for (T item : some) {
+        for (T item : selected) {
             List<List<String>> lines = lines(item, wide);
             for (int i = 0; i < lines.size(); i++) {
                 List<String> cells = new ArrayList<>(lines.get(i));

@@ -3,7 +3,7 @@ package io.qonnect.cli.page;
 import static io.qonnect.cli.page.ResourceListing.column;
 import static io.qonnect.cli.page.ResourceListing.wide;
 
-import io.qonnect.client.text.Texts;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.AppStatus;
 import io.qonnect.client.view.ClusterStatus;
 import io.qonnect.client.view.ComponentStatus;
@@ -21,13 +21,13 @@ import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The listings of {@code get}. */
+/** Defines the items and columns that {@code qonnect get} lists for each kind. */
 public final class ResourceListings {
     public static final ResourceListing<AppStatus> APPS = new ResourceListing<>(
             AppStatus::all,
             a -> QualifiedNames.application(a.application()),
             List.of(
-                    column("APPLICATION", a -> Texts.app(a.application())),
+                    column("APPLICATION", a -> DisplayFormatter.app(a.application())),
                     column("GENERATION", a -> a.generation() < 0 ? "-" : Long.toString(a.generation())),
                     column("STATE", a -> a.state().name()),
                     column("SERVING", a -> a.serving() + "/" + a.components()),
@@ -46,7 +46,7 @@ public final class ResourceListings {
                     .toList(),
             c -> QualifiedNames.component(c.application(), c.component()),
             List.of(
-                    column("APPLICATION", c -> Texts.app(c.application())),
+                    column("APPLICATION", c -> DisplayFormatter.app(c.application())),
                     column("COMPONENT", ComponentStatus::component),
                     column("STATE", c -> c.state().name()),
                     copies("CLUSTER", false, CopyStatus::cluster),
@@ -54,7 +54,7 @@ public final class ResourceListings {
                     copies("READY", false, CopyStatus::pods),
                     copies("GENERATION", false, c -> Long.toString(c.generation())),
                     copies("STAMP", true, CopyStatus::stamp),
-                    new ResourceListing.Column<>("WHY", true, ResourceListings::why)),
+                    new ResourceListing.Column<>("WHY", true, ResourceListings::reasonLines)),
             ResourceListings::reasons,
             UnaryOperator.identity());
 
@@ -119,13 +119,13 @@ public final class ResourceListings {
     }
 
     /**
-     * Returns the listing of leads.
+     * Returns the listing of leaders.
      *
-     * @param held returns the epoch of the lead that holds the lease, see {@link LeadStatus#all}
+     * @param leaseEpoch returns the epoch of the leader that holds the lease, see {@link LeadStatus#all}
      */
-    public static ResourceListing<LeadStatus> leads(Function<FederationView, @Nullable Long> held) {
+    public static ResourceListing<LeadStatus> leads(Function<FederationView, @Nullable Long> leaseEpoch) {
         return new ResourceListing<>(
-                view -> LeadStatus.all(view, held.apply(view)),
+                view -> LeadStatus.all(view, leaseEpoch.apply(view)),
                 l -> QualifiedNames.lead(l.lead()),
                 List.of(
                         column("LEAD", LeadStatus::lead),
@@ -156,21 +156,21 @@ public final class ResourceListings {
                         .toList();
     }
 
-    private static List<String> why(ComponentStatus component) {
+    private static List<String> reasonLines(ComponentStatus component) {
         String pending = component.pending();
         if (component.copies().isEmpty()) {
-            return List.of(pending == null ? "-" : Texts.plain(pending));
+            return List.of(pending == null ? "-" : DisplayFormatter.plain(pending));
         }
         return component.copies().stream()
-                .map(c -> Texts.plain(pending == null ? c.reason() : c.reason() + " " + pending))
+                .map(c -> DisplayFormatter.plain(pending == null ? c.reason() : c.reason() + " " + pending))
                 .toList();
     }
 
     private static String orDash(@Nullable Object value) {
-        return value == null || value.toString().isEmpty() ? "-" : Texts.plain(value.toString());
+        return value == null || value.toString().isEmpty() ? "-" : DisplayFormatter.plain(value.toString());
     }
 
-    /** Describes the capacity that further nodes may add; empty = the cluster is not elastic. */
+    /** Describes the capacity that further nodes may add; empty = the cluster does not autoscale. */
     private static String growth(@Nullable ElasticCapacity growth) {
         if (growth == null) {
             return "";

@@ -12,8 +12,8 @@ public final class Sparkline {
      * Draws values between two bounds. Each character shows the mean of the values that it covers; a dot means exactly
      * the lower bound.
      */
-    public static String of(double[] values, double low, double high, int mostCharacters) {
-        int width = Math.min(mostCharacters, values.length);
+    public static String of(double[] values, double low, double high, int maxCharacters) {
+        int width = Math.min(maxCharacters, values.length);
         StringBuilder line = new StringBuilder();
         for (long i = 0; i < width; i++) {
             double mean = Arrays.stream(

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.command.inspect.GetCommand;
-import io.qonnect.cli.command.inspect.GetCommand.What;
+import io.qonnect.cli.command.inspect.GetCommand.ResourceType;
 import io.qonnect.cli.page.ResourceListing;
 import io.qonnect.cli.page.ResourceListings;
-import io.qonnect.client.text.Texts;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.command.Command;
@@ -79,32 +79,34 @@ class ReleasedOutputTest {
             }
         }
         assertThat(view.unreadable()).isZero();
-        assertThat(view.fold().isBehind()).isFalse();
-        assertThat(view.fold().decisions()).isNotEmpty();
+        assertThat(view.decisionState().isBehind()).isFalse();
+        assertThat(view.decisionState().decisions()).isNotEmpty();
     }
 
     @ParameterizedTest
     @MethodSource("releases")
     void keepsOutputOfGetApps(Path release) throws IOException {
-        assertThat(differences(release, What.apps, ResourceListings.APPS)).isEmpty();
+        assertThat(differences(release, ResourceType.apps, ResourceListings.APPS))
+                .isEmpty();
     }
 
     @ParameterizedTest
     @MethodSource("releases")
     void keepsOutputOfGetComponents(Path release) throws IOException {
-        assertThat(differences(release, What.components, ResourceListings.COMPONENTS))
+        assertThat(differences(release, ResourceType.components, ResourceListings.COMPONENTS))
                 .isEmpty();
     }
 
     @ParameterizedTest
     @MethodSource("releases")
     void keepsOutputOfGetClusters(Path release) throws IOException {
-        assertThat(differences(release, What.clusters, ResourceListings.CLUSTERS))
+        assertThat(differences(release, ResourceType.clusters, ResourceListings.CLUSTERS))
                 .isEmpty();
     }
 
     /** Reads the topics that {@code get} reads, and returns how its output differs from that of the release. */
-    private static List<String> differences(Path release, What what, ResourceListing<?> listing) throws IOException {
+    private static List<String> differences(Path release, ResourceType what, ResourceListing<?> listing)
+            throws IOException {
         FederationView view = new FederationView();
         List<TopicRecord> records = records(release);
         boolean reported =
@@ -119,7 +121,7 @@ class ReleasedOutputTest {
         JsonNode stored = Json.mapper().readTree(Files.readString(release.resolve("get-" + what + ".json")));
         assertThat(stored.path("items")).isNotEmpty();
         List<String> differences = new ArrayList<>();
-        compare("", stored, Json.mapper().readTree(Texts.json(Map.of("items", items))), differences);
+        compare("", stored, Json.mapper().readTree(DisplayFormatter.json(Map.of("items", items))), differences);
         return differences;
     }
 

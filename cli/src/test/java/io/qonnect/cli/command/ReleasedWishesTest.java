@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.client.backup.Backup;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.application.ApplicationSpec;
-import io.qonnect.kb.application.WishHash;
+import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.record.Json;
@@ -38,7 +38,7 @@ class ReleasedWishesTest {
         FederationView view = view(release);
         OutputReconciler output = new OutputReconciler();
         view.wishes().values().forEach(output::wish);
-        view.fold().decisions().values().forEach(decision -> output.decision(decision, null));
+        view.decisionState().decisions().values().forEach(decision -> output.decision(decision, null));
         Map<String, List<JsonNode>> rendered = new TreeMap<>();
         for (OutgoingRecord record : output.next(Integer.MAX_VALUE)) {
             String cluster = record.cluster();
@@ -61,8 +61,9 @@ class ReleasedWishesTest {
         assertThat(view(release).wishes().values())
                 .filteredOn(wish -> !wish.deleted())
                 .isNotEmpty()
-                .allSatisfy(wish ->
-                        assertThat(WishHash.of(wish.wanted().orElseThrow())).isEqualTo(wish.hash()));
+                .allSatisfy(wish -> assertThat(
+                                ApplicationSpecHasher.of(wish.wanted().orElseThrow()))
+                        .isEqualTo(wish.hash()));
     }
 
     static List<Path> releasesWithBackup() throws IOException {
@@ -80,7 +81,7 @@ class ReleasedWishesTest {
 
         assertThat(backup.clusters()).containsExactlyElementsOf(view.clusters().values());
         assertThat(backup.applications())
-                .containsOnlyKeys(view.fold().decisions().keySet())
+                .containsOnlyKeys(view.decisionState().decisions().keySet())
                 .allSatisfy((key, document) -> assertThat(effect(ApplicationReader.read(Json.bytes(document))
                                 .orElseThrow()
                                 .spec()))

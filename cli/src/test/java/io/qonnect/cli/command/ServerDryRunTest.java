@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.cli.page.DryRunPage;
-import io.qonnect.cli.page.ExplanationPage;
+import io.qonnect.cli.page.DryRunFormatter;
+import io.qonnect.cli.page.PlacementExplanationFormatter;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.dryrun.FederationState;
 import io.qonnect.client.dryrun.ServerDryRun;
 import io.qonnect.client.view.DryRunResult;
 import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.client.view.TopicRecord;
-import io.qonnect.client.view.WishRemarks;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Dependency;
@@ -85,12 +85,12 @@ class ServerDryRunTest {
         ApplicationSpec renamed = ShopObjects.spec(ShopObjects.component("web", ShopObjects.deployment("web")))
                 .build();
 
-        assertThat(DryRunPage.text(outlook(renamed))).endsWith("""
+        assertThat(DryRunFormatter.text(outlook(renamed))).endsWith("""
 
                 PersistentVolumeClaim data of details would be deleted, with its data.
                 Service old of details would be deleted.
                 """);
-        assertThat(WishRemarks.ofChange(Bookinfo.KEY, renamed, Map.of(Bookinfo.KEY, wish)))
+        assertThat(PublishWarnings.ofChange(Bookinfo.KEY, renamed, Map.of(Bookinfo.KEY, wish)))
                 .containsExactly("Warning: this deletes the claim data, with the data.");
     }
 
@@ -164,17 +164,17 @@ class ServerDryRunTest {
         measured(Instant.now());
         DryRunResult result = outlook(spec);
         assertThat(result.places()).extracting(DryRunResult.Place::then).containsExactly("fog-cost", "edge-energy");
-        assertThat(List.of(DryRunPage.text(result), ExplanationPage.text(result.explanation())))
+        assertThat(List.of(DryRunFormatter.text(result), PlacementExplanationFormatter.text(result.explanation())))
                 .allSatisfy(text -> assertThat(text)
                         .contains("reviews -> fog-cost: placed together with ratings, in one choice")
                         .contains("reviews in fog-cost calls ratings in edge-energy over 12.00 ms"));
 
         measured(Instant.now().minusSeconds(600));
-        assertThat(DryRunPage.text(outlook(spec))).contains("over an unknown distance, which breaks");
+        assertThat(DryRunFormatter.text(outlook(spec))).contains("over an unknown distance, which breaks");
     }
 
-    private ServerDryRun.Answer ask(ApplicationSpec wanted) {
-        return new ServerDryRun(FederationState.of(view)).ask(Bookinfo.KEY, wanted);
+    private ServerDryRun.Result ask(ApplicationSpec wanted) {
+        return new ServerDryRun(FederationState.of(view)).run(Bookinfo.KEY, wanted);
     }
 
     private DryRunResult outlook(ApplicationSpec wanted) {

@@ -3,8 +3,8 @@ package io.qonnect.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.cli.Main;
-import io.qonnect.client.publish.SpecFile;
-import io.qonnect.client.publish.SpecFile.Published;
+import io.qonnect.client.publish.ApplicationFileReader;
+import io.qonnect.client.publish.ApplicationFileReader.PreparedApplication;
 import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.reader.ReadResult;
 import java.io.IOException;
@@ -38,7 +38,7 @@ class SpecFileTest {
     void inlinesManifests() throws IOException {
         write("web.yaml", "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: web}\n");
         write("application.yaml", DOCUMENT.formatted("web.yaml"));
-        Published published = SpecFile.read(folder).orElseThrow();
+        PreparedApplication published = ApplicationFileReader.read(folder).orElseThrow();
         assertThat(published
                         .document()
                         .at("/spec/components/0/manifests/0/kind")
@@ -49,8 +49,8 @@ class SpecFileTest {
 
     @Test
     void inlinesTierFilesOfThePapersFormat() {
-        Published published =
-                SpecFile.read(Path.of("..", "examples", "paper-form")).orElseThrow();
+        PreparedApplication published = ApplicationFileReader.read(Path.of("..", "examples", "paper-form"))
+                .orElseThrow();
         assertThat(published.document().at("/fog_svc/1/kind").asText()).isEqualTo("Service");
         assertThat(published.application().spec().converted()).isNotNull();
         assertThat(ApplicationReader.read(published.bytes()).orElseThrow()).isEqualTo(published.application());
@@ -60,7 +60,7 @@ class SpecFileTest {
     void warnsAboutValuesThatOlderYamlReadsDifferently() throws IOException {
         write("web.yaml", "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: web}\ndata: {a: no}\n");
         write("application.yaml", DOCUMENT.formatted("web.yaml"));
-        assertThat(SpecFile.read(folder).orElseThrow().remarks())
+        assertThat(ApplicationFileReader.read(folder).orElseThrow().remarks())
                 .singleElement()
                 .asString()
                 .startsWith("web.yaml, line 4: no is false, as for kubectl, except");
@@ -90,7 +90,7 @@ class SpecFileTest {
     void reportsAllProblemsWithTheirFiles() throws IOException {
         write("web.yaml", "apiVersion: v1\nkind: Namespace\nmetadata: {name: web}\n");
         write("application.yaml", DOCUMENT.formatted("web.yaml, ../outside.yaml") + "  extra: 1\n");
-        ReadResult<Published> read = SpecFile.read(folder);
+        ReadResult<PreparedApplication> read = ApplicationFileReader.read(folder);
         assertThat(read.sentences())
                 .anySatisfy(s ->
                         assertThat(s).startsWith("web.yaml, line 2, column 1:").contains("is \"Namespace\""))
@@ -103,7 +103,7 @@ class SpecFileTest {
 
     @Test
     void namesMissingFile() {
-        assertThat(SpecFile.read(folder.resolve("gone.yaml")).sentences())
+        assertThat(ApplicationFileReader.read(folder.resolve("gone.yaml")).sentences())
                 .singleElement()
                 .asString()
                 .endsWith(
@@ -117,14 +117,14 @@ class SpecFileTest {
     void findsFileInAnyUnicodeForm(Normalizer.Form form) throws IOException {
         write(Normalizer.normalize("größe.yaml", form), "{apiVersion: v1, kind: ConfigMap, metadata: {name: web}}");
         write("application.yaml", DOCUMENT.formatted("größe.yaml"));
-        assertThat(SpecFile.read(folder).problems()).isEmpty();
+        assertThat(ApplicationFileReader.read(folder).problems()).isEmpty();
     }
 
     /** A name with a NUL character is invalid on every file system. */
     @Test
     void namesInvalidFileName() throws IOException {
         write("application.yaml", DOCUMENT.formatted("\"a\\0b.yaml\""));
-        assertThat(SpecFile.read(folder).sentences())
+        assertThat(ApplicationFileReader.read(folder).sentences())
                 .anySatisfy(s -> assertThat(s).contains("it must be a file beside the application or below it"));
     }
 
@@ -132,11 +132,11 @@ class SpecFileTest {
     void reportsSizeOfTooLargeFile() throws IOException {
         write("web.yaml", "#".repeat(3_000_000));
         write("application.yaml", DOCUMENT.formatted("web.yaml"));
-        assertThat(SpecFile.read(folder).sentences())
+        assertThat(ApplicationFileReader.read(folder).sentences())
                 .anySatisfy(s -> assertThat(s)
                         .startsWith("web.yaml: the document is 3000000 bytes long; at most 1048576 bytes are read."));
         write("application.yaml", "#".repeat(2_000_000));
-        assertThat(SpecFile.read(folder).sentences())
+        assertThat(ApplicationFileReader.read(folder).sentences())
                 .singleElement()
                 .asString()
                 .contains("application.yaml: the document is 2000000 bytes long; ");

@@ -3,7 +3,7 @@ package io.qonnect.cli.page;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.qonnect.client.SuggestedCommands;
+import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.view.AppExplanation;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.MoveCollector;
@@ -22,8 +22,8 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionInputs;
 import io.qonnect.kb.decision.DecisionTrigger;
 import io.qonnect.kb.decision.LastMove;
-import io.qonnect.kb.decision.Pending;
-import io.qonnect.kb.decision.Trial;
+import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.TrialMove;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.fixture.SpecBuilder;
@@ -47,7 +47,7 @@ import org.junit.jupiter.api.Test;
 
 class AppDescriptionGoldenTest {
     private static final Instant AT = Instant.parse("2026-01-02T03:04:05Z");
-    private static final SuggestedCommands COMMANDS = new SuggestedCommands("./qonnect", "");
+    private static final SuggestedCommandFormatter COMMANDS = new SuggestedCommandFormatter("./qonnect", "");
 
     private final FederationView view = new FederationView();
     private long offset;
@@ -67,7 +67,7 @@ class AppDescriptionGoldenTest {
                 placed("fog-energy"),
                 copy("fog-cost", CopyState.Serving),
                 copy("fog-energy", CopyState.Preparing));
-        assertThat(AppDescription.text(view, Bookinfo.KEY, COMMANDS)).isEqualTo("""
+        assertThat(AppDescriptionFormatter.text(view, Bookinfo.KEY, COMMANDS)).isEqualTo("""
                 bookinfo: Moving, 1 of 1 components serve. Generation 7.
 
                 Wish
@@ -102,8 +102,12 @@ class AppDescriptionGoldenTest {
                         .component(Bookinfo.component("details", Tier.fog).withServiceLevel(level))
                         .only(Objective.cost));
         List<String> steps = List.of("details missed it.", "details is better.");
-        Trial trial = new Trial(
-                Trial.Phase.Improved, "fog-cost", Map.of(ServiceReading.LATENCY, 450.0), steps, Map.of("fog-cost", AT));
+        TrialMove trial = new TrialMove(
+                TrialMove.Phase.Improved,
+                "fog-cost",
+                Map.of(ServiceReading.LATENCY, 450.0),
+                steps,
+                Map.of("fog-cost", AT));
         put(Topics.DECISIONS, Decision.barrier(new Stamp(5, 0), "t", "s", AT, "lead-1"));
         Decision decision = Decision.change(new Stamp(5, 1), "t", "s", AT, "lead-1")
                 .application(Bookinfo.KEY, 7)
@@ -114,12 +118,12 @@ class AppDescriptionGoldenTest {
                 .build();
         put(Topics.DECISIONS, decision);
 
-        assertThat(view.fold().decision(Bookinfo.KEY)).contains(decision);
-        assertThat(AppDescription.text(view, Bookinfo.KEY, COMMANDS))
+        assertThat(view.decisionState().decision(Bookinfo.KEY)).contains(decision);
+        assertThat(AppDescriptionFormatter.text(view, Bookinfo.KEY, COMMANDS))
                 .contains(
                         "Tries details elsewhere when it exceeds an error rate of 1 % or a p95 latency of 200 ms for 5m.")
                 .contains("Service levels\n  details missed it.\n  details is better.\n");
-        assertThat(ExplanationPage.text(AppExplanation.of(view, Bookinfo.KEY, Optional.empty())))
+        assertThat(PlacementExplanationFormatter.text(AppExplanation.of(view, Bookinfo.KEY, Optional.empty())))
                 .contains("details missed it.\ndetails is better.\n");
     }
 
@@ -137,7 +141,7 @@ class AppDescriptionGoldenTest {
 
     @Test
     void placementBeforeTheLogBeginsIsNoMove() {
-        decide(0, "WishChanged", new Pending("other", Map.of("NotReady", 3), "other fits nowhere now."));
+        decide(0, "WishChanged", new PendingComponent("other", Map.of("NotReady", 3), "other fits nowhere now."));
         decide(60, "Refresh", placed("fog-cost"), copy("fog-cost", CopyState.Serving));
         assertThat(view.moves(Bookinfo.KEY)).isEmpty();
 
@@ -161,8 +165,11 @@ class AppDescriptionGoldenTest {
                         1,
                         Map.of(),
                         Map.of())));
-        decide(0, "WishChanged", new Pending("details", Map.of("ConstraintViolated", 3), "details fits nowhere now."));
-        assertThat(AppDescription.text(view, Bookinfo.KEY, COMMANDS))
+        decide(
+                0,
+                "WishChanged",
+                new PendingComponent("details", Map.of("ConstraintViolated", 3), "details fits nowhere now."));
+        assertThat(AppDescriptionFormatter.text(view, Bookinfo.KEY, COMMANDS))
                 .contains("Only where cost.node is below 0.001 EUR/h.")
                 .contains("details is Pending: details fits nowhere now.\n    not fog-cost: ")
                 .contains("To change that: loosen the constraint.");
@@ -174,7 +181,7 @@ class AppDescriptionGoldenTest {
         decide(0, "WishChanged", placed("fog-cost"), copy("fog-cost", CopyState.Preparing));
         onFogCost(CopyCondition.Failed, 0, "the cluster does not serve Integration of camel.apache.org/v1");
         String why = "(0/1 ready; Failed: the cluster does not serve Integration of camel.apache.org/v1)";
-        assertThat(AppDescription.text(view, Bookinfo.KEY, COMMANDS))
+        assertThat(AppDescriptionFormatter.text(view, Bookinfo.KEY, COMMANDS))
                 .contains("  details in fog-cost to become Available " + why + ".\n");
         assertThat(OperationProgress.ofSpec(view, Bookinfo.KEY, 7, accepted.hash())
                         .sentences())
@@ -188,7 +195,7 @@ class AppDescriptionGoldenTest {
         decide(0, "WishChanged", placed("fog-cost"), copy("fog-cost", CopyState.Preparing));
         onFogCost(CopyCondition.Progressing, 0, "Readiness probe failed: HTTP 503");
         String why = "(0/1 ready; Readiness probe failed: HTTP 503)";
-        assertThat(AppDescription.text(view, Bookinfo.KEY, COMMANDS))
+        assertThat(AppDescriptionFormatter.text(view, Bookinfo.KEY, COMMANDS))
                 .contains("  details in fog-cost to become Available " + why + ".\n");
         assertThat(OperationProgress.ofSpec(view, Bookinfo.KEY, 7, accepted.hash())
                         .sentences())
@@ -200,7 +207,7 @@ class AppDescriptionGoldenTest {
         put(Topics.APPLICATIONS, one().only(Objective.cost));
         decide(0, "WishChanged", placed("fog-cost"), copy("fog-cost", CopyState.Serving));
         onFogCost(CopyCondition.Available, 1, "Service web was changed by kubectl-edit; it was put back");
-        assertThat(AppDescription.text(view, Bookinfo.KEY, COMMANDS))
+        assertThat(AppDescriptionFormatter.text(view, Bookinfo.KEY, COMMANDS))
                 .contains("Noted\n  details in fog-cost: Service web was changed by kubectl-edit; it was put back\n")
                 .endsWith("Waits for\n  Nothing.\n");
     }
@@ -208,11 +215,14 @@ class AppDescriptionGoldenTest {
     @Test
     void namesPendingComponentOnce() {
         Wish accepted = put(Topics.APPLICATIONS, one().only(Objective.cost));
-        decide(0, "WishChanged", new Pending("details", Map.of("NotReady", 3), "details fits nowhere now."));
+        decide(0, "WishChanged", new PendingComponent("details", Map.of("NotReady", 3), "details fits nowhere now."));
         assertThat(OperationProgress.ofSpec(view, Bookinfo.KEY, 7, accepted.hash())
                         .sentences())
                 .containsExactly("details fits nowhere now.");
-        decide(1, "Refresh", new Pending("details", Map.of("DataKept", 1), "a is cordoned; its data is there"));
+        decide(
+                1,
+                "Refresh",
+                new PendingComponent("details", Map.of("DataKept", 1), "a is cordoned; its data is there"));
         assertThat(OperationProgress.ofSpec(view, Bookinfo.KEY, 7, accepted.hash())
                         .sentences())
                 .containsExactly("details: a is cordoned; its data is there");
@@ -221,8 +231,11 @@ class AppDescriptionGoldenTest {
     @Test
     void suggestsResumeForAbandonedComponent() {
         put(Topics.APPLICATIONS, one().only(Objective.cost));
-        decide(0, "Deadline", new Pending("details", Map.of("RepeatedlyFailed", 3), "details failed 3 times."));
-        assertThat(AppDescription.text(view, Bookinfo.KEY, COMMANDS)).endsWith("""
+        decide(
+                0,
+                "Deadline",
+                new PendingComponent("details", Map.of("RepeatedlyFailed", 3), "details failed 3 times."));
+        assertThat(AppDescriptionFormatter.text(view, Bookinfo.KEY, COMMANDS)).endsWith("""
                         Waits for
                           details is Pending: details failed 3 times.
                             To have it tried again: ./qonnect resume bookinfo
@@ -233,10 +246,10 @@ class AppDescriptionGoldenTest {
     void waitsForNothingWhenWishIsFulfilled() {
         put(Topics.APPLICATIONS, one().only(Objective.energy));
         decide(0, "WishChanged", placed("fog-cost"), copy("fog-cost", CopyState.Serving));
-        assertThat(AppDescription.text(view, Bookinfo.KEY, COMMANDS))
+        assertThat(AppDescriptionFormatter.text(view, Bookinfo.KEY, COMMANDS))
                 .endsWith("  details in fog-cost serves: its agent to say that it is Available (- ready).\n");
         availableOnFogCost();
-        assertThat(AppDescription.text(view, Bookinfo.KEY, COMMANDS))
+        assertThat(AppDescriptionFormatter.text(view, Bookinfo.KEY, COMMANDS))
                 .contains("Wants the least power, whatever else it takes; ranked by Borda.")
                 .endsWith("Waits for\n  Nothing.\n");
     }
@@ -251,13 +264,13 @@ class AppDescriptionGoldenTest {
                 .exclusive(30, new ReportPosition("i", 1))
                 .build();
         decide(0, "WishChanged", placed("fog-cost"), copy);
-        assertThat(AppDescription.text(view, Bookinfo.KEY, COMMANDS))
+        assertThat(AppDescriptionFormatter.text(view, Bookinfo.KEY, COMMANDS))
                 .contains(
                         "Never runs twice: a component starts elsewhere only when it has surely stopped where it was.")
                 .contains("details starts nowhere else by itself, should fog-cost be lost: it is not known that a");
 
         put(Topics.reports("fog-cost"), Report.of("i", 2, new Heartbeat(1000, true, false, 40_000L)));
-        assertThat(AppDescription.text(view, Bookinfo.KEY, COMMANDS)).contains("""
+        assertThat(AppDescriptionFormatter.text(view, Bookinfo.KEY, COMMANDS)).contains("""
                 Exclusive
                   Assumed of every cluster: its kubelets reach their API server, its watchdog runs, and clocks run at one rate.
                   details starts elsewhere 75 s after the last heartbeat, should fog-cost be lost.
@@ -289,12 +302,16 @@ class AppDescriptionGoldenTest {
         decide(second, trigger, List.of(copies), List.of(), List.of(choice));
     }
 
-    private void decide(int second, String trigger, Pending pending) {
+    private void decide(int second, String trigger, PendingComponent pending) {
         decide(second, trigger, List.of(), List.of(pending), List.of());
     }
 
     private void decide(
-            int second, String trigger, List<Copy> copies, List<Pending> pending, List<ClusterChoice> choices) {
+            int second,
+            String trigger,
+            List<Copy> copies,
+            List<PendingComponent> pending,
+            List<ClusterChoice> choices) {
         if (seq == 0) {
             put(Topics.DECISIONS, Decision.barrier(new Stamp(5, 0), "t", "s", AT, "lead-1"));
         }

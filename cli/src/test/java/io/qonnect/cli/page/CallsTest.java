@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.client.view.AppState;
 import io.qonnect.client.view.AppStatus;
-import io.qonnect.client.view.ApplicationCalls;
 import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.ServiceCallLister;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.application.ComponentSpec;
-import io.qonnect.kb.application.ForeignService;
+import io.qonnect.kb.application.CrossAppServiceRef;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.Tier;
@@ -23,9 +23,9 @@ import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.link.Endpoint;
-import io.qonnect.kb.link.Exposure;
 import io.qonnect.kb.link.Route;
 import io.qonnect.kb.link.ServiceEndpoints;
+import io.qonnect.kb.link.ServiceExposureMode;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
@@ -58,8 +58,8 @@ class CallsTest {
 
     @BeforeEach
     void twoClusters() {
-        declare("a", Exposure.LOAD_BALANCER);
-        declare("b", Exposure.LOAD_BALANCER);
+        declare("a", ServiceExposureMode.LOAD_BALANCER);
+        declare("b", ServiceExposureMode.LOAD_BALANCER);
         put(Topics.DECISIONS, "", Decision.barrier(new Stamp(5, 0), "t", "s", Instant.EPOCH, "lead-1"));
     }
 
@@ -67,7 +67,7 @@ class CallsTest {
         view.accept(new TopicRecord(topic, 0, offset++, 0, key, Json.bytes(value)));
     }
 
-    private void declare(String cluster, @Nullable Exposure expose) {
+    private void declare(String cluster, @Nullable ServiceExposureMode expose) {
         put(
                 Topics.CLUSTERS,
                 cluster,
@@ -141,7 +141,7 @@ class CallsTest {
 
         links("b", List.of(), Map.of("api", new ServiceEndpoints(SOME, List.of())), null);
         assertThat(state(Bookinfo.KEY)).isEqualTo(AppState.Disconnected);
-        assertThat(ApplicationCalls.obstacles(view, Bookinfo.KEY))
+        assertThat(ServiceCallLister.obstacles(view, Bookinfo.KEY))
                 .singleElement()
                 .asString()
                 .contains("has no address");
@@ -149,7 +149,7 @@ class CallsTest {
         links("b", List.of(), Map.of("api", new ServiceEndpoints(SOME, SOME)), null);
         links("a", List.of(TO_B), Map.of(), null);
         assertThat(state(Bookinfo.KEY)).isEqualTo(AppState.Serving);
-        assertThat(ApplicationCalls.obstacles(view, Bookinfo.KEY)).isEmpty();
+        assertThat(ServiceCallLister.obstacles(view, Bookinfo.KEY)).isEmpty();
     }
 
     @Test
@@ -158,7 +158,7 @@ class CallsTest {
         serve(Bookinfo.KEY, Map.of("a", caller("--verbose"), "b", API));
 
         assertThat(state(Bookinfo.KEY)).isEqualTo(AppState.Serving);
-        assertThat(ApplicationCalls.obstacles(view, Bookinfo.KEY))
+        assertThat(ServiceCallLister.obstacles(view, Bookinfo.KEY))
                 .singleElement()
                 .asString()
                 .contains("have no way to b");
@@ -187,7 +187,7 @@ class CallsTest {
 
         serve(SHOP, Map.of("a", caller("http://api.bookinfo.svc")));
         assertThat(state(SHOP)).isEqualTo(AppState.Disconnected);
-        assertThat(ApplicationCalls.obstacles(view, SHOP))
+        assertThat(ServiceCallLister.obstacles(view, SHOP))
                 .singleElement()
                 .asString()
                 .contains("Add {application: bookinfo, service: api}");
@@ -201,15 +201,18 @@ class CallsTest {
                 Map.of(
                         "a",
                         caller("http://api.bookinfo.svc")
-                                .withForeignServices(List.of(new ForeignService(Bookinfo.KEY, "api")))));
+                                .withForeignServices(List.of(new CrossAppServiceRef(Bookinfo.KEY, "api")))));
         links("b", List.of(), Map.of("api", new ServiceEndpoints(SOME, SOME)), null);
         links("a", List.of(TO_B), Map.of(), null);
 
         assertThat(state(SHOP)).isEqualTo(AppState.Serving);
-        assertThat(CallTable.lines(view, SHOP))
+        assertThat(ServiceCallsFormatter.lines(view, SHOP))
                 .last()
                 .asString()
                 .containsSubsequence("front", "api.bookinfo", "load balancer");
-        assertThat(CallTable.lines(view, Bookinfo.KEY)).last().asString().startsWith("shop/front");
+        assertThat(ServiceCallsFormatter.lines(view, Bookinfo.KEY))
+                .last()
+                .asString()
+                .startsWith("shop/front");
     }
 }

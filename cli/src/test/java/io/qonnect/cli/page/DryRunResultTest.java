@@ -9,7 +9,7 @@ import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.score.Candidate;
@@ -35,7 +35,7 @@ class DryRunResultTest {
         Decision after = decision(
                 List.of(copy("db", "edge-1"), copy("web", "fog-1"), copy("web", "fog-2")),
                 List.of(choice("db", "edge-1"), choice("new", "fog-2"), choice("web", "fog-2")),
-                List.of(new Pending("db", Map.of("Cordoned", 1), "db fits nowhere now.")));
+                List.of(new PendingComponent("db", Map.of("Cordoned", 1), "db fits nowhere now.")));
 
         DryRunResult dryRun = DryRunResult.of(Optional.of(before), after, sheet("web", "new", "db"));
         assertThat(dryRun.places())
@@ -44,7 +44,7 @@ class DryRunResultTest {
                         new DryRunResult.Place("new", null, "fog-2"),
                         new DryRunResult.Place("db", "edge-1", "edge-1"),
                         new DryRunResult.Place("old", "edge-1", null));
-        assertThat(DryRunPage.text(dryRun))
+        assertThat(DryRunFormatter.text(dryRun))
                 .startsWith("Of 4 components of shop, 1 would move, 1 would start, 1 would end.\n")
                 .contains("web         fog-1    fog-2\n", "new         -        fog-2\n", "\nweb goes to fog-2.\n")
                 .endsWith("db goes to edge-1.\ndb fits nowhere now.\n");
@@ -70,7 +70,7 @@ class DryRunResultTest {
         Decision after = decision(
                 List.of(copy("web", "fog-1")),
                 List.of(choice("web", "fog-1")),
-                List.of(new Pending("db", Map.of("InsufficientCapacity", 1), "db fits nowhere now.")));
+                List.of(new PendingComponent("db", Map.of("InsufficientCapacity", 1), "db fits nowhere now.")));
 
         ComponentScores web = new ComponentScores("web", List.of(), 0, Map.of(), List.of());
         ComponentScores db = new ComponentScores(
@@ -80,10 +80,10 @@ class DryRunResultTest {
                 Map.of("InsufficientCapacity", 1),
                 List.of(new ClusterRejection("fog-1", "InsufficientCapacity", "fog-1 has no room for db.")));
         ScoreSheet sheet = new ScoreSheet(SHOP, 2, 0, RankingAlgorithm.Borda, false, List.of(web, db));
-        assertThat(DryRunPage.text(DryRunResult.of(Optional.empty(), after, sheet)))
+        assertThat(DryRunFormatter.text(DryRunResult.of(Optional.empty(), after, sheet)))
                 .startsWith("Of 2 components of shop, 1 would start, 1 would find no place.\n")
                 .endsWith("db fits nowhere now.\n  not fog-1: fog-1 has no room for db.\n");
-        assertThat(DryRunPage.text(DryRunResult.of(Optional.of(after), after, sheet("web"))))
+        assertThat(DryRunFormatter.text(DryRunResult.of(Optional.of(after), after, sheet("web"))))
                 .startsWith("Of 1 components of shop, none would move.\n");
     }
 
@@ -98,12 +98,12 @@ class DryRunResultTest {
         ScoreSheet sheet = new ScoreSheet(SHOP, 2, 0, RankingAlgorithm.Borda, false, List.of(scores));
         Decision decision = decision(List.of(copy("web", "fog-1")), List.of(choice("web", "fog-1")), List.of());
 
-        assertThat(ExplanationPage.text(
+        assertThat(PlacementExplanationFormatter.text(
                         DryRunResult.of(Optional.empty(), decision, sheet).explanation()))
                 .contains("CLUSTER   TOTAL   LIMITS BROKEN\n", "* fog-1   0.500   0\n", "fog-2   1.000   2\n");
     }
 
-    private static Decision decision(List<Copy> copies, List<ClusterChoice> choices, List<Pending> pending) {
+    private static Decision decision(List<Copy> copies, List<ClusterChoice> choices, List<PendingComponent> pending) {
         return Decision.change(new Stamp(1, 1), "t", "qonnect", Instant.EPOCH, "lead")
                 .application(SHOP, 1)
                 .copies(copies)

@@ -2,16 +2,16 @@ package io.qonnect.cli.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.client.SuggestedCommands;
+import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.view.AppExplanation;
 import io.qonnect.client.view.AppState;
 import io.qonnect.client.view.AppStatus;
-import io.qonnect.client.view.ClusterCopies;
+import io.qonnect.client.view.ClusterDrainStatus;
 import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.LeadStatus;
 import io.qonnect.client.view.OperationProgress;
-import io.qonnect.client.view.StartAdvice;
+import io.qonnect.client.view.StartFailureHints;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.FormatConversion;
@@ -26,7 +26,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionInputs;
 import io.qonnect.kb.decision.DecisionTrigger;
-import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.fixture.SpecBuilder;
@@ -68,7 +68,7 @@ class ViewGoldenTest {
                         copy("ratings", "edge-cost", CopyState.Serving, 7, 1),
                         copy("reviews", "fog-cost", CopyState.Preparing, 7, 1),
                         copy("reviews", "fog-energy", CopyState.Serving, 3, 0)),
-                List.of(new Pending("productpage", Map.of("NotReady", 9), "No cluster is ready.")));
+                List.of(new PendingComponent("productpage", Map.of("NotReady", 9), "No cluster is ready.")));
         available("fog-cost", "details", 1);
         available("edge-cost", "ratings", 1);
         assertThat(table(ResourceListings.COMPONENTS, false)).isEqualTo("""
@@ -127,7 +127,7 @@ class ViewGoldenTest {
         reportReason("fog-cost", CopyCondition.Progressing, reason);
 
         assertThat(component("details").state()).isEqualTo(state);
-        String said = StartAdvice.advice(List.of(component("details")));
+        String said = StartFailureHints.advice(List.of(component("details")));
         if (advice == null) {
             assertThat(said).isNull();
         } else {
@@ -172,7 +172,7 @@ class ViewGoldenTest {
                         APPLICATION   COMPONENT   STATE          CLUSTER    COPY      READY   GENERATION   REASON
                         bookinfo      details     NotAvailable   fog-cost   Serving   0/1     1            web: exit code 3, started again 4 times
                         """);
-        assertThat(ExplanationPage.text(AppExplanation.of(view, Bookinfo.KEY, Optional.of("details"))))
+        assertThat(PlacementExplanationFormatter.text(AppExplanation.of(view, Bookinfo.KEY, Optional.of("details"))))
                 .isEqualTo("""
                         details -> fog-cost: cost decides.
                         details in fog-cost now: web: exit code 3, started again 4 times
@@ -189,7 +189,7 @@ class ViewGoldenTest {
                         APPLICATION   GENERATION   STATE    SERVING   WISH     REASON
                         bookinfo      1            Moving   1/1       cost 1   details in fog-cost: 1/3 ready
                         """);
-        assertThat(AppDescription.text(view, Bookinfo.KEY, new SuggestedCommands("./qonnect", "")))
+        assertThat(AppDescriptionFormatter.text(view, Bookinfo.KEY, new SuggestedCommandFormatter("./qonnect", "")))
                 .startsWith("bookinfo: Moving, 1 of 1 components serve, 1 with fewer pods than wanted. Generation 1.");
         reports("fog-cost", CopyCondition.Available, 3, 3, null);
         assertThat(table(ResourceListings.APPS, false)).doesNotContain("REASON");
@@ -223,7 +223,7 @@ class ViewGoldenTest {
 
         decide(1, List.of(copy("details", "fog-energy", CopyState.Retired, 0, 1)), List.of());
         assertThat(component("details").state()).isEqualTo(AppState.Moving);
-        assertThat(WaitReasons.lines(view, Bookinfo.KEY, new SuggestedCommands("./qonnect", "")))
+        assertThat(WaitReasonFormatter.lines(view, Bookinfo.KEY, new SuggestedCommandFormatter("./qonnect", "")))
                 .containsExactly("details in fog-energy to be removed there, as soon as its agent can.");
     }
 
@@ -240,7 +240,8 @@ class ViewGoldenTest {
         decide(1, List.of(copy("details", "fog-cost", CopyState.Serving, 1, 1)), List.of());
         Decision stale = decision(0, 9, 1, List.of(), List.of());
         put(Topics.DECISIONS, "bookinfo/bookinfo", stale);
-        assertThat(view.fold().decision(Bookinfo.KEY).orElseThrow().copies()).hasSize(1);
+        assertThat(view.decisionState().decision(Bookinfo.KEY).orElseThrow().copies())
+                .hasSize(1);
         assertThat(table(ResourceListings.leads(v -> 5L), false)).isEqualTo("""
                         LEAD     STATE     EPOCH   SINCE                  DECISIONS
                         lead-1   Leading   5       2026-01-02T03:04:05Z   1
@@ -318,7 +319,10 @@ class ViewGoldenTest {
         Wish wish = Bookinfo.wish(3, Objective.cost);
         put(Topics.APPLICATIONS, "bookinfo/bookinfo", wish);
         barrier();
-        decide(3, List.of(), List.of(new Pending("details", Map.of("RepeatedlyFailed", 3), "details failed 3 times.")));
+        decide(
+                3,
+                List.of(),
+                List.of(new PendingComponent("details", Map.of("RepeatedlyFailed", 3), "details failed 3 times.")));
         assertThat(OperationProgress.ofSpec(view, Bookinfo.KEY, 3, wish.hash()).outcome())
                 .isEqualTo(OperationProgress.Outcome.LeftAlone);
     }
@@ -371,9 +375,10 @@ class ViewGoldenTest {
         OperationProgress progress = OperationProgress.ofDelete(view, Bookinfo.KEY, 9);
         assertThat(progress.sentences()).containsExactly("details Retired on fog-cost (0/0 ready; " + held + ")");
         assertThat(progress.help()).contains("start the controller that the finalizer belongs to");
-        assertThat(WaitReasons.lines(view, Bookinfo.KEY, new SuggestedCommands("./qonnect", "")))
+        assertThat(WaitReasonFormatter.lines(view, Bookinfo.KEY, new SuggestedCommandFormatter("./qonnect", "")))
                 .containsExactly("details in fog-cost to be removed there: " + held + ".", "  " + progress.help());
-        assertThat(ClusterCopies.of(view, "fog-cost").drainProgress().help()).isEqualTo(progress.help());
+        assertThat(ClusterDrainStatus.of(view, "fog-cost").drainProgress().help())
+                .isEqualTo(progress.help());
     }
 
     @Test
@@ -400,8 +405,8 @@ class ViewGoldenTest {
         barrier();
         decide(7, List.of(copy("details", "fog-cost", CopyState.Serving, 7, 1)), List.of());
         AppExplanation explanation = AppExplanation.of(view, Bookinfo.KEY, Optional.of("details"));
-        assertThat(ExplanationPage.text(explanation)).isEqualTo("details -> fog-cost: cost decides.\n");
-        assertThat(ExplanationPage.text(AppExplanation.of(view, Bookinfo.KEY, Optional.of("ratings"))))
+        assertThat(PlacementExplanationFormatter.text(explanation)).isEqualTo("details -> fog-cost: cost decides.\n");
+        assertThat(PlacementExplanationFormatter.text(AppExplanation.of(view, Bookinfo.KEY, Optional.of("ratings"))))
                 .isEqualTo("ratings: no decision yet.\n");
     }
 
@@ -414,7 +419,7 @@ class ViewGoldenTest {
         put(Topics.APPLICATIONS, "bookinfo/bookinfo", wish);
         barrier();
         decide(7, List.of(copy("details", "fog-cost", CopyState.Serving, 7, 1)), List.of());
-        assertThat(ExplanationPage.text(AppExplanation.of(view, Bookinfo.KEY, Optional.of("details"))))
+        assertThat(PlacementExplanationFormatter.text(AppExplanation.of(view, Bookinfo.KEY, Optional.of("details"))))
                 .isEqualTo("""
                         details -> fog-cost: cost decides.
 
@@ -442,7 +447,7 @@ class ViewGoldenTest {
     @Test
     void explainsThatThereIsNoDecisionYet() {
         scored(PaperTestbed.profiles());
-        assertThat(ExplanationPage.text(AppExplanation.of(view, Bookinfo.KEY, Optional.of("details"))))
+        assertThat(PlacementExplanationFormatter.text(AppExplanation.of(view, Bookinfo.KEY, Optional.of("details"))))
                 .startsWith("""
                         details: no decision yet.
                           CLUSTER             TOTAL   COST
@@ -454,8 +459,11 @@ class ViewGoldenTest {
     void explainsPendingComponentOnce() {
         scored(List.of(PaperTestbed.profile(Tier.cloud, PaperTestbed.Kind.cost)));
         barrier();
-        decide(7, List.of(), List.of(new Pending("ratings", Map.of("TierMismatch", 1), "ratings fits nowhere now.")));
-        assertThat(ExplanationPage.text(AppExplanation.of(view, Bookinfo.KEY, Optional.of("ratings"))))
+        decide(
+                7,
+                List.of(),
+                List.of(new PendingComponent("ratings", Map.of("TierMismatch", 1), "ratings fits nowhere now.")));
+        assertThat(PlacementExplanationFormatter.text(AppExplanation.of(view, Bookinfo.KEY, Optional.of("ratings"))))
                 .containsOnlyOnce("ratings fits nowhere now")
                 .containsOnlyOnce("cloud-cost is in tier cloud");
     }
@@ -465,7 +473,7 @@ class ViewGoldenTest {
         scored(PaperTestbed.profiles());
         barrier();
         decide(7, List.of(copy("details", "fog-cost", CopyState.Serving, 7, 1)), List.of());
-        assertThat(ExplanationPage.text(AppExplanation.of(view, Bookinfo.KEY, Optional.of("details"))))
+        assertThat(PlacementExplanationFormatter.text(AppExplanation.of(view, Bookinfo.KEY, Optional.of("details"))))
                 .startsWith("""
                         details -> fog-cost: cost decides.
                           CLUSTER             TOTAL   COST
@@ -511,12 +519,13 @@ class ViewGoldenTest {
         put(Topics.DECISIONS, "", Decision.barrier(new Stamp(5, 0), "t", "s", AT, "lead-1"));
     }
 
-    private void decide(long generation, List<Copy> copies, List<Pending> pending) {
+    private void decide(long generation, List<Copy> copies, List<PendingComponent> pending) {
         seq++;
         put(Topics.DECISIONS, "bookinfo/bookinfo", decision(5, seq, generation, copies, pending));
     }
 
-    private static Decision decision(long epoch, long seq, long generation, List<Copy> copies, List<Pending> pending) {
+    private static Decision decision(
+            long epoch, long seq, long generation, List<Copy> copies, List<PendingComponent> pending) {
         return Decision.change(new Stamp(epoch, seq), "t", "s", AT, "lead-1")
                 .application(Bookinfo.KEY, generation)
                 .copies(copies)

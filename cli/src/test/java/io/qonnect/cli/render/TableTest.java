@@ -3,7 +3,7 @@ package io.qonnect.cli.render;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.qonnect.client.text.Texts;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.name.AppKey;
 import java.time.Duration;
 import java.util.List;
@@ -33,23 +33,24 @@ class TableTest {
     @Test
     void formatsDurationsInSuitableUnits() {
         assertThat(List.of(350L, 2_400L, 180_000L, 18_000_000L, 200_000_000L).stream()
-                        .map(ms -> Texts.span(Duration.ofMillis(ms))))
+                        .map(ms -> DisplayFormatter.span(Duration.ofMillis(ms))))
                 .containsExactly("350 ms", "2.4 s", "3 min", "5 h", "2 d");
     }
 
     @Test
     void omitsNamespaceThatEqualsTheName() {
-        assertThat(Texts.app(AppKey.parse("shop"))).isEqualTo("shop");
-        assertThat(Texts.app(AppKey.parse("team/shop"))).isEqualTo("team/shop");
+        assertThat(DisplayFormatter.app(AppKey.parse("shop"))).isEqualTo("shop");
+        assertThat(DisplayFormatter.app(AppKey.parse("team/shop"))).isEqualTo("team/shop");
     }
 
     @Test
     void escapesControlCharacters() {
-        assertThat(Texts.plain("a\u001b[31mb\nc")).isEqualTo("a\\u001b[31mb\\u000ac");
+        assertThat(DisplayFormatter.plain("a\u001b[31mb\nc")).isEqualTo("a\\u001b[31mb\\u000ac");
     }
 
     @Test
     void writesYamlInBlockStyle() {
-        assertThat(Texts.yaml(Map.of("items", List.of(Map.of("name", "a"))))).isEqualTo("items:\n- name: a\n");
+        assertThat(DisplayFormatter.yaml(Map.of("items", List.of(Map.of("name", "a")))))
+                .isEqualTo("items:\n- name: a\n");
     }
 }

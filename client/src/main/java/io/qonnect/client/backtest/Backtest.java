@@ -9,12 +9,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the plan that the placement rules make for a series with two benchmarks: staying in the best zone, and the
- * optimal plan.
+ * Compares where the placement rules would run a component, given past metric values, with two benchmarks: staying in
+ * the best zone, and the optimal plan.
  */
 public final class Backtest {
     private final MetricSeries series;
-    private final PlanCosts costs;
+    private final PlanCostCalculator costs;
     private final int[] plan;
     private final int[] bestFixed;
     private final Result result;
@@ -54,7 +54,7 @@ public final class Backtest {
     public record Zone(String name, double mean, double shareOfTime) {}
 
     /**
-     * Runs the production rules over a series.
+     * Runs the production placement rules over a time series.
      *
      * @throws RequestFailed when the metric cannot have one of the values, such as a negative carbon intensity
      */
@@ -63,7 +63,7 @@ public final class Backtest {
                 IntStream.range(0, series.steps()).mapToObj(series::time).toList();
         int[] plan;
         try {
-            plan = PlacementReplay.run(metric, unit, moveTime, series.zones(), times, series.values());
+            plan = BacktestPlacementSimulator.run(metric, unit, moveTime, series.zones(), times, series.values());
         } catch (IllegalArgumentException refused) {
             throw RequestFailed.refused(String.valueOf(refused.getMessage()));
         }
@@ -73,7 +73,7 @@ public final class Backtest {
     Backtest(String metric, String unit, Duration moveTime, MetricSeries series, int[] plan) {
         this.series = series;
         this.plan = plan;
-        this.costs = new PlanCosts(series, moveTime);
+        this.costs = new PlanCostCalculator(series, moveTime);
         this.bestFixed = costs.fixed(costs.bestFixedZone());
         int[] optimum = costs.optimum();
         double possible = costs.mean(bestFixed) - costs.mean(optimum);
@@ -85,12 +85,12 @@ public final class Backtest {
                 series.step().toSeconds(),
                 moveTime.toSeconds(),
                 costs.mean(plan),
-                PlanCosts.moves(plan),
+                PlanCostCalculator.moves(plan),
                 costs.mean(bestFixed),
                 series.zones().get(bestFixed[0]),
                 costs.mean(optimum),
-                PlanCosts.moves(optimum),
-                possible > PlanCosts.ROUNDING ? (costs.mean(bestFixed) - costs.mean(plan)) / possible : null,
+                PlanCostCalculator.moves(optimum),
+                possible > PlanCostCalculator.ROUNDING ? (costs.mean(bestFixed) - costs.mean(plan)) / possible : null,
                 IntStream.range(0, series.zones().size()).mapToObj(this::zone).toList());
     }
 

@@ -3,20 +3,20 @@ package io.qonnect.client.backup;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.publish.WishToApplication;
+import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.reading.ClusterReader;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.reader.DocumentParseResult;
 import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.InspectedDocument;
 import io.qonnect.kb.reader.ReadResult;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.tenant.Tenant;
-import io.qonnect.kb.tenant.TenantDocument;
+import io.qonnect.kb.tenant.TenantDocumentCodec;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -76,8 +76,8 @@ public record Backup(
     public static Backup of(FederationView view) {
         Map<AppKey, JsonNode> applications = new TreeMap<>();
         view.wishes()
-                .forEach((key, wish) ->
-                        wish.wanted().ifPresent(spec -> applications.put(key, WishToApplication.document(key, spec))));
+                .forEach((key, wish) -> wish.wanted()
+                        .ifPresent(spec -> applications.put(key, ApplicationExporter.document(key, spec))));
         Map<AppKey, String> owners = new HashMap<>();
         view.wishes()
                 .forEach((key, wish) ->
@@ -100,7 +100,7 @@ public record Backup(
                 clusters.size(),
                 applications.size(),
                 ownersByName,
-                tenants.stream().<JsonNode>map(TenantDocument::of).toList());
+                tenants.stream().<JsonNode>map(TenantDocumentCodec::of).toList());
         return Stream.of(List.of(header), clusters, applications.values())
                 .flatMap(Collection::stream)
                 .map(document -> new String(Json.bytes(document), StandardCharsets.UTF_8) + "\n")
@@ -142,7 +142,7 @@ public record Backup(
                 clusters.add(
                         valid(number, ClusterReader.read(document.path("name").asText(), line)));
             } else {
-                applications.put(keyOf(number, StrictReader.inspect(line)), document);
+                applications.put(keyOf(number, StrictDocumentParser.inspect(line)), document);
             }
         }
         Map<AppKey, String> owners = new HashMap<>();
@@ -151,7 +151,7 @@ public record Backup(
                 .forEach(key -> Optional.ofNullable(header.owners().get(key.toString()))
                         .ifPresent(owner -> owners.put(key, owner)));
         List<Tenant> tenants = header.tenants().stream()
-                .map(tenant -> valid(1, TenantDocument.read(StrictReader.inspect(Json.bytes(tenant)), 0)))
+                .map(tenant -> valid(1, TenantDocumentCodec.read(StrictDocumentParser.inspect(Json.bytes(tenant)), 0)))
                 .toList();
         return new Backup(clusters, applications, owners, tenants);
     }
@@ -160,7 +160,7 @@ public record Backup(
      * Returns the key of an application in a backup. A document that SOPS has encrypted is tolerated, because older
      * versions accepted such documents, and one of them must not block the restore of the other applications.
      */
-    private static AppKey keyOf(int line, InspectedDocument document) {
+    private static AppKey keyOf(int line, DocumentParseResult document) {
         ReadResult<Application> read = ApplicationReader.read(document);
         boolean encrypted =
                 read.problems().stream().anyMatch(problem -> problem.code().equals(ErrorCodes.ENCRYPTED));

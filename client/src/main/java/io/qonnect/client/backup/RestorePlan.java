@@ -2,7 +2,7 @@ package io.qonnect.client.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.text.Texts;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.name.AppKey;
@@ -33,7 +33,7 @@ public record RestorePlan(
     /**
      * Makes the plan.
      *
-     * @param known the wishes in Kafka, deletes included
+     * @param known the applications in Kafka, deletes included
      * @param named the only applications to restore, even if they were deleted; empty = all that Kafka does not know
      * @throws RequestFailed when a named application is not in the backup
      */
@@ -75,7 +75,8 @@ public record RestorePlan(
             String has = backup.applications().isEmpty()
                     ? "none"
                     : names(backup.applications().keySet(), ", ");
-            throw RequestFailed.refused("The backup has no application " + Texts.app(key) + "; it has " + has + ".");
+            throw RequestFailed.refused(
+                    "The backup has no application " + DisplayFormatter.app(key) + "; it has " + has + ".");
         }
     }
 
@@ -94,7 +95,8 @@ public record RestorePlan(
             reasons.add("Left deleted, as they were deleted after the backup: " + names(deleted, ", ")
                     + ". Name them with --app to bring them back.");
         }
-        refused.forEach((key, problems) -> reasons.add(Texts.app(key) + " is refused: " + String.join(" ", problems)));
+        refused.forEach((key, problems) ->
+                reasons.add(DisplayFormatter.app(key) + " is refused: " + String.join(" ", problems)));
         return reasons;
     }
 
@@ -104,6 +106,6 @@ public record RestorePlan(
     }
 
     private static String names(Collection<AppKey> keys, String separator) {
-        return keys.stream().map(Texts::app).collect(Collectors.joining(separator));
+        return keys.stream().map(DisplayFormatter::app).collect(Collectors.joining(separator));
     }
 }

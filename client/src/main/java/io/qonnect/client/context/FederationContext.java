@@ -2,7 +2,7 @@ package io.qonnect.client.context;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.SuggestedCommands;
+import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.kb.record.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +18,7 @@ import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A federation on this machine, as {@code up} recorded it.
+ * A federation on this machine, as {@code qonnect up} recorded it.
  *
  * @param name its name
  * @param file the file of the record
@@ -28,7 +28,7 @@ public record FederationContext(String name, Path file, JsonNode content) {
     public static final String DEFAULT_NAME = "default";
 
     /** The directory of all contexts: {@code $XDG_STATE_HOME/qonnect}, else {@code ~/.local/state/qonnect}. */
-    public static Path home(Map<String, String> environment) {
+    public static Path stateDirectory(Map<String, String> environment) {
         String state = environment.get("XDG_STATE_HOME");
         Path base = state == null || state.isBlank()
                 ? Path.of(environment.getOrDefault("HOME", System.getProperty("user.home")), ".local", "state")
@@ -40,19 +40,19 @@ public record FederationContext(String name, Path file, JsonNode content) {
      * Returns the name of the selected context: the one given, else {@code $QONNECT_CONTEXT}, else
      * {@value #DEFAULT_NAME}.
      */
-    public static String name(@Nullable String given, Map<String, String> environment) {
+    public static String name(@Nullable String requestedName, Map<String, String> environment) {
         String named = environment.getOrDefault("QONNECT_CONTEXT", "");
-        return given != null ? given : named.isBlank() ? DEFAULT_NAME : named;
+        return requestedName != null ? requestedName : named.isBlank() ? DEFAULT_NAME : named;
     }
 
     /** Returns the command that starts the federation. */
     public static String upCommand(String name) {
-        return SuggestedCommands.PROGRAM + " up" + (name.equals(DEFAULT_NAME) ? "" : " --context " + name);
+        return SuggestedCommandFormatter.PROGRAM + " up" + (name.equals(DEFAULT_NAME) ? "" : " --context " + name);
     }
 
     /** Reads a context. If it does not exist, the error says how to start one. */
     public static FederationContext read(String name, Map<String, String> environment) {
-        Path file = home(environment).resolve(name).resolve("context.json");
+        Path file = stateDirectory(environment).resolve(name).resolve("context.json");
         if (!Files.exists(file)) {
             throw RequestFailed.notAccepted("There is no context \"" + name + "\" (" + file + "). Start it with `"
                     + upCommand(name) + "`, or name your Kafka with --bootstrap-servers HOST:PORT.");
@@ -69,13 +69,13 @@ public record FederationContext(String name, Path file, JsonNode content) {
         return message == null ? "no reason given" : message.lines().findFirst().orElse("");
     }
 
-    private static RequestFailed broken(Path file, String how) {
-        return RequestFailed.notAccepted(
-                "The context " + file + " " + how + ". Remove it, and run `" + SuggestedCommands.PROGRAM + " up`.");
+    private static RequestFailed broken(Path file, String reason) {
+        return RequestFailed.notAccepted("The context " + file + " " + reason + ". Remove it, and run `"
+                + SuggestedCommandFormatter.PROGRAM + " up`.");
     }
 
-    private RequestFailed broken(String how) {
-        return broken(file, how);
+    private RequestFailed broken(String reason) {
+        return broken(file, reason);
     }
 
     /** Returns a text field; fails when it is missing. */
@@ -109,7 +109,7 @@ public record FederationContext(String name, Path file, JsonNode content) {
      * Returns the process that supervises the federation, if it is alive. The start time is compared as well, because
      * the process id may have been reused.
      */
-    public Optional<ProcessHandle> keeper() {
+    public Optional<ProcessHandle> supervisor() {
         Instant since = since();
         return ProcessHandle.of(content.path("keeper").path("pid").asLong(-1))
                 .filter(ProcessHandle::isAlive)

@@ -1,13 +1,13 @@
 package io.qonnect.client.doctor;
 
 import io.qonnect.client.doctor.Finding.Area;
-import io.qonnect.client.text.Texts;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.PlacementBlockers;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.ComponentKey;
@@ -28,7 +28,7 @@ final class ApplicationChecks {
 
     private static final Duration STUCK_AFTER = Duration.ofMinutes(5);
 
-    /** Reasons of the lead's events about the availability of a copy. */
+    /** Reasons of the leader's events about the availability of a component copy. */
     private static final Set<String> AVAILABILITY_EVENTS =
             Set.of(Runbook.COPY_NOT_AVAILABLE.heading(), EventReasons.COPY_SERVING, EventReasons.COPY_RETURNED);
 
@@ -38,7 +38,7 @@ final class ApplicationChecks {
         List<Finding> findings = new ArrayList<>();
         int serving = 0;
         List<Finding> waiting = new ArrayList<>();
-        for (Decision decision : snapshot.view().fold().decisions().values()) {
+        for (Decision decision : snapshot.view().decisionState().decisions().values()) {
             waiting.addAll(of(decision, snapshot));
             for (Copy copy : decision.copies()) {
                 serving += copy.state() == CopyState.Serving ? 1 : 0;
@@ -59,27 +59,28 @@ final class ApplicationChecks {
         return findings;
     }
 
-    /** Returns all findings about the application of a decision. */
+    /** Returns all findings about the application of a placement decision. */
     static List<Finding> of(Decision decision, FederationSnapshot snapshot) {
-        String app = Texts.app(Objects.requireNonNull(decision.application()));
+        String app = DisplayFormatter.app(Objects.requireNonNull(decision.application()));
         List<Finding> findings = new ArrayList<>();
         decision.pending().forEach(p -> findings.add(pending(app, decision, p, snapshot)));
         decision.copies().forEach(copy -> copy(app, decision, copy, snapshot).ifPresent(findings::add));
         return findings;
     }
 
-    private static Finding pending(String app, Decision decision, Pending pending, FederationSnapshot snapshot) {
+    private static Finding pending(
+            String app, Decision decision, PendingComponent pending, FederationSnapshot snapshot) {
         if (PlacementBlockers.awaitsFence(pending)) {
             return Finding.warning(
                     Area.applications,
-                    app + ": " + Texts.plain(pending.message()),
+                    app + ": " + DisplayFormatter.plain(pending.message()),
                     "Bring the cluster back, or wait.",
                     Runbook.FENCE_AWAITED);
         }
         if (PlacementBlockers.isPinnedByData(pending)) {
             return Finding.warning(
                     Area.applications,
-                    app + ": " + Texts.plain(pending.message()),
+                    app + ": " + DisplayFormatter.plain(pending.message()),
                     "Bring its cluster back, or end its drain; else copy what you need, and exclude the cluster or"
                             + " delete it.",
                     Runbook.DATA_KEPT);
@@ -88,7 +89,7 @@ final class ApplicationChecks {
         return Finding.warning(
                 Area.applications,
                 app + "/" + pending.component() + " " + place(decision, pending) + ": "
-                        + Texts.plain(pending.message()),
+                        + DisplayFormatter.plain(pending.message()),
                 leftAlone
                         ? "Publish a corrected wish, or `" + snapshot.commands().of("resume " + app) + "`."
                         : "`" + snapshot.commands().of("explain " + app + " " + pending.component())
@@ -96,7 +97,7 @@ final class ApplicationChecks {
                 leftAlone ? Runbook.REPEATEDLY_FAILED : Runbook.UNSCHEDULABLE);
     }
 
-    private static String place(Decision decision, Pending pending) {
+    private static String place(Decision decision, PendingComponent pending) {
         return decision.copies().stream()
                 .filter(c -> c.component().equals(pending.component()) && c.state() == CopyState.Serving)
                 .findFirst()
@@ -115,15 +116,16 @@ final class ApplicationChecks {
         Optional<ComponentReport> refused =
                 report.filter(r -> r.condition() == CopyCondition.Blocked || r.condition() == CopyCondition.Failed);
         if (refused.isPresent() && copy.state().runs()) {
-            ComponentReport said = refused.get();
-            String message = said.message();
+            ComponentReport refusalReport = refused.get();
+            String message = refusalReport.message();
             return Optional.of(Finding.warning(
                     Area.applications,
-                    where + " is " + said.condition() + (message == null ? "." : ": " + Texts.plain(message)),
+                    where + " is " + refusalReport.condition()
+                            + (message == null ? "." : ": " + DisplayFormatter.plain(message)),
                     describe,
-                    Runbook.ofComponent(said.reason())
+                    Runbook.ofComponent(refusalReport.reason())
                             .orElse(
-                                    said.condition() == CopyCondition.Failed
+                                    refusalReport.condition() == CopyCondition.Failed
                                             ? Runbook.COPY_FAILED
                                             : Runbook.ALREADY_EXISTS)));
         }
@@ -133,7 +135,7 @@ final class ApplicationChecks {
             return Optional.of(Finding.warning(
                     Area.applications,
                     where + " serves, but has not been Available for a while"
-                            + (message == null ? "." : ": " + Texts.plain(message)),
+                            + (message == null ? "." : ": " + DisplayFormatter.plain(message)),
                     describe,
                     Runbook.COPY_NOT_AVAILABLE));
         }
@@ -141,7 +143,8 @@ final class ApplicationChecks {
         if (copy.state() != CopyState.Serving && since.compareTo(STUCK_AFTER) > 0) {
             return Optional.of(Finding.warning(
                     Area.applications,
-                    where + " is " + copy.state() + " for " + Texts.span(since) + ": " + Texts.plain(copy.reason()),
+                    where + " is " + copy.state() + " for " + DisplayFormatter.span(since) + ": "
+                            + DisplayFormatter.plain(copy.reason()),
                     describe,
                     copy.state() == CopyState.Stranded ? Runbook.COPY_STRANDED : Runbook.COPY_STUCK));
         }
@@ -149,10 +152,10 @@ final class ApplicationChecks {
     }
 
     /**
-     * Whether the lead's newest event about a copy's availability says that the copy has been unavailable for too long.
-     * Returns false if a new spec was accepted after that event and within the last {@code STUCK_AFTER}, because the
-     * roll-out may fix the copy. After that time the old event counts again, because the lead does not repeat the
-     * event.
+     * Whether the leader's newest event about a component copy's availability says that the copy has been unavailable
+     * for too long. Returns false if a new spec was accepted after that event and within the last {@code STUCK_AFTER},
+     * because the roll-out may fix the copy. After that time the old event counts again, because the leader does not
+     * repeat the event.
      */
     private static boolean wasReported(FederationSnapshot snapshot, Decision decision, Copy copy) {
         String app = String.valueOf(decision.application());

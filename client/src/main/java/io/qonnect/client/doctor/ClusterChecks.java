@@ -1,7 +1,7 @@
 package io.qonnect.client.doctor;
 
 import io.qonnect.client.doctor.Finding.Area;
-import io.qonnect.client.text.Texts;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.ClusterStatus;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.PlacementBlockers;
@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks whether the clusters report, and which state the lead has recorded for them. */
+/** Checks whether the clusters report, and which state the leader has recorded for them. */
 final class ClusterChecks {
     /**
      * Time without a report after which a cluster is late. Agents report about every second in either timing profile.
@@ -34,11 +34,11 @@ final class ClusterChecks {
                                 + snapshot.commands().of("resume") + "`.",
                         Runbook.MASS_FAILURE)));
         List<ClusterStatus> clusters = ClusterStatus.all(view);
-        int well = 0;
+        int healthyCount = 0;
         for (ClusterStatus cluster : clusters) {
             Optional<Finding> finding = finding(cluster, snapshot);
             finding.ifPresent(findings::add);
-            well += finding.isEmpty() ? 1 : 0;
+            healthyCount += finding.isEmpty() ? 1 : 0;
         }
         if (clusters.isEmpty()) {
             findings.add(Finding.warning(
@@ -46,9 +46,10 @@ final class ClusterChecks {
                     "No cluster is registered, so nothing can be placed.",
                     "`" + snapshot.commands().of("join NAME --tier cloud") + "`.",
                     Runbook.NOT_REGISTERED));
-        } else if (well > 0) {
+        } else if (healthyCount > 0) {
             findings.add(Finding.ok(
-                    Area.clusters, "Ready: " + well + " of " + Texts.count(clusters.size(), "cluster") + "."));
+                    Area.clusters,
+                    "Ready: " + healthyCount + " of " + DisplayFormatter.count(clusters.size(), "cluster") + "."));
         }
         return findings;
     }
@@ -105,26 +106,28 @@ final class ClusterChecks {
 
     /**
      * Whether a lost cluster has reported again since its loss. Reports are checked instead of events, because no event
-     * is written for a cluster that returned while there was no lead. The times are compared with a margin, because the
-     * report's time comes from the broker's clock and the event's time from the lead's clock.
+     * is written for a cluster that returned while there was no leader. The times are compared with a margin, because
+     * the report's time comes from the broker's clock and the event's time from the leader's clock.
      */
     private static boolean hasRecovered(ClusterStatus cluster, Event lost, FederationView view) {
         ClusterProfile profile = view.profiles().get(cluster.cluster());
-        Instant heard = cluster.lastReport();
+        Instant lastReportAt = cluster.lastReport();
         return profile != null
                 && profile.ready()
-                && heard != null
-                && heard.isAfter(lost.at().plus(LATE_AFTER));
+                && lastReportAt != null
+                && lastReportAt.isAfter(lost.at().plus(LATE_AFTER));
     }
 
     private static Optional<Finding> late(ClusterStatus cluster, FederationSnapshot snapshot) {
-        Instant heard = cluster.lastReport();
-        if (heard == null || Duration.between(heard, snapshot.at()).compareTo(LATE_AFTER) <= 0) {
+        Instant lastReportAt = cluster.lastReport();
+        if (lastReportAt == null
+                || Duration.between(lastReportAt, snapshot.at()).compareTo(LATE_AFTER) <= 0) {
             return Optional.empty();
         }
         return Optional.of(Finding.problem(
                 Area.clusters,
-                cluster.cluster() + " was last heard " + Texts.span(Duration.between(heard, snapshot.at())) + " ago. "
+                cluster.cluster() + " was last heard "
+                        + DisplayFormatter.span(Duration.between(lastReportAt, snapshot.at())) + " ago. "
                         + copies(cluster),
                 "See whether its agent runs, and reaches Kafka.",
                 Runbook.CLUSTER_SUSPECTED));
@@ -132,7 +135,9 @@ final class ClusterChecks {
 
     private static String reason(ClusterStatus cluster) {
         String reason = cluster.reason();
-        return reason == null ? "no reason is given." : Texts.plain(reason.endsWith(".") ? reason : reason + ".");
+        return reason == null
+                ? "no reason is given."
+                : DisplayFormatter.plain(reason.endsWith(".") ? reason : reason + ".");
     }
 
     private static String copies(ClusterStatus cluster) {

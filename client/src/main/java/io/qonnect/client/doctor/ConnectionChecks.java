@@ -1,22 +1,22 @@
 package io.qonnect.client.doctor;
 
 import io.qonnect.client.doctor.Finding.Area;
-import io.qonnect.client.text.Texts;
-import io.qonnect.client.view.ApplicationCalls;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.ClusterStatus;
 import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.ServiceCallLister;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.link.AddressRange;
 import io.qonnect.kb.link.Driver;
-import io.qonnect.kb.link.LinkKind;
+import io.qonnect.kb.link.LinkObjectKind;
 import io.qonnect.kb.link.ProbePeers;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.NetworkReport;
 import io.qonnect.planner.connectivity.ConnectivityDrivers;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
-import io.qonnect.planner.connectivity.driver.Way;
+import io.qonnect.planner.connectivity.driver.NetworkPath;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -75,7 +75,7 @@ final class ConnectionChecks {
         return findings;
     }
 
-    /** Checks that the cluster's agent supports links, and returns whether it does. */
+    /** Checks that the cluster's agent can route calls between clusters, and returns whether it does. */
     private boolean checkAgent(ClusterNetwork network) {
         boolean takes =
                 view.heartbeat(network.cluster()).map(Heartbeat::takesLinks).orElse(false);
@@ -94,10 +94,10 @@ final class ConnectionChecks {
      */
     private void checkDefinitions(ClusterNetwork cluster, List<ClusterNetwork> linked) {
         boolean crosses = linked.stream()
-                .anyMatch(to -> ConnectivityDrivers.way(cluster, to).equals(Optional.of(Way.GATEWAY)));
+                .anyMatch(to -> ConnectivityDrivers.pathBetween(cluster, to).equals(Optional.of(NetworkPath.GATEWAY)));
         view.servedApi(cluster.cluster())
                 .ifPresent(api -> cluster.driver().kinds().stream()
-                        .filter(kind -> (kind != LinkKind.GATEWAY || crosses) && !serves(api, kind))
+                        .filter(kind -> (kind != LinkObjectKind.GATEWAY || crosses) && !serves(api, kind))
                         .forEach(kind -> kind.definedBy()
                                 .ifPresent(source -> findings.add(problem(
                                         cluster.cluster() + " has the driver "
@@ -106,17 +106,17 @@ final class ConnectionChecks {
                                         "Install its definition from " + source + ".")))));
     }
 
-    private static boolean serves(ServedApi api, LinkKind kind) {
+    private static boolean serves(ServedApi api, LinkObjectKind kind) {
         return api.kinds().getOrDefault(kind.apiVersion(), List.of()).contains(kind.kind())
-                || (kind == LinkKind.SERVICE_EXPORT && serves(api, LinkKind.GKE_SERVICE_EXPORT));
+                || (kind == LinkObjectKind.SERVICE_EXPORT && serves(api, LinkObjectKind.GKE_SERVICE_EXPORT));
     }
 
     private void checkBalancers(ClusterRegistration cluster) {
-        DriverAdvice.openBalancers(cluster)
+        ConnectivityHints.openBalancers(cluster)
                 .ifPresent(found -> findings.add(Finding.warning(
                         Area.connections,
                         found,
-                        DriverAdvice.limitSources(cluster, snapshot.commands()),
+                        ConnectivityHints.limitSources(cluster, snapshot.commands()),
                         Runbook.OPEN_LOAD_BALANCERS)));
     }
 
@@ -125,7 +125,7 @@ final class ConnectionChecks {
                 && from.cluster().compareTo(to.cluster()) < 0) {
             checkRanges(from, to);
         }
-        if (ConnectivityDrivers.way(from, to).isEmpty()) {
+        if (ConnectivityDrivers.pathBetween(from, to).isEmpty()) {
             return; // a missing route between two clusters is reported only for the applications that need the route
         }
         NetworkReport.Connection connection =
@@ -148,7 +148,7 @@ final class ConnectionChecks {
             return "Check that this gateway is the one of " + to.cluster() + " and passes the port on. To correct it: `"
                     + snapshot.commands().of("set cluster " + to.cluster() + " gateway=ADDRESS") + "`.";
         }
-        return peer.way().equals(Way.PODS.text())
+        return peer.way().equals(NetworkPath.PODS.text())
                 ? "Check routes, firewalls and network policies between the pods. If they are not in one network: `"
                         + snapshot.commands().of("set cluster " + to.cluster() + " network= expose=nodes") + "`."
                 : "Open the " + peer.way() + " of " + to.cluster()
@@ -181,12 +181,12 @@ final class ConnectionChecks {
      * have their own route.
      */
     private void checkCalls(AppKey application) {
-        ApplicationCalls.obstacles(view, application).stream()
+        ServiceCallLister.obstacles(view, application).stream()
                 .findFirst()
                 .ifPresent(obstacle -> findings.add(Finding.warning(
                         Area.connections,
-                        Texts.app(application) + ": " + obstacle,
-                        "See `" + snapshot.commands().of("describe app " + Texts.app(application)) + "`.",
+                        DisplayFormatter.app(application) + ": " + obstacle,
+                        "See `" + snapshot.commands().of("describe app " + DisplayFormatter.app(application)) + "`.",
                         Runbook.NOT_CONNECTED)));
     }
 
@@ -206,7 +206,7 @@ final class ConnectionChecks {
                             Locale.ROOT,
                             "Working: %d of %s between clusters, in %.1f to %.1f ms.",
                             connectMillis.size(),
-                            Texts.count(connectMillis.size() + failed.size(), "connection"),
+                            DisplayFormatter.count(connectMillis.size() + failed.size(), "connection"),
                             Collections.min(connectMillis),
                             Collections.max(connectMillis))));
         }

@@ -1,16 +1,16 @@
 package io.qonnect.client.doctor;
 
 import io.qonnect.client.doctor.Finding.Area;
-import io.qonnect.client.text.Texts;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.kb.decision.DecisionFold.Verdict;
+import io.qonnect.kb.decision.DecisionLogReducer.Verdict;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.topic.Topics;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Checks whether the log of decisions is complete and belongs to one installation. */
+/** Checks whether the decision log is complete and belongs to one installation. */
 final class DecisionLogChecks {
     private DecisionLogChecks() {}
 
@@ -28,12 +28,12 @@ final class DecisionLogChecks {
     }
 
     /**
-     * Reports a log of decisions that has lost its newest records. The log must contain every decision that a placement
-     * or a report refers to.
+     * Reports a decision log that has lost its newest records. The log must contain every decision that a placement or
+     * a report refers to.
      */
     private static void checkTruncation(FederationSnapshot snapshot, List<Finding> findings) {
-        FederationView.Cited cited = snapshot.cited();
-        Stamp end = snapshot.view().fold().last();
+        FederationView.ReferencedStamp cited = snapshot.cited();
+        Stamp end = snapshot.view().decisionState().last();
         if (cited.stamp().isAbove(end)) {
             findings.add(Finding.problem(
                     Area.log,
@@ -50,8 +50,9 @@ final class DecisionLogChecks {
         if (foreign > 0) {
             findings.add(Finding.problem(
                     Area.log,
-                    Texts.count(foreign, "barrier") + " in the log of another installation than \""
-                            + view.fold().systemId().orElse("") + "\": two groups of leads write to one Kafka.",
+                    DisplayFormatter.count(foreign, "barrier") + " in the log of another installation than \""
+                            + view.decisionState().systemId().orElse("")
+                            + "\": two groups of leads write to one Kafka.",
                     "Stop the leads that are wrong here, or give them their own Kafka. Do not adopt.",
                     Runbook.EPOCH_FLOOR));
         }
@@ -89,14 +90,15 @@ final class DecisionLogChecks {
 
     private static String healthySummary(FederationSnapshot snapshot) {
         FederationView view = snapshot.view();
-        FederationSnapshot.Extent extent = snapshot.kafka().decisions();
-        String records = extent == null ? "" : Texts.count(extent.end() - extent.begin(), "record") + ", ";
+        FederationSnapshot.OffsetRange extent = snapshot.kafka().decisions();
+        String records = extent == null ? "" : DisplayFormatter.count(extent.end() - extent.begin(), "record") + ", ";
         String overtaken = view.refused(Verdict.StaleEpoch) == 0
                 ? ""
-                : "; " + Texts.count(view.refused(Verdict.StaleEpoch), "record") + " of old leads, without effect";
-        return view.fold().epoch() < 0
+                : "; " + DisplayFormatter.count(view.refused(Verdict.StaleEpoch), "record")
+                        + " of old leads, without effect";
+        return view.decisionState().epoch() < 0
                 ? "Nothing was decided yet."
                 : "The log of decisions: " + records + "up to "
-                        + view.fold().last().text() + overtaken + ".";
+                        + view.decisionState().last().text() + overtaken + ".";
     }
 }

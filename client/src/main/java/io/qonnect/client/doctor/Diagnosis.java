@@ -26,7 +26,7 @@ public record Diagnosis(List<Finding> findings) {
         if (readable) {
             findings.addAll(LeadChecks.of(snapshot));
             findings.addAll(ScoringChecks.of(snapshot));
-            findings.addAll(ReadingChecks.of(snapshot));
+            findings.addAll(MetricReadingChecks.of(snapshot));
             findings.addAll(ClusterChecks.of(snapshot));
             findings.addAll(ConnectionChecks.of(snapshot));
             findings.addAll(ApplicationChecks.of(snapshot));
@@ -46,7 +46,7 @@ public record Diagnosis(List<Finding> findings) {
      */
     public static List<Finding> ofApplication(FederationSnapshot snapshot, AppKey application) {
         return snapshot.view()
-                .fold()
+                .decisionState()
                 .decision(application)
                 .map(decision -> ApplicationChecks.of(decision, snapshot))
                 .orElse(List.of());

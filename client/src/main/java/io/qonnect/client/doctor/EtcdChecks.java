@@ -5,9 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * Checks whether etcd answers, has free space, and gives new terms higher epochs than those in the log of decisions.
- */
+/** Checks whether etcd answers, has free space, and gives new leaders higher epochs than those in the decision log. */
 final class EtcdChecks {
     private static final double FULL_SHARE = 0.8;
     private static final double MIB = 1024 * 1024;
@@ -78,16 +76,16 @@ final class EtcdChecks {
     }
 
     /**
-     * Compares the epoch of the present or next term with the highest epoch in the log of decisions. An epoch is the
-     * base epoch plus the etcd revision at which the leader key was created.
+     * Compares the epoch of the present or next leader with the highest epoch in the decision log. An epoch is the base
+     * epoch plus the etcd revision at which the leader key was created.
      */
     private static void epochs(FederationSnapshot.Etcd member, FederationSnapshot snapshot, List<Finding> findings) {
-        long highest = snapshot.view().fold().epoch();
-        FederationSnapshot.Holder holder = member.lead();
+        long highest = snapshot.view().decisionState().epoch();
+        FederationSnapshot.LeaseHolder holder = member.lead();
         long epoch = member.base() + (holder == null ? member.revision() + 1 : holder.revision());
         boolean behind = holder == null ? epoch <= highest : epoch < highest;
         if (behind) {
-            String systemId = snapshot.view().fold().systemId().orElse("SYSTEM-ID");
+            String systemId = snapshot.view().decisionState().systemId().orElse("SYSTEM-ID");
             findings.add(Finding.problem(
                     Area.etcd,
                     "etcd numbers terms too low: the " + (holder == null ? "next" : "present") + " one is " + epoch

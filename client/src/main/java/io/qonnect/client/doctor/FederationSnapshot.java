@@ -1,6 +1,6 @@
 package io.qonnect.client.doctor;
 
-import io.qonnect.client.SuggestedCommands;
+import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.topic.TopicFinding;
 import java.time.Instant;
@@ -18,17 +18,17 @@ import org.jspecify.annotations.Nullable;
  * @param kafka the state of brokers and topics
  * @param etcd the state of each member of etcd; empty = no endpoint is known, and etcd is not checked
  * @param view the content of the topics; empty when Kafka does not answer
- * @param cited the highest stamp found in placements and reports. The log of decisions was read to its end afterwards,
- *     so the log must contain this stamp
+ * @param cited the highest decision stamp found in placements and reports. The decision log was read to its end
+ *     afterwards, so the log must contain this stamp
  */
 public record FederationSnapshot(
-        SuggestedCommands commands,
+        SuggestedCommandFormatter commands,
         boolean started,
         Instant at,
         Kafka kafka,
         List<Etcd> etcd,
         FederationView view,
-        FederationView.Cited cited) {
+        FederationView.ReferencedStamp cited) {
     public FederationSnapshot {
         etcd = List.copyOf(etcd);
     }
@@ -46,8 +46,8 @@ public record FederationSnapshot(
      * @param refused whether the fault is that Kafka refuses this client
      * @param topics number of QONNECT's topics
      * @param findings differences from the topic catalogue
-     * @param specsEnd end offset of the inbox; -1 = not known
-     * @param decisions offsets of the log of decisions; null = the log does not exist
+     * @param specsEnd end offset of the {@code specs} topic; -1 = not known
+     * @param decisions offsets of the decision log; null = the log does not exist
      * @param groups consumer groups of the Streams applications; empty = the groups were not inspected
      */
     public record Kafka(
@@ -57,7 +57,7 @@ public record FederationSnapshot(
             int topics,
             List<TopicFinding> findings,
             long specsEnd,
-            @Nullable Extent decisions,
+            @Nullable OffsetRange decisions,
             List<Group> groups) {
         public Kafka {
             findings = List.copyOf(findings);
@@ -71,7 +71,7 @@ public record FederationSnapshot(
      * @param id such as {@code qonnect-score}
      * @param fault why the group could not be inspected; null = the inspection succeeded
      * @param members instance ids of the active members; an empty string for a member without an instance id
-     * @param wishes number of records in the inbox that are neither accepted nor refused yet
+     * @param wishes number of records in the {@code specs} topic that are neither accepted nor refused yet
      * @param records number of all records that the group has not consumed yet
      * @param since time at which the oldest unconsumed record was written, by the broker's clock; null = there is no
      *     such record
@@ -94,7 +94,7 @@ public record FederationSnapshot(
      * @param begin offset of the first record
      * @param end offset after the last record
      */
-    public record Extent(long begin, long end) {}
+    public record OffsetRange(long begin, long end) {}
 
     /**
      * The state of a member of etcd.
@@ -108,8 +108,8 @@ public record FederationSnapshot(
      * @param quotaBytes maximum size of the database; 0 = not known
      * @param alarms active alarms as etcd names them: {@code NOSPACE}, {@code CORRUPT}
      * @param base number that is added to revisions to get epochs; 0 = not set
-     * @param lead the lead that holds the lease; null = none
-     * @param standbys versions of the other leads, by name
+     * @param lead the leader that holds the lease; null = none
+     * @param standbys versions of the standby replicas, by name
      */
     public record Etcd(
             String endpoint,
@@ -120,14 +120,14 @@ public record FederationSnapshot(
             long quotaBytes,
             List<String> alarms,
             long base,
-            @Nullable Holder lead,
+            @Nullable LeaseHolder lead,
             Map<String, String> standbys) {
         public Etcd {
             alarms = List.copyOf(alarms);
             standbys = Map.copyOf(standbys);
         }
 
-        /** The epoch of the present term; 0 = no lead holds the lease. */
+        /** The epoch of the present leader; 0 = no leader holds the lease. */
         public long epoch() {
             return lead == null ? 0 : base + lead.revision();
         }
@@ -139,11 +139,11 @@ public record FederationSnapshot(
     }
 
     /**
-     * The lead that holds the lease.
+     * The leader that holds the lease.
      *
-     * @param name name of the lead
-     * @param revision etcd revision at which the lead got the lease; the epoch of its term is the base epoch plus this
-     *     revision
+     * @param name name of the leader
+     * @param revision etcd revision at which the leader got the lease; the epoch of its term is the base epoch plus
+     *     this revision
      */
-    public record Holder(String name, long revision) {}
+    public record LeaseHolder(String name, long revision) {}
 }

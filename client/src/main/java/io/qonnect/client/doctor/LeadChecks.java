@@ -1,7 +1,7 @@
 package io.qonnect.client.doctor;
 
 import io.qonnect.client.doctor.Finding.Area;
-import io.qonnect.client.text.Texts;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.LeadTermCollector.Term;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.EventReasons;
@@ -10,15 +10,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks whether there is a lead, and whether leads change too often. */
+/** Checks whether there is a leader, and whether leaders change too often. */
 final class LeadChecks {
-    /** Number of terms within {@link #RECENTLY} that indicates more than a single incident. */
+    /** Number of leader terms within {@link #RECENTLY} that indicates more than a single incident. */
     private static final int MANY_TERMS = 4;
 
     private static final Duration RECENTLY = Duration.ofMinutes(10);
 
     /**
-     * Maximum age at which an {@code epoch-floor} event still counts. A lead that is barred from leading repeats the
+     * Maximum age at which an {@code epoch-floor} event still counts. A process barred from becoming leader repeats the
      * event every few seconds.
      */
     private static final Duration REPEATED_WITHIN = Duration.ofMinutes(1);
@@ -39,7 +39,8 @@ final class LeadChecks {
             findings.add(Finding.ok(
                     Area.lead,
                     term.lead() + (member.isPresent() ? " leads, epoch " : " led last, epoch ") + term.epoch()
-                            + ", since " + ago(term, snapshot) + "; " + Texts.count(term.decisions(), "decision")
+                            + ", since " + ago(term, snapshot) + "; "
+                            + DisplayFormatter.count(term.decisions(), "decision")
                             + " in its term."));
         }
         return findings;
@@ -50,7 +51,7 @@ final class LeadChecks {
             Optional<Term> newest,
             FederationSnapshot snapshot,
             List<Finding> findings) {
-        FederationSnapshot.Holder holder = member.lead();
+        FederationSnapshot.LeaseHolder holder = member.lead();
         if (holder == null) {
             findings.add(Finding.problem(
                     Area.lead,
@@ -72,8 +73,8 @@ final class LeadChecks {
     }
 
     /**
-     * Reports a lead that is barred from leading. Such a lead repeats its {@code epoch-floor} event for as long as it
-     * is barred.
+     * Reports a process barred from becoming leader. It repeats its {@code epoch-floor} event for as long as
+     * it is barred.
      */
     private static void excludedLead(FederationSnapshot snapshot, List<Finding> findings) {
         Optional<Event> last = snapshot.view().lastEvent(EventReasons.EPOCH_FLOOR, EventReasons.LEADER_CHANGED);
@@ -93,13 +94,13 @@ final class LeadChecks {
         if (recent >= MANY_TERMS) {
             findings.add(Finding.warning(
                     Area.lead,
-                    recent + " terms began within " + Texts.span(RECENTLY) + ".",
+                    recent + " terms began within " + DisplayFormatter.span(RECENTLY) + ".",
                     "`" + snapshot.commands().of("events") + "` says why each of them ended; look at Kafka and etcd.",
                     Runbook.TERM_ENDED));
         }
     }
 
     private static String ago(Term term, FederationSnapshot snapshot) {
-        return Texts.span(Duration.between(term.since(), snapshot.at()));
+        return DisplayFormatter.span(Duration.between(term.since(), snapshot.at()));
     }
 }

@@ -1,7 +1,7 @@
 package io.qonnect.client.doctor;
 
 import com.fasterxml.jackson.annotation.JsonValue;
-import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.event.EventReasons;
 import java.util.EnumSet;
 import java.util.Locale;
@@ -20,7 +20,7 @@ public enum Runbook {
     COPY_STRANDED(EventReasons.COPY_STRANDED),
     COPY_STUCK("A copy does not go on"),
     EPOCH_FLOOR(EventReasons.EPOCH_FLOOR),
-    FENCE_AWAITED(Pending.FENCE_AWAITED),
+    FENCE_AWAITED(PendingComponent.FENCE_AWAITED),
     INBOX_BEHIND(EventReasons.INBOX_BEHIND),
     INVENTORY_UNREADABLE("InventoryUnreadable"),
     KAFKA_SET_UP("Kafka is not set up as it must be"),
@@ -41,8 +41,8 @@ public enum Runbook {
     READING_REFUSED(EventReasons.READING_REFUSED),
     SOURCE_SILENT("A source is silent"),
     RECORD_UNREADABLE(EventReasons.RECORD_UNREADABLE),
-    REPEATEDLY_FAILED(Pending.REPEATEDLY_FAILED),
-    DATA_KEPT(Pending.DATA_KEPT),
+    REPEATEDLY_FAILED(PendingComponent.REPEATEDLY_FAILED),
+    DATA_KEPT(PendingComponent.DATA_KEPT),
     SPEC_REFUSED(EventReasons.SPEC_REFUSED),
     TERMINATING("Terminating"),
     TERM_ENDED(EventReasons.TERM_ENDED),
@@ -50,7 +50,7 @@ public enum Runbook {
     VERSIONS_DIFFER("Versions differ");
 
     /** Entries whose heading is a reason in an agent's report on a component. */
-    private static final Set<Runbook> OF_COMPONENTS = EnumSet.of(
+    private static final Set<Runbook> COMPONENT_RUNBOOKS = EnumSet.of(
             AGENT_FAULT, ALREADY_EXISTS, INVENTORY_UNREADABLE, KIND_NOT_SERVED, NAMESPACE_NOT_ALLOWED, TERMINATING);
 
     private final String heading;
@@ -61,7 +61,7 @@ public enum Runbook {
 
     /** Returns the entry for a reason in an agent's report; empty = it has no entry. */
     static Optional<Runbook> ofComponent(@Nullable String reason) {
-        return OF_COMPONENTS.stream().filter(e -> e.heading.equals(reason)).findFirst();
+        return COMPONENT_RUNBOOKS.stream().filter(e -> e.heading.equals(reason)).findFirst();
     }
 
     /** The heading in the runbook. */

@@ -1,7 +1,7 @@
 package io.qonnect.client.doctor;
 
 import io.qonnect.client.doctor.Finding.Area;
-import io.qonnect.client.text.Texts;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
@@ -15,11 +15,14 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that Streams is running and that every wish has a score sheet, and reports refused specs. */
+/**
+ * Checks that the Kafka Streams process is running and that clusters are scored for every application, and reports
+ * refused specs.
+ */
 final class ScoringChecks {
     /**
-     * Lag after which Streams counts as behind. Streams normally processes a record within about a second, and takes
-     * longer after instances were started or stopped.
+     * Lag after which the Kafka Streams process counts as behind. Streams normally processes a record within about a
+     * second, and takes longer after instances were started or stopped.
      */
     private static final Duration BEHIND_AFTER = Duration.ofSeconds(30);
 
@@ -33,19 +36,19 @@ final class ScoringChecks {
         if (view.unreadable() > 0) {
             findings.add(Finding.warning(
                     Area.scoring,
-                    Texts.count(view.unreadable(), "record")
+                    DisplayFormatter.count(view.unreadable(), "record")
                             + " from other parts of QONNECT could not be parsed, and has no effect.",
                     "Bring all parts to one version.",
                     Runbook.RECORD_UNREADABLE));
         }
-        inbox(snapshot, findings);
+        checkSpecsTopic(snapshot, findings);
         refused(snapshot, findings);
         return findings;
     }
 
     /**
-     * Checks whether a Streams application keeps up with its input. Finding a score sheet for every accepted wish is
-     * not enough, because Streams may not have read the newest wishes yet.
+     * Checks whether a Streams application keeps up with its input. Finding scores for every accepted application is
+     * not enough, because the Kafka Streams process may not have read the newest application versions yet.
      */
     private static Optional<Finding> group(FederationSnapshot snapshot, FederationSnapshot.Group group) {
         boolean scores = group.id().equals(Topics.SCORE_GROUP);
@@ -55,7 +58,7 @@ final class ScoringChecks {
                     "Cannot check whether Streams "
                             + (scores ? "accepts and scores wishes" : "follows the reports of clusters")
                             + ". Kafka's answer about the consumer group " + group.id() + ": "
-                            + Texts.plain(group.fault()) + ".",
+                            + DisplayFormatter.plain(group.fault()) + ".",
                     "Give this user the rights that `" + snapshot.commands().of("acls operator") + "` prints.",
                     Runbook.NOTHING_SCORED));
         }
@@ -64,19 +67,19 @@ final class ScoringChecks {
         if (!group.members().isEmpty() && waits.compareTo(BEHIND_AFTER) <= 0) {
             return Optional.empty();
         }
-        String who = group.members().isEmpty() ? "No instance of Streams" : "Streams is behind: it no longer";
+        String subject = group.members().isEmpty() ? "No instance of Streams" : "Streams is behind: it no longer";
         String what = scores ? " takes in wishes and scores them" : " follows the reports of clusters";
         String backlog = since == null
                 ? "Nothing waits for it yet."
                 : (group.wishes() > 0
-                                ? "Neither accepted nor refused: " + Texts.count(group.wishes(), "wish", "wishes")
-                                        + ". "
+                                ? "Neither accepted nor refused: "
+                                        + DisplayFormatter.count(group.wishes(), "wish", "wishes") + ". "
                                 : "")
                         + "The oldest record that waits is of " + since.truncatedTo(ChronoUnit.SECONDS) + ", "
-                        + Texts.span(waits) + " ago.";
+                        + DisplayFormatter.span(waits) + " ago.";
         return Optional.of(Finding.problem(
                 Area.scoring,
-                who + what + " (consumer group " + group.id() + "). " + backlog,
+                subject + what + " (consumer group " + group.id() + "). " + backlog,
                 "See whether a Streams instance runs, and what it says: " + snapshot.logLocation("streams-1")
                         + ". What runs in the clusters goes on meanwhile.",
                 Runbook.NOTHING_SCORED));
@@ -93,18 +96,20 @@ final class ScoringChecks {
                 .map(Wish::application)
                 .toList();
         if (unscored.isEmpty() && !findings.isEmpty()) {
-            // do not report scoring as ok: an earlier finding shows a problem of Streams, so the next wish may not be
-            // scored
+            // do not report scoring as ok: an earlier finding shows a problem of the Kafka Streams process, so the next
+            // application version may not be scored
             return;
         }
         if (unscored.isEmpty()) {
             findings.add(Finding.ok(
-                    Area.scoring, Texts.count(wanted.size(), "application") + ", each scored at its newest wish."));
+                    Area.scoring,
+                    DisplayFormatter.count(wanted.size(), "application") + ", each scored at its newest wish."));
         } else {
             findings.add(Finding.problem(
                     Area.scoring,
                     "Without a score of the newest wish: " + unscored.size() + " of "
-                            + Texts.count(wanted.size(), "application") + ", such as " + Texts.app(unscored.get(0))
+                            + DisplayFormatter.count(wanted.size(), "application") + ", such as "
+                            + DisplayFormatter.app(unscored.get(0))
                             + ".",
                     "Look again in some seconds. If it stays so, see whether a Streams instance runs, and what it says: "
                             + snapshot.logLocation("streams-1") + ".",
@@ -113,10 +118,10 @@ final class ScoringChecks {
     }
 
     /**
-     * Reports an inbox that was recreated or has lost its newest records. Generations are offsets of the inbox, so its
-     * end offset must be above every generation.
+     * Reports a {@code specs} topic that was recreated or has lost its newest records. An application's generation is
+     * an offset in that topic, so the end offset must be above every generation.
      */
-    private static void inbox(FederationSnapshot snapshot, List<Finding> findings) {
+    private static void checkSpecsTopic(FederationSnapshot snapshot, List<Finding> findings) {
         long end = snapshot.kafka().specsEnd();
         long newest = snapshot.view().wishes().values().stream()
                 .mapToLong(Wish::generation)
@@ -134,24 +139,25 @@ final class ScoringChecks {
     }
 
     private static void refused(FederationSnapshot snapshot, List<Finding> findings) {
-        List<DeadLetter> letters = snapshot.view().refusedSpecs();
-        if (letters.isEmpty()) {
+        List<DeadLetter> deadLetters = snapshot.view().refusedSpecs();
+        if (deadLetters.isEmpty()) {
             return;
         }
-        DeadLetter newest = letters.get(letters.size() - 1);
+        DeadLetter newest = deadLetters.get(deadLetters.size() - 1);
         String key = newest.key();
         AppKey application = application(key);
         // suggest the events command for this application only, because newer events of other applications may soon
         // push the refusal out of the full list
-        String look = application == null
+        String inspectCommand = application == null
                 ? snapshot.commands().of("events")
                 : snapshot.commands().of("events " + application);
         findings.add(Finding.warning(
                 Area.scoring,
-                Texts.count(letters.size(), "record") + " of specs refused; the newest "
-                        + (key == null ? "" : "(key \"" + Texts.plain(key) + "\") ") + "at offset " + newest.offset()
+                DisplayFormatter.count(deadLetters.size(), "record") + " of specs refused; the newest "
+                        + (key == null ? "" : "(key \"" + DisplayFormatter.plain(key) + "\") ") + "at offset "
+                        + newest.offset()
                         + ": " + newest.code() + ".",
-                "`" + look + "` says why. Accepted wishes stay in force.",
+                "`" + inspectCommand + "` says why. Accepted wishes stay in force.",
                 Runbook.SPEC_REFUSED));
     }
 

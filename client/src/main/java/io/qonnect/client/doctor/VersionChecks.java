@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /** Finds the processes whose version is below the newest one in the federation. */
 final class VersionChecks {
-    private static final int MOST_NAMED = 10;
+    private static final int MAX_NAMED = 10;
 
     private VersionChecks() {}
 
@@ -23,8 +23,8 @@ final class VersionChecks {
                 .flatMap(member -> StreamsInstanceId.ofMember(member).stream())
                 .toList();
         if (!instances.isEmpty()) {
-            // take the versions of Streams from the consumer groups' members: the newest record shows only one
-            // instance, which may have stopped since
+            // take the versions of the Kafka Streams process from the consumer groups' members: the newest record shows
+            // only one instance, which may have stopped since
             versions.remove(FederationView.STREAMS);
         }
         instances.forEach(id -> versions.put("the Streams instance " + SafeText.plain(id.name()), id.version()));
@@ -55,11 +55,11 @@ final class VersionChecks {
             return List.of(Finding.ok(
                     Finding.Area.versions, "Leads, Streams and the agents have version " + newest.get() + "."));
         }
-        String more = behind.size() > MOST_NAMED ? " and " + (behind.size() - MOST_NAMED) + " more" : "";
+        String more = behind.size() > MAX_NAMED ? " and " + (behind.size() - MAX_NAMED) + " more" : "";
         return List.of(Finding.warning(
                 Finding.Area.versions,
                 "Behind version " + newest.get() + ": "
-                        + behind.stream().limit(MOST_NAMED).collect(Collectors.joining(", ")) + more + ".",
+                        + behind.stream().limit(MAX_NAMED).collect(Collectors.joining(", ")) + more + ".",
                 "Finish the upgrade. Until then, these processes lack the newer features.",
                 Runbook.VERSIONS_DIFFER));
     }

@@ -2,7 +2,7 @@ package io.qonnect.client.dryrun;
 
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.kb.decision.DecisionFold;
+import io.qonnect.kb.decision.DecisionLogReducer;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.planner.dryrun.ClusterRecords;
 import io.qonnect.planner.dryrun.DryRunInput;
@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * The state of a federation that a dry run needs. The state is immutable, so a dry run can continue while the
  * underlying view changes.
  *
- * @param complete false = the log of decisions has records that only a newer version of QONNECT understands
+ * @param complete false = the decision log has records that only a newer version of QONNECT understands
  */
 public record FederationState(DryRunInput situation, boolean complete) {
     private static final Set<String> TOPICS =
@@ -22,16 +22,16 @@ public record FederationState(DryRunInput situation, boolean complete) {
 
     /** Creates the state from a view. Only references are copied; nothing is computed. */
     public static FederationState of(FederationView view) {
-        DecisionFold fold = view.fold();
+        DecisionLogReducer reducer = view.decisionState();
         return new FederationState(
                 new DryRunInput(
-                        fold.systemId().orElse("qonnect"),
-                        fold.epoch(),
+                        reducer.systemId().orElse("qonnect"),
+                        reducer.epoch(),
                         view.clusterRecords(),
                         view.wishes(),
-                        fold.decisions(),
+                        reducer.decisions(),
                         Set.of()),
-                !fold.isBehind());
+                !reducer.isBehind());
     }
 
     /** Whether a dry run needs the records of a topic in its view. */

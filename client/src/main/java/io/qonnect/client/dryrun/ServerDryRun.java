@@ -2,18 +2,18 @@ package io.qonnect.client.dryrun;
 
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.view.DryRunResult;
-import io.qonnect.client.view.WishRemarks;
+import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
-import io.qonnect.kb.change.ObjectOwners;
+import io.qonnect.kb.change.ObjectOwnerIndex;
 import io.qonnect.kb.change.ObjectReplacement;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.Problem;
-import io.qonnect.planner.connectivity.CallWarnings;
+import io.qonnect.planner.connectivity.UnlinkedCallDetector;
 import io.qonnect.planner.dryrun.DryRunInput;
 import io.qonnect.planner.dryrun.DryRunLead;
 import java.time.Instant;
@@ -26,12 +26,12 @@ import java.util.TreeSet;
 import java.util.function.BiPredicate;
 
 /**
- * Shows what a wish would change. Reads the same topics as the lead and decides locally by the same rules; writes
- * nothing and puts no load on the lead.
+ * Shows what publishing an application would change. Reads the same topics as the leader and decides locally by the
+ * same rules; writes nothing and puts no load on the leader.
  */
 public final class ServerDryRun {
     private final FederationState state;
-    private final DryRunInput situation;
+    private final DryRunInput dryRunInput;
 
     /**
      * The result of a dry run.
@@ -39,40 +39,40 @@ public final class ServerDryRun {
      * @param outlook where the components would go, and why
      * @param replacements objects that would be deleted and created again in place, and the consequences; one sentence
      *     each
-     * @param unlinked calls that cannot be linked; one sentence each
+     * @param unlinked calls that cannot be routed between clusters; one sentence each
      */
-    public record Answer(DryRunResult outlook, List<String> replacements, List<String> unlinked) {}
+    public record Result(DryRunResult outlook, List<String> replacements, List<String> unlinked) {}
 
     public ServerDryRun(FederationState state) {
         this.state = state;
-        this.situation = state.situation();
+        this.dryRunInput = state.situation();
     }
 
     /**
-     * Returns what the wish would change if it were accepted now, including its objects.
+     * Returns what the application version would change if it were accepted now, including its objects.
      *
-     * @throws RequestFailed when Intake would refuse the wish, or no decision is possible
+     * @throws RequestFailed when the Intake validator would refuse the application version, or no decision is possible
      */
-    public Answer ask(AppKey application, ApplicationSpec wanted) {
+    public Result run(AppKey application, ApplicationSpec wanted) {
         state.requireUsable();
         requireOwnObjects(application, wanted);
-        Optional<Decision> before = Optional.ofNullable(situation.decisions().get(application));
-        DryRunLead.Planned after = new DryRunLead(situation, Instant.now())
-                .decide(situation.accepted(application, wanted))
+        Optional<Decision> before = Optional.ofNullable(dryRunInput.decisions().get(application));
+        DryRunLead.PlannedDecision after = new DryRunLead(dryRunInput, Instant.now())
+                .decide(dryRunInput.accepted(application, wanted))
                 .orElseThrow(() -> RequestFailed.notAccepted("The lead cannot decide on this wish now."));
         DryRunResult result = DryRunResult.of(before, after.decision(), after.sheet());
-        Optional<ApplicationSpec> inForce = WishRemarks.inForce(application, situation.wishes());
-        BiPredicate<ComponentSpec, ComponentSpec> meet = (old, next) -> before.isPresent()
+        Optional<ApplicationSpec> inForce = PublishWarnings.currentSpec(application, dryRunInput.wishes());
+        BiPredicate<ComponentSpec, ComponentSpec> shareCluster = (old, next) -> before.isPresent()
                 && !Collections.disjoint(clusters(before.get(), old), clusters(after.decision(), next));
-        return new Answer(
-                inForce.map(spec -> result.replacing(spec, wanted)).orElse(result),
-                inForce.map(spec -> replacements(spec, wanted, meet)).orElse(List.of()),
-                CallWarnings.unlinked(application, wanted, situation.wishes()));
+        return new Result(
+                inForce.map(spec -> result.withRemovals(spec, wanted)).orElse(result),
+                inForce.map(spec -> replacements(spec, wanted, shareCluster)).orElse(List.of()),
+                UnlinkedCallDetector.unlinked(application, wanted, dryRunInput.wishes()));
     }
 
     private void requireOwnObjects(AppKey application, ApplicationSpec wanted) {
-        ObjectOwners owners = new ObjectOwners();
-        situation.wishes().values().stream()
+        ObjectOwnerIndex owners = new ObjectOwnerIndex();
+        dryRunInput.wishes().values().stream()
                 .filter(wish -> wish.application().namespace().equals(application.namespace()))
                 .forEach(wish -> wish.wanted().ifPresent(spec -> owners.own(wish.application(), spec)));
         List<Problem> conflicts = owners.conflicts(application, wanted);
@@ -84,7 +84,7 @@ public final class ServerDryRun {
 
     /**
      * Returns a note that names the kinds which only some clusters may serve, because a dry run does not check these
-     * kinds; empty = the wish has no such kinds.
+     * kinds; empty = the application version has no such kinds.
      */
     public static Optional<String> uncheckedKinds(ApplicationSpec wanted) {
         Set<String> kinds = new TreeSet<>();
@@ -102,16 +102,16 @@ public final class ServerDryRun {
     /**
      * Returns a sentence for each object that would be deleted and created again in place.
      *
-     * @param meet tests whether a component of the new wish would run in a cluster where a component of the current
-     *     wish runs now
+     * @param shareCluster tests whether a component of the new application version would run in a cluster where a
+     *     component of the current version runs now
      */
     private static List<String> replacements(
-            ApplicationSpec inForce, ApplicationSpec wanted, BiPredicate<ComponentSpec, ComponentSpec> meet) {
+            ApplicationSpec inForce, ApplicationSpec wanted, BiPredicate<ComponentSpec, ComponentSpec> shareCluster) {
         List<String> sentences = new ArrayList<>();
         for (ComponentSpec component : wanted.components()) {
             boolean claims = ObjectReplacement.claimsVolumes(component.manifests());
             inForce.components().stream()
-                    .filter(old -> meet.test(old, component))
+                    .filter(old -> shareCluster.test(old, component))
                     .flatMap(old -> old.manifests().stream())
                     .forEach(old -> component.manifests().stream()
                             .filter(object -> ObjectIds.of(old).equals(ObjectIds.of(object)))

@@ -1,4 +1,4 @@
-/** Decides on a wish by the rules of the lead, without publishing it. */
+/** Decides on an application version by the rules of the leader, without publishing it. */
 @NullMarked
 package io.qonnect.client.dryrun;
 

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.doctor.FederationSnapshot;
-import io.qonnect.kb.access.etcd.LeaseKeys;
+import io.qonnect.kb.access.etcd.LeaderElectionKeys;
 import io.qonnect.kb.record.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -21,11 +21,11 @@ public final class EtcdInspector {
      *
      * @param systemId the installation whose lease and base epoch are read
      */
-    public static FederationSnapshot.Etcd inspect(EtcdGateway gateway, String systemId) {
+    public static FederationSnapshot.Etcd inspect(EtcdHttpClient gateway, String systemId) {
         String endpoint = gateway.endpoint();
         try {
-            JsonNode leader = gateway.range(LeaseKeys.leader(systemId));
-            long base = gateway.get(LeaseKeys.base(systemId))
+            JsonNode leader = gateway.range(LeaderElectionKeys.leader(systemId));
+            long base = gateway.get(LeaderElectionKeys.base(systemId))
                     .map(EtcdInspector::number)
                     .orElse(0L);
             JsonNode entry = leader.at("/kvs/0");
@@ -41,10 +41,10 @@ public final class EtcdInspector {
                     base,
                     entry.isMissingNode()
                             ? null
-                            : new FederationSnapshot.Holder(
-                                    holderName(EtcdGateway.text(entry)),
+                            : new FederationSnapshot.LeaseHolder(
+                                    holderName(EtcdHttpClient.text(entry)),
                                     entry.path("create_revision").asLong()),
-                    ifAllowed(() -> gateway.children(LeaseKeys.standbys(systemId)), Map.of()));
+                    ifAllowed(() -> gateway.children(LeaderElectionKeys.standbys(systemId)), Map.of()));
         } catch (RequestFailed e) {
             return FederationSnapshot.Etcd.unreachable(endpoint, reason(e, endpoint));
         }
@@ -61,9 +61,9 @@ public final class EtcdInspector {
      * Returns the result of a request, or a fallback if the request fails. With authentication, etcd may report the
      * status of a member only to root, and limit a user to single keys.
      */
-    private static <T> T ifAllowed(Supplier<T> asked, T otherwise) {
+    private static <T> T ifAllowed(Supplier<T> call, T otherwise) {
         try {
-            return asked.get();
+            return call.get();
         } catch (RequestFailed refused) {
             return otherwise;
         }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param baseline a readable description of what the usage is compared with
  * @param since the start that was asked for
- * @param countedFrom start of the first total; null = there is none
+ * @param countedFrom start of the first usage total; null = there is none
  * @param countedUntil end of the last total; null = there is none
  * @param unknown for {@code money}, {@code energy} and {@code carbon}, the clusters that had no value at some time
  * @param unreadable number of records that were left out
@@ -35,7 +35,7 @@ public record Savings(
     static final String BASELINE = "each component had stayed in the cluster where it was first placed";
 
     /**
-     * The sums of one application, of a namespace, or of all applications.
+     * The usage and savings of one application, of a namespace, or of all applications.
      *
      * @param saved the baseline minus the usage; a loss is negative
      * @param uncountedSeconds the time between totals that no total covers; for several applications, the longest such
@@ -65,6 +65,6 @@ public record Savings(
         }
     }
 
-    /** A move with the time at which it ended. */
+    /** A component's move between clusters, with the time at which it ended. */
     public record TimedMove(Instant at, @JsonUnwrapped HistoryRecord.Move move) {}
 }

@@ -23,8 +23,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds up the records of {@code history}, in the order of the topic. Each total covers a period of time. The part of
- * that period that lies before the requested start, or that an earlier total has covered, is not counted.
+ * Adds up the records of the {@code history} topic, in the order of the topic. Each usage total in them covers a period
+ * of time. The part of that period that lies before the requested start, or that an earlier total has covered, is not
+ * counted.
  */
 public final class SavingsAggregator {
     private final Instant since;
@@ -102,7 +103,7 @@ public final class SavingsAggregator {
                         .addAll(clusters));
     }
 
-    /** Returns the start of a total's period, or the end of the earlier totals if they overlap that period. */
+    /** Returns the start of a usage total's period, or the end of the earlier totals if they overlap that period. */
     static Instant firstUncovered(HistoryRecord.Total total, Instant until, Instant covered) {
         Instant begins = until.minusMillis(Math.round(total.seconds() * 1000));
         return begins.isAfter(covered) ? begins : covered;

@@ -1,4 +1,4 @@
-/** Sums up the records of {@code history} for {@code report}. */
+/** Sums up the records of the {@code history} topic for {@code report}. */
 @NullMarked
 package io.qonnect.client.history;
 

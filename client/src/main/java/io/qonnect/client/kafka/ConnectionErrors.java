@@ -1,7 +1,7 @@
 package io.qonnect.client.kafka;
 
 import io.qonnect.client.RequestFailed;
-import io.qonnect.kb.access.kafka.AccessRefusal;
+import io.qonnect.kb.access.kafka.AuthFailureExplainer;
 import org.apache.kafka.common.KafkaException;
 
 /** Errors about Kafka brokers that cannot be reached or refuse the client. */
@@ -22,6 +22,6 @@ final class ConnectionErrors {
     /** Returns the error for brokers that refused the client. Nothing was changed. */
     static RequestFailed refused(String bootstrap, Throwable failure) {
         return RequestFailed.notAccepted("A request to " + bootstrap + " failed: "
-                + AccessRefusal.of(failure).orElse(String.valueOf(failure)) + ". Nothing was done.");
+                + AuthFailureExplainer.of(failure).orElse(String.valueOf(failure)) + ". Nothing was done.");
     }
 }

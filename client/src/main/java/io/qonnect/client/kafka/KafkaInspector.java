@@ -1,8 +1,8 @@
 package io.qonnect.client.kafka;
 
 import io.qonnect.client.doctor.FederationSnapshot;
-import io.qonnect.kb.access.kafka.AccessRefusal;
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.access.kafka.AuthFailureExplainer;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.topic.TopicFinding;
 import io.qonnect.kb.topic.TopicSpec;
 import io.qonnect.kb.topic.Topics;
@@ -42,7 +42,7 @@ public final class KafkaInspector {
      * Finds out why Kafka gave no answer although its address accepts connections. Repeats a request with a short
      * timeout, to detect whether Kafka refuses this client.
      */
-    public static FederationSnapshot.Kafka diagnoseTimeout(KafkaAccess kafka) {
+    public static FederationSnapshot.Kafka diagnoseTimeout(KafkaConnectionSettings kafka) {
         Map<String, Object> config = Map.of(
                 AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
                 SHORT_TIMEOUT_MILLIS,
@@ -51,7 +51,7 @@ public final class KafkaInspector {
         try (Admin admin = Admin.create(kafka.client(config))) {
             get(admin.listTopics().names());
         } catch (KafkaException | IllegalStateException e) {
-            Optional<String> refusal = AccessRefusal.of(e);
+            Optional<String> refusal = AuthFailureExplainer.of(e);
             if (refusal.isPresent()) {
                 return new FederationSnapshot.Kafka(
                         kafka.bootstrapServers(), refusal.get(), true, 0, List.of(), -1, null, List.of());
@@ -65,7 +65,7 @@ public final class KafkaInspector {
      *
      * @param clusters the clusters whose topics are included
      */
-    public static FederationSnapshot.Kafka inspect(KafkaAccess kafka, Collection<String> clusters) {
+    public static FederationSnapshot.Kafka inspect(KafkaConnectionSettings kafka, Collection<String> clusters) {
         String bootstrap = kafka.bootstrapServers();
         Map<String, Object> config = Map.of(
                 AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
@@ -76,8 +76,8 @@ public final class KafkaInspector {
         clusters.forEach(cluster -> specs.addAll(Topics.ofCluster(cluster)));
         try (Admin admin = Admin.create(kafka.client(config))) {
             Set<String> wanted = specs.stream().map(TopicSpec::name).collect(Collectors.toSet());
-            Set<String> there = get(admin.listTopics().names());
-            long topics = there.stream().filter(wanted::contains).count();
+            Set<String> existingTopics = get(admin.listTopics().names());
+            long topics = existingTopics.stream().filter(wanted::contains).count();
             List<TopicFinding> findings = topics == 0 ? List.of() : new TopicAdmin(admin, TIMEOUT).check(specs);
             return new FederationSnapshot.Kafka(
                     bootstrap,
@@ -85,16 +85,16 @@ public final class KafkaInspector {
                     false,
                     (int) topics,
                     findings,
-                    there.contains(Topics.SPECS) ? offset(admin, Topics.SPECS, OffsetSpec.latest()) : -1,
-                    there.contains(Topics.DECISIONS) ? extent(admin) : null,
-                    topics == 0 ? List.of() : new GroupInspector(admin, kafka).all());
+                    existingTopics.contains(Topics.SPECS) ? offset(admin, Topics.SPECS, OffsetSpec.latest()) : -1,
+                    existingTopics.contains(Topics.DECISIONS) ? extent(admin) : null,
+                    topics == 0 ? List.of() : new ConsumerGroupInspector(admin, kafka).all());
         } catch (KafkaException | IllegalStateException e) {
             return unreachable(bootstrap, reason(e));
         }
     }
 
-    private static FederationSnapshot.Extent extent(Admin admin) {
-        return new FederationSnapshot.Extent(
+    private static FederationSnapshot.OffsetRange extent(Admin admin) {
+        return new FederationSnapshot.OffsetRange(
                 offset(admin, Topics.DECISIONS, OffsetSpec.earliest()),
                 offset(admin, Topics.DECISIONS, OffsetSpec.latest()));
     }

@@ -19,7 +19,7 @@ final class ReadPermissionCheck {
      *
      * @param listed the topics that Kafka lists for the user
      */
-    static boolean areMissing(Consumer<?, ?> consumer, Set<String> listed) {
+    static boolean isReadForbidden(Consumer<?, ?> consumer, Set<String> listed) {
         if (!listed.contains(Topics.SPECS) || listed.contains(Topics.APPLICATIONS)) {
             return false;
         }

@@ -1,8 +1,8 @@
 package io.qonnect.client.kafka;
 
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.SuggestedCommands;
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.client.SuggestedCommandFormatter;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.RecordHeaders;
 import io.qonnect.kb.topic.kafka.ProducerOrderingConfig;
@@ -46,7 +46,7 @@ public final class RecordSender implements AutoCloseable {
     private final ChangeHeaders defaultHeaders;
 
     /** Creates a sender of the command line that names no author. */
-    public RecordSender(KafkaAccess kafka) {
+    public RecordSender(KafkaConnectionSettings kafka) {
         this(kafka, "cli", null);
     }
 
@@ -56,14 +56,14 @@ public final class RecordSender implements AutoCloseable {
      * @param source the process that sends, for the CloudEvents source
      * @param author the author of records that are sent without {@link ChangeHeaders}; null = none
      */
-    public RecordSender(KafkaAccess kafka, String source, @Nullable String author) {
+    public RecordSender(KafkaConnectionSettings kafka, String source, @Nullable String author) {
         this.source = source;
         this.defaultHeaders = ChangeHeaders.by(author);
         this.bootstrap = kafka.bootstrapServers();
         Map<String, Object> config = new HashMap<>();
         config.put(ProducerConfig.ACKS_CONFIG, "all");
         config.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
-        config.put(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, ProducerOrderingConfig.REQUESTS_UNDER_WAY);
+        config.put(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, ProducerOrderingConfig.MAX_IN_FLIGHT_REQUESTS);
         config.put(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, MAX_REQUEST_BYTES);
         config.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, 10_000);
         config.put(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, 10_000);
@@ -89,7 +89,8 @@ public final class RecordSender implements AutoCloseable {
 
     /**
      * Sends one record with headers for its author and its expected generation. Kafka confirms the record even if the
-     * generation does not match. Intake refuses such a record afterwards, with a dead letter for its offset.
+     * generation does not match. The Intake validator refuses such a record afterwards, with a dead letter for its
+     * offset.
      */
     public RecordMetadata send(String topic, String type, String key, byte @Nullable [] value, ChangeHeaders change) {
         ProducerRecord<String, byte[]> record = new ProducerRecord<>(topic, key, value);
@@ -120,7 +121,7 @@ public final class RecordSender implements AutoCloseable {
         if (cause instanceof UnknownTopicOrPartitionException || text.contains("not present in metadata")) {
             return RequestFailed.notAccepted("The broker at " + bootstrap + " has no topic " + topic
                     + " or does not answer; nothing was published. Start a federation with " + "`"
-                    + SuggestedCommands.PROGRAM + " up`, or check --bootstrap-servers.");
+                    + SuggestedCommandFormatter.PROGRAM + " up`, or check --bootstrap-servers.");
         }
         if (cause instanceof TimeoutException) {
             return RequestFailed.unknown("The broker at " + bootstrap + " did not confirm in time (" + text

@@ -3,7 +3,7 @@ package io.qonnect.client.kafka;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.reading.ClusterReader;
 import io.qonnect.kb.reader.ReadResult;
@@ -47,7 +47,7 @@ public final class RegistrationWriter {
      * @throws RequestFailed when there is no such cluster, the result is invalid, or Kafka does not answer
      */
     public static RecordMetadata change(
-            KafkaAccess kafka,
+            KafkaConnectionSettings kafka,
             RecordSender sender,
             String name,
             UnaryOperator<ClusterRegistration> change,

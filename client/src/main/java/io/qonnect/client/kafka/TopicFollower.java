@@ -2,7 +2,7 @@ package io.qonnect.client.kafka;
 
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.view.TopicRecord;
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.record.RecordHeaders;
 import io.qonnect.kb.topic.kafka.PartitionRewinder;
 import java.nio.charset.StandardCharsets;
@@ -53,7 +53,7 @@ public final class TopicFollower implements AutoCloseable {
     private final org.apache.kafka.clients.consumer.Consumer<byte[], byte[]> consumer;
     private final Predicate<String> wanted;
     private Consumer<TopicRecord> sink;
-    private final KafkaAccess kafka;
+    private final KafkaConnectionSettings kafka;
     private final Map<String, Long> startOffsets = new HashMap<>();
     private Set<TopicPartition> assigned = Set.of();
     private Consumer<String> lossListener = topic -> {};
@@ -68,17 +68,18 @@ public final class TopicFollower implements AutoCloseable {
      * @param wanted selects topics by name; matching topics that are created later are included
      * @param sink receives every record; those of a partition in order
      */
-    public TopicFollower(KafkaAccess kafka, Predicate<String> wanted, Consumer<TopicRecord> sink) {
+    public TopicFollower(KafkaConnectionSettings kafka, Predicate<String> wanted, Consumer<TopicRecord> sink) {
         this(kafka, wanted, sink, open(kafka, COMMAND_FETCH_WAIT));
     }
 
     /** Returns a follower for a long-running process. It sends fewer fetch requests while the topics are idle. */
-    public static TopicFollower longRunning(KafkaAccess kafka, Predicate<String> wanted, Consumer<TopicRecord> sink) {
+    public static TopicFollower longRunning(
+            KafkaConnectionSettings kafka, Predicate<String> wanted, Consumer<TopicRecord> sink) {
         return new TopicFollower(kafka, wanted, sink, open(kafka, SHORT_TIMEOUT.dividedBy(2)));
     }
 
     TopicFollower(
-            KafkaAccess kafka,
+            KafkaConnectionSettings kafka,
             Predicate<String> wanted,
             Consumer<TopicRecord> sink,
             org.apache.kafka.clients.consumer.Consumer<byte[], byte[]> consumer) {
@@ -88,7 +89,7 @@ public final class TopicFollower implements AutoCloseable {
         this.consumer = consumer;
     }
 
-    private static KafkaConsumer<byte[], byte[]> open(KafkaAccess kafka, Duration fetchWait) {
+    private static KafkaConsumer<byte[], byte[]> open(KafkaConnectionSettings kafka, Duration fetchWait) {
         Map<String, Object> config = new HashMap<>();
         config.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
         // do not reset offsets automatically: poll() must fail if records were lost, instead of skipping them silently
@@ -164,11 +165,11 @@ public final class TopicFollower implements AutoCloseable {
             Map<TopicPartition, Long> ends = consumer.endOffsets(assigned);
             Set<TopicPartition> open = new HashSet<>(assigned);
             open.removeIf(p -> consumer.position(p) >= ends.getOrDefault(p, 0L));
-            long heard = System.nanoTime();
+            long lastResponseNanos = System.nanoTime();
             while (!open.isEmpty()) {
                 if (deliver(Duration.ofMillis(100))) {
-                    heard = System.nanoTime();
-                } else if (System.nanoTime() - heard > TIMEOUT.toNanos()) {
+                    lastResponseNanos = System.nanoTime();
+                } else if (System.nanoTime() - lastResponseNanos > TIMEOUT.toNanos()) {
                     throw timeoutFailure(); // poll() itself does not fail when no broker answers
                 }
                 open.removeIf(p -> consumer.position(p) >= ends.getOrDefault(p, 0L));
@@ -188,7 +189,7 @@ public final class TopicFollower implements AutoCloseable {
         if (System.nanoTime() - searchedNanos > TOPIC_SEARCH_INTERVAL.toNanos()) {
             try {
                 assign(SHORT_TIMEOUT);
-            } catch (TimeoutException nobodyAnswers) {
+            } catch (TimeoutException unreachable) {
                 searchedNanos = System.nanoTime();
             }
         }
@@ -218,7 +219,7 @@ public final class TopicFollower implements AutoCloseable {
     private void assign(Duration atMost) {
         Set<TopicPartition> all = new HashSet<>();
         Map<String, List<PartitionInfo>> topics = consumer.listTopics(atMost);
-        readingForbidden = ReadPermissionCheck.areMissing(consumer, topics.keySet());
+        readingForbidden = ReadPermissionCheck.isReadForbidden(consumer, topics.keySet());
         if (readingForbidden) {
             throw ReadPermissionCheck.refusal();
         }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HelmHookFilter {
     /** The user's choice for all hooks. */
-    public enum Choice {
+    public enum HookPolicy {
         /** Leave all hooks out. */
         none,
         /** Apply the hooks of installations and upgrades together with all other objects. */
@@ -29,13 +29,13 @@ public final class HelmHookFilter {
     private static final Set<String> IN_ORDER = Set.of("pre-install", "post-install", "pre-upgrade", "post-upgrade");
     private static final Set<String> RUNS = Set.of("Job", "Pod");
 
-    private final @Nullable Choice choice;
+    private final @Nullable HookPolicy choice;
     private final List<String> leftOut = new ArrayList<>();
 
     /** One problem for each refused hook. */
     final List<Problem> problems = new ArrayList<>();
 
-    HelmHookFilter(@Nullable Choice choice) {
+    HelmHookFilter(@Nullable HookPolicy choice) {
         this.choice = choice;
     }
 
@@ -48,7 +48,7 @@ public final class HelmHookFilter {
             return true;
         }
         String events = hook.get().value().asText();
-        if (choice == Choice.none) {
+        if (choice == HookPolicy.none) {
             leftOut.add(ManifestObjects.name(object) + " (" + events + ")");
             return false;
         }

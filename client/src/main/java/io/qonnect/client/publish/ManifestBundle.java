@@ -1,14 +1,14 @@
 package io.qonnect.client.publish;
 
 import io.qonnect.client.publish.rendering.Chart;
-import io.qonnect.client.publish.rendering.Kustomization;
+import io.qonnect.client.publish.rendering.KustomizationRenderer;
 import io.qonnect.client.publish.rendering.RenderedManifests;
-import io.qonnect.kb.kubernetes.SecretValues;
+import io.qonnect.kb.kubernetes.SecretValueRedactor;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.AmbiguousWordDetector;
+import io.qonnect.kb.reader.AmbiguousScalarDetector;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.Problem;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -33,10 +33,10 @@ public final class ManifestBundle {
      * @param release namespace and name of the release that a chart is rendered as
      * @param charts returns the chart at a path, with its values and its target
      */
-    public void add(PublishSource source, AppKey release, Function<Path, Chart> charts) {
+    public void add(ClassifiedInputPath source, AppKey release, Function<Path, Chart> charts) {
         switch (source.form()) {
             case Chart -> add(charts.apply(source.path()).render(release));
-            case Kustomization -> add(Kustomization.render(source.path()));
+            case Kustomization -> add(KustomizationRenderer.render(source.path()));
             case Folder, Applications -> addFolder(source.path());
             case File -> add(source.path());
         }
@@ -46,7 +46,7 @@ public final class ManifestBundle {
         try (InputStream in = Files.newInputStream(file)) {
             add(in, file.toString());
         } catch (IOException e) {
-            problems.add(SpecFile.unreadable(file, e));
+            problems.add(ApplicationFileReader.unreadable(file, e));
         }
     }
 
@@ -57,8 +57,8 @@ public final class ManifestBundle {
 
     /** Adds the manifests in a folder. Subfolders are left out, as kubectl does. */
     private void addFolder(Path folder) {
-        for (Path file : PublishSource.files(folder)) {
-            if (PublishSource.hasNoObject(file)) {
+        for (Path file : ClassifiedInputPath.files(folder)) {
+            if (ClassifiedInputPath.hasNoObject(file)) {
                 remarks.add(file + " is left out, as it has neither a kind nor an apiVersion.");
             } else {
                 add(file);
@@ -72,20 +72,20 @@ public final class ManifestBundle {
     }
 
     private void add(String name, byte[] text) {
-        if (PublishSource.isApplication(text)) {
-            problems.add(ProblemReport.ofApplication(name));
-        } else if (PublishSource.isKustomization(text)) {
-            problems.add(ProblemReport.ofKustomization(name));
+        if (ClassifiedInputPath.isApplication(text)) {
+            problems.add(InputProblemFormatter.ofApplication(name));
+        } else if (ClassifiedInputPath.isKustomization(text)) {
+            problems.add(InputProblemFormatter.ofKustomization(name));
         } else {
             files.put(name, text);
-            remarks.addAll(AmbiguousWordDetector.remarks(text, name));
+            remarks.addAll(AmbiguousScalarDetector.warnings(text, name));
         }
     }
 
     /** Returns the values of the Secrets among the manifests that can be read. */
-    public SecretValues secrets() {
-        return SecretValues.of(files.values().stream()
-                .flatMap(text -> StrictReader.readFile(text).value().orElse(List.of()).stream())
+    public SecretValueRedactor secrets() {
+        return SecretValueRedactor.of(files.values().stream()
+                .flatMap(text -> StrictDocumentParser.readFile(text).value().orElse(List.of()).stream())
                 .flatMap(ManifestObjects::flat)
                 .map(LocatedValue::value)
                 .toList());

@@ -3,13 +3,13 @@ package io.qonnect.client.publish;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.application.WishHash;
 import io.qonnect.kb.application.reading.ApplicationReader;
-import io.qonnect.kb.application.reading.DeleteOptions;
+import io.qonnect.kb.application.reading.OrphanDeletionFormat;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.InspectedDocument;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.DocumentParseResult;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.ExpectedGeneration;
 import java.util.Arrays;
 import java.util.List;
@@ -17,9 +17,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the newest spec of an application in the inbox topic, whether or not Intake has accepted the spec yet. Streams
- * may lag or be down, and Intake accepts all records in order. A change must therefore be based on the newest record,
- * or the change would revert earlier changes that are not accepted yet.
+ * Finds the newest spec of an application in the {@code specs} topic, whether or not the Intake validator has accepted
+ * the spec yet. The Kafka Streams process may lag or be down, and Intake accepts all records in order. A change must
+ * therefore be based on the newest record, or the change would revert earlier changes that are not accepted yet.
  */
 public final class NewestSpecFinder {
     private NewestSpecFinder() {}
@@ -27,7 +27,7 @@ public final class NewestSpecFinder {
     /**
      * Returns the first offset that may have a record of the application that is not accepted yet.
      *
-     * @param view contains the accepted wishes
+     * @param view contains the accepted application versions
      */
     public static long firstPendingOffset(FederationView view, AppKey key) {
         Wish wish = view.wishes().get(key);
@@ -41,11 +41,11 @@ public final class NewestSpecFinder {
     }
 
     /**
-     * The version that is in force once Intake has read the inbox to its end.
+     * The version that is in force once the Intake validator has read the {@code specs} topic to its end.
      *
-     * @param wish null = the application has no wish
+     * @param wish null = the application has no version
      */
-    public record Newest(@Nullable Wish wish) {
+    public record NewestSpec(@Nullable Wish wish) {
         /** Returns the spec; empty when there is none or it was deleted. */
         public Optional<ApplicationSpec> spec() {
             return Optional.ofNullable(wish).flatMap(Wish::wanted);
@@ -53,7 +53,7 @@ public final class NewestSpecFinder {
 
         /**
          * Returns the precondition for a change to this version: the application must still have this generation, or
-         * must not exist if it has no wish.
+         * must not exist if it has no version yet.
          */
         public ExpectedGeneration expected() {
             return wish == null ? ExpectedGeneration.NONE : ExpectedGeneration.of(wish.generation());
@@ -63,10 +63,10 @@ public final class NewestSpecFinder {
     /**
      * Returns the newest version of the application.
      *
-     * @param view contains the accepted wishes and the refused records
-     * @param records records of the inbox from {@link #firstPendingOffset} on, oldest first
+     * @param view contains the accepted application versions and the refused records
+     * @param records records of the {@code specs} topic from {@link #firstPendingOffset} on, oldest first
      */
-    public static Newest newest(FederationView view, AppKey key, List<TopicRecord> records) {
+    public static NewestSpec newest(FederationView view, AppKey key, List<TopicRecord> records) {
         Wish newest = view.wishes().get(key);
         long answered = processedOffset(view);
         byte[] last = {};
@@ -78,23 +78,23 @@ public final class NewestSpecFinder {
             }
             last = entry.value();
             Wish wish = wish(key, entry).orElse(null);
-            // as in Intake, a record that changes nothing does not start a new generation
-            if (wish != null && !wish.hash().equals(newest == null ? WishHash.DELETED : newest.hash())) {
+            // as in the Intake validator, a record that changes nothing does not start a new generation
+            if (wish != null && !wish.hash().equals(newest == null ? ApplicationSpecHasher.DELETED : newest.hash())) {
                 newest = wish;
             }
         }
-        return new Newest(newest);
+        return new NewestSpec(newest);
     }
 
     /**
      * Returns an offset up to which Intake has certainly processed the {@code specs} topic; -1 = none is known. The
-     * result is the highest generation of the accepted wishes, because a generation is an offset in that topic. An
-     * earlier record that is newer than its application's accepted wish counts as refused, even if its dead letter is
-     * gone.
+     * result is the highest generation of the accepted application versions, because a generation is an offset in that
+     * topic. An earlier record that is newer than its application's accepted version counts as refused, even if its
+     * dead letter is gone.
      *
      * <p>That conclusion is wrong if the view lags behind for the application. Intake then refuses the caller's change
-     * for its outdated expected generation, so nothing is overwritten. Wishes without a timestamp are ignored, because
-     * they come from an older Intake that lacks this check.
+     * for its outdated expected generation, so nothing is overwritten. Versions without a timestamp are ignored,
+     * because they come from an older Intake that lacks this check.
      */
     private static long processedOffset(FederationView view) {
         return view.wishes().values().stream()
@@ -104,14 +104,16 @@ public final class NewestSpecFinder {
                 .orElse(-1);
     }
 
-    /** Returns the wish in a record; empty = the record is invalid, or belongs to another application. */
+    /**
+     * Returns the application version in a record; empty = the record is invalid, or belongs to another application.
+     */
     private static Optional<Wish> wish(AppKey key, TopicRecord entry) {
         byte[] value = entry.value();
-        InspectedDocument document = value == null ? null : StrictReader.inspect(value);
-        if (document == null || DeleteOptions.isOrphan(document)) {
+        DocumentParseResult document = value == null ? null : StrictDocumentParser.inspect(value);
+        if (document == null || OrphanDeletionFormat.isOrphan(document)) {
             return Optional.ofNullable(entry.key())
                     .filter(text -> !text.isEmpty())
-                    .map(text -> new Wish(key, entry.offset(), WishHash.DELETED, true, null));
+                    .map(text -> new Wish(key, entry.offset(), ApplicationSpecHasher.DELETED, true, null));
         }
         return ApplicationReader.read(document)
                 .value()

@@ -2,7 +2,7 @@ package io.qonnect.client.publish;
 
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.Problem;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.HashMap;
@@ -17,8 +17,8 @@ final class SizeLimitedFileReader {
 
     /** Reads a file. If the file is too large, returns only as many bytes as the limit allows, plus one byte. */
     byte[] read(InputStream in, String name) throws IOException {
-        byte[] bytes = in.readNBytes(StrictReader.LIMIT + 1);
-        if (bytes.length > StrictReader.LIMIT) {
+        byte[] bytes = in.readNBytes(StrictDocumentParser.LIMIT + 1);
+        if (bytes.length > StrictDocumentParser.LIMIT) {
             long size = bytes.length;
             byte[] rest = new byte[1 << 16];
             for (int n = in.read(rest); n >= 0 && size < COUNT_LIMIT; n = in.read(rest)) {

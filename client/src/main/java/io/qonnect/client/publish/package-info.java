@@ -1,4 +1,4 @@
-/** Converts files to the record that is published, and an accepted wish back to a document. */
+/** Converts files to the record that is published, and an accepted application version back to a document. */
 @NullMarked
 package io.qonnect.client.publish;
 

@@ -1,6 +1,6 @@
 package io.qonnect.client.text;
 
-import io.qonnect.kb.reader.AmbiguousWordDetector;
+import io.qonnect.kb.reader.AmbiguousScalarDetector;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
@@ -25,7 +25,7 @@ final class QuotingYamlRepresenter extends StandardRepresenter {
             return super.representScalar(tag, value, ScalarStyle.DOUBLE_QUOTED);
         }
         boolean ambiguous =
-                tag.equals(Tag.STR) && style == ScalarStyle.PLAIN && !AmbiguousWordDetector.isSafeUnquoted(value);
+                tag.equals(Tag.STR) && style == ScalarStyle.PLAIN && !AmbiguousScalarDetector.isSafeUnquoted(value);
         return super.representScalar(tag, value, ambiguous ? ScalarStyle.SINGLE_QUOTED : style);
     }
 }

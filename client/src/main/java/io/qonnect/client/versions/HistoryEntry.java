@@ -26,8 +26,8 @@ public record HistoryEntry(
         boolean deleted,
         @Nullable String change) {
 
-    /** Returns the entries of an application, oldest first. */
-    public static List<HistoryEntry> of(KeptVersions versions) {
+    /** Returns one entry per kept version of an application, oldest first. */
+    public static List<HistoryEntry> of(VersionHistory versions) {
         List<Version> all = versions.all();
         List<HistoryEntry> entries = new ArrayList<>();
         for (int i = all.size() - 1; i >= 0; i--) {
@@ -44,7 +44,7 @@ public record HistoryEntry(
      *
      * @param earlier the versions before it, newest first
      */
-    private static @Nullable String change(KeptVersions versions, Version version, List<Version> earlier) {
+    private static @Nullable String change(VersionHistory versions, Version version, List<Version> earlier) {
         if (version.deleted()) {
             return "deleted";
         }

@@ -7,7 +7,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An accepted wish of an application, without its content.
+ * An accepted version of an application, without its content.
  *
  * @param generation its offset in {@code specs}
  * @param at when it was published; null = not known

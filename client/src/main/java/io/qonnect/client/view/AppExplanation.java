@@ -6,12 +6,12 @@ import io.qonnect.kb.application.FormatConversion;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.KeptClaims;
-import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.RetainedVolumeClaims;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
-import io.qonnect.qos.explain.Explanation;
+import io.qonnect.qos.explain.PlacementExplainer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,13 +20,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Explains where the components of an application run: the sentences of the decision, and the terms of the newest score
- * sheet.
+ * Explains where the components of an application run: the leader's reasons, and the clusters' scores in the newest
+ * {@link ScoreSheet}.
  *
  * @param application {@code ns/name}
  * @param generation the generation that the sheet scores; -1 = there is no sheet yet
  * @param components the explanation of each component
- * @param converted how the wish was converted from another format; null = it was not converted
+ * @param converted how the application version was converted from another format; null = it was not converted
  */
 public record AppExplanation(
         AppKey application,
@@ -43,7 +43,7 @@ public record AppExplanation(
      * @param component name of the component
      * @param cluster the cluster of the last placement; empty = none
      * @param why the reasons, the most important first
-     * @param scores all terms of the sheet; null = the sheet has none
+     * @param scores how the clusters score for the component; null = not scored
      * @param now present problems, from the reports of the clusters; empty = none are known
      */
     public record ComponentExplanation(
@@ -54,11 +54,15 @@ public record AppExplanation(
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> now) {}
 
     /**
-     * Explains the placement using the readings at the given time. A score sheet that depends on readings is recomputed
-     * here with Score's rules, because Score writes a new sheet only when the readings can change a choice.
+     * Explains the placement using the metric readings at the given time. Scores that depend on readings are recomputed
+     * here, because new scores are published only when they can change the choice of a cluster.
      */
     public static AppExplanation at(Instant now, FederationView view, AppKey application, Optional<String> only) {
-        return of(view, application, only, view.sheet(application).map(sheet -> CurrentScores.of(view, sheet, now)));
+        return of(
+                view,
+                application,
+                only,
+                view.sheet(application).map(sheet -> CurrentScoreCalculator.of(view, sheet, now)));
     }
 
     /** Explains all components, or only the one with the given name. */
@@ -68,7 +72,7 @@ public record AppExplanation(
 
     private static AppExplanation of(
             FederationView view, AppKey application, Optional<String> only, Optional<ScoreSheet> sheet) {
-        Optional<Decision> decision = view.fold().decision(application);
+        Optional<Decision> decision = view.decisionState().decision(application);
         List<ComponentExplanation> all = ComponentStatus.of(view, application).stream()
                 .filter(c -> only.isEmpty() || only.get().equals(c.component()))
                 .map(c -> of(c.component(), decision, sheet, currentIssues(view, application, c, sheet)))
@@ -80,7 +84,7 @@ public record AppExplanation(
         return new AppExplanation(application, sheet.map(ScoreSheet::generation).orElse(-1L), all, converted);
     }
 
-    /** Explains a decision that may be hypothetical, with the sheet that it is based on. */
+    /** Explains a decision that may be hypothetical, with the cluster scores that it is based on. */
     static AppExplanation of(Decision decision, ScoreSheet sheet) {
         List<ComponentExplanation> all = sheet.components().stream()
                 .map(scores -> of(scores.component(), Optional.of(decision), Optional.of(sheet), List.of()))
@@ -101,7 +105,7 @@ public record AppExplanation(
 
     /**
      * Returns a sentence about a running Job that keeps a component from moving to the best cluster. The sentence is
-     * built here, because the lead mentions such a Job only if the component must leave its cluster.
+     * built here, because the leader mentions such a Job only if the component must leave its cluster.
      */
     private static Optional<String> holdingJob(
             FederationView view, AppKey application, ComponentStatus component, String best) {
@@ -126,21 +130,22 @@ public record AppExplanation(
                 .flatMap(d -> d.choices().stream())
                 .filter(c -> c.component().equals(name))
                 .findFirst();
-        Optional<Pending> pending = decision.stream()
+        Optional<PendingComponent> pending = decision.stream()
                 .flatMap(d -> d.pending().stream())
                 .filter(p -> p.component().equals(name))
                 .findFirst();
         List<String> why = new ArrayList<>(choice.map(ClusterChoice::why).orElse(List.of()));
         if (why.isEmpty() && choice.isPresent()) {
-            scores.ifPresent(s -> why.addAll(Explanation.of(s, choice.get().cluster())));
+            scores.ifPresent(
+                    s -> why.addAll(PlacementExplainer.of(s, choice.get().cluster())));
         }
         decision.map(d -> d.trials().get(name)).ifPresent(trial -> why.addAll(trial.steps()));
         if (choice.isPresent() && scores.isPresent()) {
-            why.addAll(CurrentScores.remarks(
+            why.addAll(CurrentScoreCalculator.remarks(
                     choice.get(), scores.get(), sheet.orElseThrow().algorithm()));
         }
-        // show the lead's message instead of the sheet's counts of rejected clusters: the lead knows more, such as
-        // which clusters are full now
+        // show the leader's message instead of the score sheet's counts of rejected clusters: the leader knows more,
+        // such as which clusters are full now
         pending.ifPresent(p -> why.add(p.message()));
         decision.stream()
                 .flatMap(d -> d.kept().stream())
@@ -151,7 +156,7 @@ public record AppExplanation(
     }
 
     /** Describes data that a component left behind. */
-    public static String describeDataLeft(KeptClaims kept) {
+    public static String describeDataLeft(RetainedVolumeClaims kept) {
         return kept.component() + " left data in " + kept.cluster() + ", in its claims " + kept.claims()
                 + ": they stay until it is deleted.";
     }

@@ -4,13 +4,16 @@ import io.qonnect.planner.status.ComponentProgress;
 
 /** The state of an application or a component. */
 public enum AppState {
-    /** Every component serves the newest wish, and no change is in progress. */
+    /** Every component serves the newest application version, and no change is in progress. */
     Serving,
-    /** The wish is accepted, and the lead has not decided on it yet. */
+    /** The application version is accepted, and the leader has not decided on it yet. */
     Accepted,
     /** The first copy of a component is being started. */
     Placing,
-    /** A component changes its cluster or its spec. It keeps serving meanwhile, unless it is exclusive. */
+    /**
+     * A component changes its cluster or its spec. It keeps serving meanwhile, unless it must never run in two
+     * clusters.
+     */
     Moving,
     /** A component serves, but its move or roll-out makes no progress, or some of its pods fail; a reason is shown. */
     Stalled,
@@ -22,22 +25,22 @@ public enum AppState {
     NotAvailable,
     /** The components serve, but calls that the application is known to make do not arrive. */
     Disconnected,
-    /** Old copies remain to be removed. */
+    /** Old component copies remain to be removed. */
     Retiring,
-    /** The application is deleted, and copies of it remain. */
+    /** The application is deleted, and component copies of it remain. */
     Deleting,
-    /** The application is deleted, and no copy remains. */
+    /** The application is deleted, and no component copy remains. */
     Deleted;
 
     /** Returns the state that is shown for a component's progress. */
-    static AppState of(ComponentProgress standing) {
-        return switch (standing.phase()) {
+    static AppState of(ComponentProgress progress) {
+        return switch (progress.phase()) {
             case Serving -> Serving;
             case Retiring -> Retiring;
-            case Replacing, RollingOut, Draining -> standing.stalled() ? Stalled : Moving;
+            case Replacing, RollingOut, Draining -> progress.stalled() ? Stalled : Moving;
             case Down -> NotAvailable;
             case Starting -> Placing;
-            case Absent -> standing.decided() ? Moving : Accepted;
+            case Absent -> progress.decided() ? Moving : Accepted;
             case FailingOver -> FailingOver;
             case Pending -> Pending;
             case Deleting -> Deleting;

@@ -22,15 +22,15 @@ import org.jspecify.annotations.Nullable;
  * The status of an application.
  *
  * @param application {@code ns/name}
- * @param generation generation of the newest accepted wish
+ * @param generation generation of the newest accepted application version
  * @param state the summary
- * @param components number of components in the wish
+ * @param components number of components in the application version
  * @param serving number of components that serve or have finished their work; those that are NotAvailable do not count
  * @param clusters the cluster that is to serve each component
  * @param weights weights of the objectives
  * @param algorithm the ranking method; null when deleted
- * @param decidedAt time of the last decision, by the lead's clock; null = never
- * @param stamp stamp of the last decision; null = none
+ * @param decidedAt time of the last decision, by the leader's clock; null = never
+ * @param stamp epoch and sequence number of the last decision; null = none
  * @param troubles present problems of its components and calls; empty = none are known
  */
 public record AppStatus(
@@ -58,9 +58,9 @@ public record AppStatus(
             AppState.Retiring,
             AppState.Serving);
 
-    /** Returns every application that is wanted or still has a copy. */
+    /** Returns every application that is not deleted, or still has a component in some cluster. */
     public static List<AppStatus> all(FederationView view) {
-        Set<AppKey> keys = new TreeSet<>(view.fold().decisions().keySet());
+        Set<AppKey> keys = new TreeSet<>(view.decisionState().decisions().keySet());
         view.wishes().values().stream().filter(w -> !w.deleted()).forEach(w -> keys.add(w.application()));
         return keys.stream().map(key -> of(view, key)).toList();
     }
@@ -70,14 +70,14 @@ public record AppStatus(
         List<ComponentStatus> components = ComponentStatus.of(view, application);
         Optional<Wish> wish = Optional.ofNullable(view.wishes().get(application));
         Optional<ApplicationSpec> spec = wish.flatMap(Wish::wanted);
-        var decision = view.fold().decision(application);
+        var decision = view.decisionState().decision(application);
         Map<String, String> clusters = components.stream()
                 .filter(c -> c.cluster() != null)
                 .collect(Collectors.toMap(
                         ComponentStatus::component, c -> String.valueOf(c.cluster()), (a, b) -> a, LinkedHashMap::new));
         AppState state = state(components, spec.isPresent());
         boolean serves = state == AppState.Serving || state == AppState.Retiring;
-        List<String> failures = serves ? ApplicationCalls.failures(view, application) : List.of();
+        List<String> failures = serves ? ServiceCallLister.failures(view, application) : List.of();
         return new AppStatus(
                 application,
                 wish.map(Wish::generation).orElse(-1L),

@@ -20,20 +20,21 @@ import org.jspecify.annotations.Nullable;
  * data is the last report for each record key, and the metrics whose value has changed. Not thread safe.
  */
 final class ClusterRecordCollector {
-    private final Map<String, Map<String, ClusterRecords.Written>> reports = new TreeMap<>();
+    private final Map<String, Map<String, ClusterRecords.TimestampedReport>> reports = new TreeMap<>();
     private final Map<String, Set<String>> changedValues = new TreeMap<>();
 
     /** Adds a record from a cluster's reports topic; a null report is a tombstone. */
     void report(String cluster, TopicRecord entry, @Nullable Report report) {
-        Map<String, ClusterRecords.Written> own = reports.computeIfAbsent(cluster, none -> new LinkedHashMap<>());
+        Map<String, ClusterRecords.TimestampedReport> own =
+                reports.computeIfAbsent(cluster, none -> new LinkedHashMap<>());
         String key = String.valueOf(entry.key());
         own.remove(key);
         if (report != null && report.links() == null) {
-            own.put(key, new ClusterRecords.Written(report, Instant.ofEpochMilli(entry.timestamp())));
+            own.put(key, new ClusterRecords.TimestampedReport(report, Instant.ofEpochMilli(entry.timestamp())));
         }
     }
 
-    /** Records a new profile; {@code before} is null for the first profile of a cluster. */
+    /** Records a new {@link ClusterProfile}; {@code before} is null for the first profile of a cluster. */
     void profile(@Nullable ClusterProfile before, ClusterProfile after) {
         if (before == null) {
             changedValues.remove(after.cluster());
@@ -44,7 +45,7 @@ final class ClusterRecordCollector {
         }
     }
 
-    /** Returns the records of every cluster that has a registration or a profile. */
+    /** Returns the records of every cluster that has a registration or a {@link ClusterProfile}. */
     Map<String, ClusterRecords> all(
             Map<String, ClusterRegistration> registrations, Map<String, ClusterProfile> profiles) {
         Map<String, ClusterRecords> all = new TreeMap<>();

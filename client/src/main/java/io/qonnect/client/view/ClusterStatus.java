@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason why the cluster is not Ready; null = the cluster is Ready
  * @param region null = not known
  * @param gatewayAddress null = none
- * @param copies number of copies that the cluster must run
+ * @param copies number of component copies that the cluster must run
  * @param capacity capacity of its nodes
  * @param facts values by metric
  * @param labels labels for {@code clusterAffinity}
@@ -50,7 +50,7 @@ public record ClusterStatus(
     public enum State {
         Ready,
         Cordoned,
-        /** The cluster's copies are moved to other clusters. */
+        /** The cluster's component copies are moved to other clusters. */
         Draining,
         NotReady,
         /** The cluster is registered and has never reported. */
@@ -64,14 +64,17 @@ public record ClusterStatus(
         return all(view, application -> true);
     }
 
-    /** Returns every cluster that is registered or reports, and counts only the copies of the selected applications. */
+    /**
+     * Returns every cluster that is registered or reports, and counts only the component copies of the selected
+     * applications.
+     */
     public static List<ClusterStatus> all(FederationView view, Predicate<AppKey> counted) {
         Set<String> names = new TreeSet<>(view.clusters().keySet());
         view.profiles().values().stream()
                 .filter(p -> p.registered() || p.ready())
                 .forEach(p -> names.add(p.cluster()));
         Map<String, Integer> copies = new HashMap<>();
-        view.fold().decisions().entrySet().stream()
+        view.decisionState().decisions().entrySet().stream()
                 .filter(entry -> counted.test(entry.getKey()))
                 .flatMap(entry -> entry.getValue().copies().stream())
                 .filter(copy -> copy.state().runs())
@@ -84,7 +87,7 @@ public record ClusterStatus(
     private static ClusterStatus of(FederationView view, String name, int copies) {
         ClusterRegistration registration = view.clusters().get(name);
         ClusterProfile profile = view.profiles().get(name);
-        Instant heard = view.lastReport(name).map(Instant::ofEpochMilli).orElse(null);
+        Instant lastReportAt = view.lastReport(name).map(Instant::ofEpochMilli).orElse(null);
         if (profile == null) {
             return new ClusterStatus(
                     name,
@@ -97,7 +100,7 @@ public record ClusterStatus(
                     Capacity.NONE,
                     Map.of(),
                     registration == null ? Map.of() : registration.labels(),
-                    heard);
+                    lastReportAt);
         }
         return new ClusterStatus(
                 name,
@@ -110,7 +113,7 @@ public record ClusterStatus(
                 profile.capacity(),
                 profile.facts(),
                 profile.labels(),
-                heard);
+                lastReportAt);
     }
 
     private static State state(ClusterProfile profile, @Nullable ClusterRegistration registration) {
@@ -131,7 +134,7 @@ public record ClusterStatus(
                 cluster, tier, state, reason, region, gatewayAddress, copies, capacity, facts, labels, null);
     }
 
-    /** Formats a fact for tables, such as {@code 2.40 W}, {@code 2.40 W (stale)} or {@code unknown}. */
+    /** Formats the value of a metric for tables, such as {@code 2.40 W}, {@code 2.40 W (stale)} or {@code unknown}. */
     @JsonIgnore
     public String fact(String metric) {
         Fact fact = facts.get(metric);

@@ -2,13 +2,13 @@ package io.qonnect.client.view;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.qonnect.client.text.Texts;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.ComponentReport;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param component name of the component
  * @param state the overall state
  * @param cluster the cluster where the component serves; null = none
- * @param generation generation of the newest wish
+ * @param generation generation of the newest application version
  * @param copies its copies, ordered by cluster
  * @param pending why no cluster can take the component; null = the component is not Pending
  */
@@ -46,13 +46,13 @@ public record ComponentStatus(
     }
 
     /**
-     * The status of a copy.
+     * The status of a copy, which is a component in one cluster.
      *
      * @param cluster the copy's cluster
-     * @param state the state that the lead decided
+     * @param state the state that the leader decided
      * @param seen the condition that the agent reported for the copy's stamp or a higher stamp; null = not reported yet
      * @param ready ready and wanted pods, such as {@code 1/1}; {@code -} when nothing is reported
-     * @param generation generation of the wish that the copy runs
+     * @param generation generation of the application version that the copy runs
      * @param stamp {@code epoch.seq}
      * @param replicas wanted replicas
      * @param reason reason for the copy's state, and the agent's message
@@ -79,7 +79,7 @@ public record ComponentStatus(
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean idle,
             @JsonIgnore boolean hasReadyPods,
             @JsonIgnore boolean stalls) {
-        /** Whether the agent reports that the copy cannot become available by itself. */
+        /** Whether the agent reports that the component copy cannot become available by itself. */
         public boolean failed() {
             return ReportedCopy.isFailure(seen);
         }
@@ -90,8 +90,8 @@ public record ComponentStatus(
         }
 
         /**
-         * Whether a finalizer blocks the removal of one of the copy's objects. Such a block lasts until somebody
-         * intervenes.
+         * Whether a finalizer blocks the removal of one of the component copy's objects. Such a block lasts until
+         * somebody intervenes.
          */
         public boolean blockedByFinalizer() {
             return TERMINATING.equals(code);
@@ -99,7 +99,7 @@ public record ComponentStatus(
 
         /** Returns the ready pods, such as {@code 0/1 ready}, followed by the agent's message if there is one. */
         public String progress() {
-            String why = why();
+            String why = reasonText();
             return ready + " ready" + (why.isEmpty() ? "" : "; " + why);
         }
 
@@ -108,20 +108,22 @@ public record ComponentStatus(
             if (state == CopyState.Stranded) {
                 return ""; // the last report from a lost cluster may be outdated
             }
-            String why = why();
+            String why = reasonText();
             return why.isEmpty() && missing > 0 && state == CopyState.Serving ? ready + " ready" : why;
         }
 
         /** Whether the reason for Pending already contains the agent's message. */
         boolean isCoveredBy(@Nullable String pending) {
-            return pending != null && message != null && Texts.plain(pending).contains(Texts.plain(message));
+            return pending != null
+                    && message != null
+                    && DisplayFormatter.plain(pending).contains(DisplayFormatter.plain(message));
         }
 
-        private String why() {
+        private String reasonText() {
             if (failed()) {
-                return seen + ": " + Texts.plain(message == null ? reason : message);
+                return seen + ": " + DisplayFormatter.plain(message == null ? reason : message);
             }
-            return message == null ? "" : Texts.plain(message);
+            return message == null ? "" : DisplayFormatter.plain(message);
         }
     }
 
@@ -144,7 +146,7 @@ public record ComponentStatus(
                 .filter(c -> !c.issue().isEmpty() && !c.isCoveredBy(pending))
                 .forEach(c -> problems.add("in " + c.cluster() + ": " + c.issue()));
         if (pending != null) {
-            problems.add("is Pending: " + Texts.plain(pending));
+            problems.add("is Pending: " + DisplayFormatter.plain(pending));
         }
         return problems;
     }
@@ -159,10 +161,10 @@ public record ComponentStatus(
         return cluster == null && (state == AppState.Serving || state == AppState.Retiring);
     }
 
-    /** Returns the components of an application that are wanted or still have a copy. */
+    /** Returns the components of an application that are in its spec or still exist in some cluster. */
     public static List<ComponentStatus> of(FederationView view, AppKey application) {
         Optional<Wish> wish = Optional.ofNullable(view.wishes().get(application));
-        Optional<Decision> decision = view.fold().decision(application);
+        Optional<Decision> decision = view.decisionState().decision(application);
         Set<String> names = new TreeSet<>();
         List<String> wanted = wish.flatMap(Wish::wanted).stream()
                 .flatMap(spec -> spec.components().stream())
@@ -188,7 +190,7 @@ public record ComponentStatus(
                 copies.stream().map(c -> copy(view, application, c)).toList();
         String pending = decision.map(Decision::pending).orElse(List.of()).stream()
                 .filter(p -> p.component().equals(name))
-                .map(Pending::message)
+                .map(PendingComponent::message)
                 .findFirst()
                 .orElse(null);
         String cluster = copies.stream()
@@ -197,19 +199,19 @@ public record ComponentStatus(
                 .findFirst()
                 .orElse(null);
         ComponentKey key = application.component(name);
-        ComponentProgress standing = ComponentProgress.of(
+        ComponentProgress progress = ComponentProgress.of(
                 view.wishes().get(application),
                 decision.orElse(null),
                 name,
                 where -> view.report(where, key).orElse(null));
-        return new ComponentStatus(application, name, AppState.of(standing), cluster, generation, seen, pending);
+        return new ComponentStatus(application, name, AppState.of(progress), cluster, generation, seen, pending);
     }
 
     private static boolean isBlank(@Nullable String text) {
         return text == null || text.isBlank();
     }
 
-    /** Returns the status of a copy. */
+    /** Returns the status of a component in one cluster. */
     static CopyStatus copy(FederationView view, AppKey application, Copy copy) {
         ReportedCopy reported = new ReportedCopy(
                 copy,
@@ -217,7 +219,8 @@ public record ComponentStatus(
                         .orElse(null));
         Optional<ComponentReport> report = Optional.ofNullable(reported.report());
         CopyCondition seen = report.map(ComponentReport::condition).orElse(null);
-        // for a failed copy, show only the agent's message, because the reason of the decision would be misleading
+        // for a failed component copy, show only the agent's message, because the reason of the decision would be
+        // misleading
         boolean alone = copy.reason().isBlank() || ReportedCopy.isFailure(seen);
         String message = report.map(r -> isBlank(r.message()) ? r.reason() : r.message())
                 .filter(m -> !m.isBlank())
@@ -243,7 +246,7 @@ public record ComponentStatus(
                 reported.isStalled());
     }
 
-    /** Returns a sentence about the running Jobs that a Draining copy waits for. */
+    /** Returns a sentence about the running Jobs that a Draining component copy waits for. */
     static Optional<String> awaitedJobs(Copy copy, ComponentReport report) {
         List<String> jobs = report.workOrNone().runs().stream()
                 .map(run -> "Job " + run.name() + (run.stuck() ? ", which cannot start," : ""))

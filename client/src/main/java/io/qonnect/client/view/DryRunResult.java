@@ -6,11 +6,11 @@ import io.qonnect.kb.change.ObjectDeletion;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
-import io.qonnect.planner.connectivity.CallWarnings;
+import io.qonnect.planner.connectivity.UnlinkedCallDetector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,13 +18,14 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a dry run: what a wish would change if it were published now.
+ * The result of a dry run: what an application version would change if it were published now.
  *
  * @param application {@code ns/name}
- * @param places the place of each component in the order of the wish, followed by components that would be removed
+ * @param places the place of each component in the order of the application version, followed by components that would
+ *     be removed
  * @param explanation the reasons
- * @param deletions the objects that the wish no longer lists, claims first
- * @param endedCalls the calls that would no longer be linked, a sentence for each Service
+ * @param deletions the objects that the application version no longer lists, volume claims first
+ * @param endedCalls the calls that would no longer be routed between clusters, a sentence for each Service
  */
 public record DryRunResult(
         AppKey application,
@@ -41,15 +42,15 @@ public record DryRunResult(
 
     /**
      * Returns a copy of this result that also lists what the wanted version would remove: the deleted objects, and the
-     * calls that would no longer be linked.
+     * calls that would no longer be routed between clusters.
      */
-    public DryRunResult replacing(ApplicationSpec inForce, ApplicationSpec wanted) {
+    public DryRunResult withRemovals(ApplicationSpec inForce, ApplicationSpec wanted) {
         return new DryRunResult(
                 application,
                 places,
                 explanation,
                 ObjectDeletion.of(inForce, wanted),
-                CallWarnings.ended(inForce, wanted));
+                UnlinkedCallDetector.ended(inForce, wanted));
     }
 
     /**
@@ -65,10 +66,10 @@ public record DryRunResult(
             @Nullable String then) {}
 
     /**
-     * Creates the result from the decision that the lead would make.
+     * Creates the result from the decision that the leader would make.
      *
      * @param before the present decision; empty = the application is new
-     * @param sheet the score sheet of the wish
+     * @param sheet the score sheet of the application version
      */
     public static DryRunResult of(Optional<Decision> before, Decision after, ScoreSheet sheet) {
         List<String> wanted =
@@ -94,12 +95,13 @@ public record DryRunResult(
     }
 
     /**
-     * Returns the cluster in which a component would run after the decision. The lead's choice names that cluster even
-     * if the new copy cannot start until the old copy has ended. A component for which no cluster fits stays in its
-     * present cluster.
+     * Returns the cluster in which a component would run after the decision. The leader's choice names that cluster
+     * even if the new copy cannot start until the old copy has ended. A component for which no cluster fits stays in
+     * its present cluster.
      */
     private static @Nullable String then(Decision decision, String component) {
-        boolean pending = decision.pending().stream().map(Pending::component).anyMatch(component::equals);
+        boolean pending =
+                decision.pending().stream().map(PendingComponent::component).anyMatch(component::equals);
         return decision.choices().stream()
                 .filter(choice -> !pending && choice.component().equals(component))
                 .map(choice -> choice.cluster())

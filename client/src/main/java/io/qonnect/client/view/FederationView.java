@@ -5,7 +5,7 @@ import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.DecisionFold;
+import io.qonnect.kb.decision.DecisionLogReducer;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
@@ -36,7 +36,7 @@ import java.util.function.Predicate;
  * of each partition must be added in order. Records that cannot be parsed are counted and skipped. Not thread safe.
  */
 public final class FederationView {
-    /** The key of Streams in {@link #versions}. */
+    /** The key of the Kafka Streams process in {@link #versions}. */
     public static final String STREAMS = "Streams";
 
     private final Map<AppKey, Wish> wishes = new TreeMap<>();
@@ -50,24 +50,24 @@ public final class FederationView {
     private final Map<String, Long> lastReports = new TreeMap<>();
     private final TreeMap<Long, DeadLetter> refusedSpecs = new TreeMap<>();
     private final Map<String, Tenant> tenants = new TreeMap<>();
-    private final WriterVersions writers = new WriterVersions();
+    private final ControlPlaneVersions writers = new ControlPlaneVersions();
     private final NetworkView network = new NetworkView();
     private final ClusterRecordCollector clusterLog = new ClusterRecordCollector();
     private final List<Event> events = new ArrayList<>();
-    private DecisionFold fold = new DecisionFold();
+    private DecisionLogReducer reducer = new DecisionLogReducer();
     private LeadTermCollector terms = new LeadTermCollector();
     private MoveCollector moves = new MoveCollector();
-    private final Map<DecisionFold.Verdict, Long> verdicts = new EnumMap<>(DecisionFold.Verdict.class);
-    private Cited cited = new Cited(Stamp.NONE, "nothing");
+    private final Map<DecisionLogReducer.Verdict, Long> verdicts = new EnumMap<>(DecisionLogReducer.Verdict.class);
+    private ReferencedStamp cited = new ReferencedStamp(Stamp.NONE, "nothing");
     private long unreadable;
 
     /**
-     * The highest stamp that a placement or a report refers to.
+     * The newest decision that a placement or an agent's report refers to.
      *
-     * @param stamp the highest stamp so far
+     * @param stamp the highest decision stamp so far
      * @param by a description of the record that refers to the stamp, for messages
      */
-    public record Cited(Stamp stamp, String by) {}
+    public record ReferencedStamp(Stamp stamp, String by) {}
 
     /** Adds a record. */
     public void accept(TopicRecord entry) {
@@ -86,12 +86,12 @@ public final class FederationView {
     }
 
     /**
-     * Handles a topic whose records were deleted before they were read. For the log of decisions, everything derived
-     * from the log is discarded, because the trimmed log begins with a barrier record and repeats the whole state.
+     * Handles a topic whose records were deleted before they were read. For the decision log, everything derived from
+     * the log is discarded, because the trimmed log begins with a start-of-term marker and repeats the whole state.
      */
     public void onRecordsLost(String topic) {
         if (topic.equals(Topics.DECISIONS)) {
-            fold = new DecisionFold();
+            reducer = new DecisionLogReducer();
             terms = new LeadTermCollector();
             moves = new MoveCollector();
             verdicts.clear();
@@ -101,11 +101,11 @@ public final class FederationView {
     /**
      * Forgets old events, refusals and moves, so that a view that follows the topics for months does not grow.
      *
-     * @param most the number of events to keep; a tenth as many refusals are kept
+     * @param max the number of events to keep; a tenth as many refusals are kept
      */
-    public void trim(Instant before, int most) {
-        events.subList(0, Math.max(0, events.size() - most)).clear();
-        while (refusedSpecs.size() > most / 10) {
+    public void trim(Instant before, int max) {
+        events.subList(0, Math.max(0, events.size() - max)).clear();
+        while (refusedSpecs.size() > max / 10) {
             refusedSpecs.pollFirstEntry();
         }
         moves.forgetBefore(before);
@@ -121,7 +121,7 @@ public final class FederationView {
         } else if (cluster.isPresent()) {
             read(entry, Report.class).ifPresent(report -> store(cluster.get(), entry, report));
         } else if (entry.topic().equals(Topics.deadLetters(Topics.SPECS))) {
-            read(entry, DeadLetter.class).ifPresent(letter -> refusedSpecs.put(letter.offset(), letter));
+            read(entry, DeadLetter.class).ifPresent(deadLetter -> refusedSpecs.put(deadLetter.offset(), deadLetter));
         }
     }
 
@@ -157,7 +157,7 @@ public final class FederationView {
         read(entry, ClusterRegistration.class).filter(c -> c.name().equals(key)).ifPresent(c -> clusters.put(key, c));
     }
 
-    /** Profiles are written to every partition; only those of partition 0 are used. */
+    /** Stores a cluster's profile. Profiles are written to every partition, so only partition 0 is used. */
     private void acceptProfile(TopicRecord entry) {
         Optional<ClusterProfile> profile = read(entry, ClusterProfile.class);
         if (entry.partition() != 0) {
@@ -181,24 +181,24 @@ public final class FederationView {
 
     private void recordStamp(Stamp stamp, String by) {
         if (stamp.isAbove(cited.stamp())) {
-            cited = new Cited(stamp, by);
+            cited = new ReferencedStamp(stamp, by);
         }
     }
 
     private void acceptDecision(TopicRecord entry) {
         Optional<Decision> decision = read(entry, Decision.class);
-        DecisionFold.Verdict verdict = decision.map(d -> fold.accept(entry.offset(), d))
-                .orElseGet(() -> fold.acceptUnreadable(entry.offset()));
+        DecisionLogReducer.Verdict verdict = decision.map(d -> reducer.accept(entry.offset(), d))
+                .orElseGet(() -> reducer.acceptUnreadable(entry.offset()));
         verdicts.merge(verdict, 1L, Long::sum);
-        if (verdict == DecisionFold.Verdict.Effective) {
+        if (verdict == DecisionLogReducer.Verdict.Effective) {
             terms.accept(decision.orElseThrow());
             moves.accept(decision.orElseThrow());
         }
     }
 
-    /** Adds an effective decision whose content is not needed, because a later decision replaces it. */
+    /** Adds a valid placement decision whose content is not needed, because a later decision replaces it. */
     void acceptSuperseded(long offset, Decision header) {
-        verdicts.merge(fold.accept(offset, header), 1L, Long::sum);
+        verdicts.merge(reducer.accept(offset, header), 1L, Long::sum);
         terms.accept(header);
     }
 
@@ -219,7 +219,7 @@ public final class FederationView {
         }
     }
 
-    /** The accepted wishes, including deletes. */
+    /** The newest accepted version of each application, including deletions. */
     public Map<AppKey, Wish> wishes() {
         return Collections.unmodifiableMap(wishes);
     }
@@ -245,12 +245,12 @@ public final class FederationView {
         return Optional.ofNullable(sheets.get(application));
     }
 
-    /** The newest effective decisions. */
-    public DecisionFold fold() {
-        return fold;
+    /** The state built from the decision log: the newest valid placement decision of each application. */
+    public DecisionLogReducer decisionState() {
+        return reducer;
     }
 
-    /** The terms in the log, oldest first. */
+    /** The leaders' terms of office in the decision log, oldest first. */
     public List<LeadTermCollector.Term> terms() {
         return terms.all();
     }
@@ -288,26 +288,26 @@ public final class FederationView {
         return Optional.ofNullable(lastReports.get(cluster));
     }
 
-    /** Returns why the record at an offset of the inbox was refused; empty = it was not. */
+    /** Returns why the record at an offset of the {@code specs} topic was refused; empty = it was not. */
     public Optional<DeadLetter> refusedSpec(long offset) {
         return Optional.ofNullable(refusedSpecs.get(offset));
     }
 
-    /** Returns the refused records of the inbox that are still kept, ordered by offset. */
+    /** Returns the refused records of the {@code specs} topic that are still kept, ordered by offset. */
     public List<DeadLetter> refusedSpecs() {
         return List.copyOf(refusedSpecs.values());
     }
 
     /**
-     * Returns the highest stamp that a placement or an agent's report refers to. A complete log of decisions reaches at
-     * least this stamp.
+     * Returns the highest decision stamp that a placement or an agent's report refers to. A complete decision log
+     * reaches at least this stamp.
      */
-    public Cited cited() {
+    public ReferencedStamp highestReferencedStamp() {
         return cited;
     }
 
-    /** Returns how many records of the log of decisions got the given verdict. */
-    public long refused(DecisionFold.Verdict verdict) {
+    /** Returns how many records of the decision log got the given verdict. */
+    public long refused(DecisionLogReducer.Verdict verdict) {
         return verdicts.getOrDefault(verdict, 0L);
     }
 

@@ -9,37 +9,37 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The status of a lead according to the log of decisions. A lead that has never led is not in the log.
+ * The status of a leader according to the decision log. A standby that has never led is not in the log.
  *
- * @param lead name of the lead
+ * @param lead name of the leader
  * @param state whether it leads now
  * @param epoch epoch of its newest term
- * @param since start of that term, by the lead's clock
- * @param last time of its last record, by the lead's clock
+ * @param since start of that term, by the leader's clock
+ * @param last time of its last record, by the leader's clock
  * @param decisions number of decisions in that term
  */
 public record LeadStatus(String lead, State state, long epoch, Instant since, Instant last, long decisions) {
-    /** The state of a lead. */
+    /** Whether a leader candidate leads now, or only led in the past. */
     public enum State {
         Leading,
         Led,
-        /** The lead led last; whether it still does is unknown. */
+        /** It was the most recent leader; whether it still leads is unknown. */
         LedLast
     }
 
     /**
-     * Returns all leads, the newest term first.
+     * Returns all leaders, the newest term first.
      *
-     * @param held epoch of the lead that holds the lease; 0 = no lead holds it, null = not known. The log alone does
-     *     not tell a dead lead from an idle one.
+     * @param leaseEpoch epoch of the leader that holds the lease; 0 = no leader holds it, null = not known. The log
+     *     alone does not tell a dead leader from an idle one.
      */
-    public static List<LeadStatus> all(FederationView view, @Nullable Long held) {
+    public static List<LeadStatus> all(FederationView view, @Nullable Long leaseEpoch) {
         Map<String, LeadStatus> newest = new LinkedHashMap<>();
         List<LeadTermCollector.Term> terms = new ArrayList<>(view.terms());
         Collections.reverse(terms);
         for (LeadTermCollector.Term term : terms) {
-            State state = newest.isEmpty() && held == null ? State.LedLast : State.Led;
-            if (held != null && held == term.epoch()) {
+            State state = newest.isEmpty() && leaseEpoch == null ? State.LedLast : State.Led;
+            if (leaseEpoch != null && leaseEpoch == term.epoch()) {
                 state = State.Leading;
             }
             newest.putIfAbsent(

@@ -5,22 +5,22 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Collects the leads' terms from the effective decisions in the log. */
+/** Collects from the decision log who was leader, and when. */
 public final class LeadTermCollector {
     private final List<Term> terms = new ArrayList<>();
 
     /**
-     * A term of a lead.
+     * A period in which one process was the leader.
      *
      * @param epoch its number
-     * @param lead name of the lead
-     * @param since time of its first record in the log, by the lead's clock
+     * @param lead name of the leader
+     * @param since time of its first record in the log, by the leader's clock
      * @param last time of its last record in the log
-     * @param decisions number of effective decisions in the log, without barriers
+     * @param decisions number of effective decisions in the log, without start-of-term markers
      */
     public record Term(long epoch, String lead, Instant since, Instant last, long decisions) {}
 
-    /** Adds an effective decision. */
+    /** Records a decision that took effect under its leader's term. */
     void accept(Decision decision) {
         long counts = decision.kind() == Decision.Kind.Barrier ? 0 : 1;
         int newest = terms.size() - 1;

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the moves of components from the effective decisions in the log. */
+/** Collects the moves of components between clusters from the decision log. */
 public final class MoveCollector {
     private final Map<AppKey, MoveHistory> histories = new HashMap<>();
 
@@ -32,7 +32,7 @@ public final class MoveCollector {
      * A component was placed on a cluster.
      *
      * @param component name of the component
-     * @param at time of the decision, by the lead's clock
+     * @param at time of the decision, by the leader's clock
      * @param from the previous cluster; null = none
      * @param to the new cluster
      * @param why what triggered the decision, and why this cluster was chosen
@@ -47,8 +47,10 @@ public final class MoveCollector {
             String why,
             @JsonIgnore @Nullable String cause,
             @Nullable Instant arrived) {
-        /** Returns the time from the decision until the new copy served; empty = the new copy has not served. */
-        public Optional<Duration> took() {
+        /**
+         * Returns the time from the decision until the new component copy served; empty = the new copy has not served.
+         */
+        public Optional<Duration> duration() {
             return Optional.ofNullable(arrived).map(a -> Duration.between(at, a));
         }
 
@@ -57,7 +59,7 @@ public final class MoveCollector {
         }
     }
 
-    /** Adds an effective decision. */
+    /** Records the moves in a placement decision that took effect. */
     void accept(Decision decision) {
         AppKey application = decision.application();
         if (application == null) {

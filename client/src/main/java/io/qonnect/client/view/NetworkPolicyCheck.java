@@ -2,7 +2,7 @@ package io.qonnect.client.view;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.ComponentSpec;
-import io.qonnect.kb.application.LabelSelector;
+import io.qonnect.kb.application.LabelSelectorMatcher;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +46,7 @@ final class NetworkPolicyCheck {
                 .map(object -> object.at("/spec/template/metadata/labels"))
                 .filter(JsonNode::isObject)
                 .map(labels -> policies.stream()
-                        .filter(policy -> LabelSelector.matches(policy.at("/spec/podSelector"), labels))
+                        .filter(policy -> LabelSelectorMatcher.matches(policy.at("/spec/podSelector"), labels))
                         .toList())
                 .filter(selecting ->
                         selecting.stream().noneMatch(policy -> admitsAddresses(policy.path("spec"), direction)))

@@ -1,6 +1,6 @@
 package io.qonnect.client.view;
 
-import io.qonnect.client.text.Texts;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.LinkReport;
 import io.qonnect.kb.report.NetworkReport;
@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The agents' reports on links and on the connections between clusters. Not thread safe. */
+/** The agents' reports on cross-cluster Service links and on the connections between clusters. Not thread safe. */
 public final class NetworkView {
     private final Map<String, Map<AppKey, LinkReport>> links = new TreeMap<>();
     private final Map<String, NetworkReport> networks = new TreeMap<>();
@@ -28,7 +28,7 @@ public final class NetworkView {
         Optional.ofNullable(report.network()).ifPresent(body -> networks.put(cluster, body));
     }
 
-    /** Returns the last report of each application's links in a cluster. */
+    /** Returns the last report of each application's cross-cluster Service links in a cluster. */
     public Map<AppKey, LinkReport> links(String cluster) {
         return Collections.unmodifiableMap(links.getOrDefault(cluster, Map.of()));
     }
@@ -48,7 +48,7 @@ public final class NetworkView {
     /** Formats the result of a test connection: how long it took, or why it failed. */
     public static String result(NetworkReport.Connection connection) {
         return connection.millis() == null
-                ? Texts.plain(String.valueOf(connection.failure()))
+                ? DisplayFormatter.plain(String.valueOf(connection.failure()))
                 : String.format(Locale.ROOT, "%.1f ms", connection.millis());
     }
 }

@@ -1,6 +1,6 @@
 package io.qonnect.client.view;
 
-import io.qonnect.client.text.Texts;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.ComponentStatus.CopyStatus;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.command.Command;
@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The progress of a published wish, a delete or a drain.
+ * The progress of a published application version, a delete or a drain.
  *
  * @param outcome whether the operation is over, and how it ended
  * @param sentences what is waited for, or the result
@@ -34,17 +34,20 @@ public record OperationProgress(
     /** The outcome, or Waiting as long as there is none. */
     public enum Outcome {
         Waiting,
-        /** The wish is fulfilled. */
+        /** The operation has completed. */
         Done,
         /** The spec was refused. */
         Refused,
-        /** The wish is accepted, and no cluster can take a component now. */
+        /** The application version is accepted, and no cluster can take a component now. */
         Pending,
-        /** The wish is accepted, and a component failed so often that it is not tried again automatically. */
+        /**
+         * The application version is accepted, and a component failed so often that it is not tried again
+         * automatically.
+         */
         LeftAlone,
-        /** Everything is removed except for copies on clusters that are not ready. */
+        /** Everything is removed except for component copies on clusters that are not ready. */
         OpenOnLostCluster,
-        /** No copy is left on the cluster, but it still holds data that exists nowhere else. */
+        /** No component copy is left on the cluster, but it still holds data that exists nowhere else. */
         DataLeft
     }
 
@@ -60,8 +63,9 @@ public record OperationProgress(
     /**
      * Returns the progress of a published spec.
      *
-     * @param offset the spec's offset in the inbox
-     * @param hash hash of the spec's normal form; it identifies an unchanged wish, which keeps its old generation
+     * @param offset the spec's offset in the {@code specs} topic
+     * @param hash hash of the spec's normal form; it identifies an unchanged application version, which keeps its old
+     *     generation
      */
     public static OperationProgress ofSpec(FederationView view, AppKey key, long offset, String hash) {
         Optional<DeadLetter> refused = view.refusedSpec(offset);
@@ -79,7 +83,8 @@ public record OperationProgress(
                     Outcome.Refused,
                     "The application was deleted meanwhile, by the record at offset " + wish.generation() + ".");
         }
-        Optional<Decision> decision = view.fold().decision(key).filter(d -> d.generation() >= wish.generation());
+        Optional<Decision> decision =
+                view.decisionState().decision(key).filter(d -> d.generation() >= wish.generation());
         if (decision.isEmpty()) {
             return of(
                     Outcome.Waiting,
@@ -109,7 +114,7 @@ public record OperationProgress(
                                         + (c.finished() ? " has done its work" : " serves on " + c.cluster())
                                         + nothingAdopted(c))
                                 .toList())
-                : new OperationProgress(Outcome.Waiting, open, StartAdvice.advice(components));
+                : new OperationProgress(Outcome.Waiting, open, StartFailureHints.advice(components));
     }
 
     private static String nothingAdopted(ComponentStatus component) {
@@ -124,7 +129,7 @@ public record OperationProgress(
      * that name.
      */
     private static String pending(ComponentStatus component) {
-        String why = Texts.plain(String.valueOf(component.pending()));
+        String why = DisplayFormatter.plain(String.valueOf(component.pending()));
         return why.startsWith(component.component() + " ") ? why : component.component() + ": " + why;
     }
 
@@ -138,11 +143,11 @@ public record OperationProgress(
                         .collect(Collectors.joining(", "));
     }
 
-    /** Returns the progress of a delete at an offset of the inbox. */
+    /** Returns the progress of a delete at an offset of the {@code specs} topic. */
     public static OperationProgress ofDelete(FederationView view, AppKey key, long offset) {
         Optional<DeadLetter> refused = view.refusedSpec(offset);
-        if (refused.filter(letter -> List.of(ErrorCodes.GENERATION_CONFLICT, ErrorCodes.APPLICATION_OWNED)
-                        .contains(letter.code()))
+        if (refused.filter(deadLetter -> List.of(ErrorCodes.GENERATION_CONFLICT, ErrorCodes.APPLICATION_OWNED)
+                        .contains(deadLetter.code()))
                 .isPresent()) {
             return new OperationProgress(Outcome.Refused, refused.get().problems());
         }
@@ -162,7 +167,7 @@ public record OperationProgress(
                             + ".");
         }
         List<ComponentStatus> left = ComponentStatus.of(view, key);
-        Optional<Decision> decision = view.fold().decision(key);
+        Optional<Decision> decision = view.decisionState().decision(key);
         if (left.isEmpty()) {
             return of(
                     Outcome.Done,
@@ -189,9 +194,9 @@ public record OperationProgress(
                 : null;
     }
 
-    /** Returns a sentence for each copy that cannot be removed now because its cluster is not ready. */
+    /** Returns a sentence for each component copy that cannot be removed now because its cluster is not ready. */
     public static List<String> blockedRemovals(FederationView view, AppKey key) {
-        return view.fold().decision(key).stream()
+        return view.decisionState().decision(key).stream()
                 .flatMap(d -> d.copies().stream())
                 .filter(c -> !isReady(view, c.cluster()))
                 .map(c -> c.component() + " on " + c.cluster()

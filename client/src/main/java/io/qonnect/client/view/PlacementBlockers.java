@@ -1,7 +1,7 @@
 package io.qonnect.client.view;
 
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.EventReasons;
 import java.util.ArrayList;
@@ -11,15 +11,15 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Conditions that keep the lead from placing components: mass-failure stops, and the reasons why a component is
- * Pending.
+ * Conditions that keep the leader from placing components: a pause of failovers because many clusters fell silent at
+ * once, and the reasons why a component is Pending.
  */
 public final class PlacementBlockers {
     private PlacementBlockers() {}
 
     /**
-     * Returns the message of the active mass-failure stop; empty when there is none. Events from before the last change
-     * of lead are ignored, because each new lead reports an active stop again.
+     * Returns why failovers are paused after a mass failure of clusters; empty when they are not. Events from before
+     * the last change of leader are ignored, because each new leader reports the pause again.
      */
     public static Optional<String> massFailure(FederationView view) {
         List<Event> events = view.events().stream()
@@ -32,20 +32,20 @@ public final class PlacementBlockers {
     }
 
     /** Whether a component failed repeatedly and is not tried again automatically. */
-    public static boolean hasExhaustedRetries(Pending pending) {
-        return pending.has(Pending.REPEATEDLY_FAILED);
+    public static boolean hasExhaustedRetries(PendingComponent pending) {
+        return pending.has(PendingComponent.REPEATEDLY_FAILED);
     }
 
     /** Whether a component waits until its old copy has certainly stopped. */
-    public static boolean awaitsFence(Pending pending) {
-        return pending.has(Pending.FENCE_AWAITED);
+    public static boolean awaitsFence(PendingComponent pending) {
+        return pending.has(PendingComponent.FENCE_AWAITED);
     }
 
     /**
      * Whether a component is kept in its cluster because of its data or results, although it should move or cannot run.
      */
-    public static boolean isPinnedByData(Pending pending) {
-        return pending.has(Pending.DATA_KEPT);
+    public static boolean isPinnedByData(PendingComponent pending) {
+        return pending.has(PendingComponent.DATA_KEPT);
     }
 
     /**
@@ -54,27 +54,28 @@ public final class PlacementBlockers {
      * from moving or that exclude a cluster.
      */
     public static List<String> failureMessages(Decision decision) {
-        List<String> said = new ArrayList<>();
+        List<String> messages = new ArrayList<>();
         Set<String> leftAlone = new TreeSet<>();
         decision.pending().stream()
                 .filter(PlacementBlockers::hasExhaustedRetries)
                 .forEach(p -> {
-                    said.add(p.message());
+                    messages.add(p.message());
                     leftAlone.add(p.component());
                 });
         decision.failures().forEach((component, places) -> {
             if (!leftAlone.contains(component)) {
-                places.forEach((cluster, reason) -> said.add(component + " in " + cluster + ": " + reason));
+                places.forEach((cluster, reason) -> messages.add(component + " in " + cluster + ": " + reason));
             }
         });
         decision.trials().forEach((component, trial) -> {
             if (!trial.phase().isArmed()) {
-                said.add(component + " missed its service level, and is not moved for it again");
+                messages.add(component + " missed its service level, and is not moved for it again");
             }
             trial.slow()
                     .keySet()
-                    .forEach(cluster -> said.add(component + " in " + cluster + ": it missed its service level there"));
+                    .forEach(cluster ->
+                            messages.add(component + " in " + cluster + ": it missed its service level there"));
         });
-        return said;
+        return messages;
     }
 }

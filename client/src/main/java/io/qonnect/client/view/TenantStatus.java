@@ -4,13 +4,13 @@ import io.qonnect.kb.tenant.QuotaUsage;
 import io.qonnect.kb.tenant.Tenant;
 import java.util.List;
 
-/** A tenant with what its applications request. */
+/** A namespace's limits, with the resources that its applications request. */
 public record TenantStatus(Tenant tenant, QuotaUsage used) {
     public static List<TenantStatus> all(FederationView view) {
         return view.tenants().values().stream()
                 .filter(tenant -> !tenant.deleted())
-                .map(tenant ->
-                        new TenantStatus(tenant, QuotaUsage.of(IntakePreview.wishesOf(view, tenant.namespace()))))
+                .map(tenant -> new TenantStatus(
+                        tenant, QuotaUsage.of(SpecAcceptancePredictor.wishesOf(view, tenant.namespace()))))
                 .toList();
     }
 }

@@ -1,6 +1,6 @@
 package io.qonnect.client.whatif;
 
-import io.qonnect.client.text.Texts;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.name.ComponentKey;
 import java.util.ArrayList;
@@ -10,7 +10,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The effect of a change on one component.
+ * The effect of a hypothetical change on one component.
  *
  * @param move the move that the change causes; null = the component runs where it would run anyway, or nowhere
  * @param unplaced set if the change leaves the component without a suitable cluster; null otherwise
@@ -66,13 +66,15 @@ record ComponentOutcome(
                     "More components want " + String.join(", ", contested) + " than fit there. The lead serves them by"
                             + " name, but if scores are late, others than those listed may get the last room.");
         }
-        long anyway = all.stream().filter(ComponentOutcome::movesAnyway).count();
-        if (anyway > 0) {
-            remarks.add("Not listed: " + Texts.count(anyway, "component") + " that would move without the change too.");
+        long baselineMoves = all.stream().filter(ComponentOutcome::movesAnyway).count();
+        if (baselineMoves > 0) {
+            remarks.add("Not listed: " + DisplayFormatter.count(baselineMoves, "component")
+                    + " that would move without the change too.");
         }
-        long halfKnown = all.stream().filter(ComponentOutcome::isKnownOnOneSide).count();
-        if (halfKnown > 0) {
-            remarks.add("For " + Texts.count(halfKnown, "component")
+        long partlyKnown =
+                all.stream().filter(ComponentOutcome::isKnownOnOneSide).count();
+        if (partlyKnown > 0) {
+            remarks.add("For " + DisplayFormatter.count(partlyKnown, "component")
                     + ", the price, power or carbon is known only before or"
                     + " only after. The change leaves those amounts out.");
         }

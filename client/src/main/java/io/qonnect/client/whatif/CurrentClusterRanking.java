@@ -2,7 +2,7 @@ package io.qonnect.client.whatif;
 
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.dryrun.FederationState;
-import io.qonnect.client.view.WishRemarks;
+import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Objective;
@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Ranks all clusters for one component by their current scores. Unlike a score sheet, a ranking includes every cluster
- * and every term.
+ * and every objective's points.
  *
  * @param cluster where the component runs; null = nowhere
- * @param gainNeeded the minimum gain in per cent for which the component takes a better offer
+ * @param gainNeeded the minimum gain in per cent for which the component moves to a better-scoring cluster
  * @param candidates the clusters that could take the component, the best first
  * @param rejected the other clusters, by name
  */
@@ -48,7 +48,7 @@ public record CurrentClusterRanking(
     public record Ranked(String cluster, double total, List<Points> terms, String why) {}
 
     /**
-     * What one objective adds to a total.
+     * What one objective, such as cost, adds to a cluster's total score.
      *
      * @param points from 0 to the weight
      * @param value the compared value with its unit
@@ -59,15 +59,15 @@ public record CurrentClusterRanking(
 
     /** Ranks the clusters; fails with a {@link RequestFailed} if there is no such component. */
     public static CurrentClusterRanking of(FederationState state, ComponentKey key, Instant now) {
-        DryRunInput situation = state.situation();
-        ApplicationSpec spec = WishRemarks.inForce(key.application(), situation.wishes())
+        DryRunInput dryRunInput = state.situation();
+        ApplicationSpec spec = PublishWarnings.currentSpec(key.application(), dryRunInput.wishes())
                 .orElseThrow(() -> RequestFailed.refused("There is no application " + key.application() + "."));
         ComponentSpec component = spec.component(key.component())
                 .orElseThrow(
                         () -> RequestFailed.refused(key.application() + " has no component " + key.component() + "."));
-        ComponentScores scores = Scorer.scoreAllClusters(situation.scoreRequest(key.application(), now), component);
-        Decision decision = situation.decisions().get(key.application());
-        RankingReasons reasons = new RankingReasons(spec, component, scores, decision, now);
+        ComponentScores scores = Scorer.scoreAllClusters(dryRunInput.scoreRequest(key.application(), now), component);
+        Decision decision = dryRunInput.decisions().get(key.application());
+        ClusterRankingExplainer reasons = new ClusterRankingExplainer(spec, component, scores, decision, now);
         Map<String, Rejected> rejected = new TreeMap<>();
         scores.rejections().forEach(no -> rejected.put(no.cluster(), new Rejected(no.cluster(), no.code(), no.text())));
         state.members().values().stream()

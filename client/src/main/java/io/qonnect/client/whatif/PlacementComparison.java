@@ -8,12 +8,12 @@ import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.planner.dryrun.DryRunFinalState;
 import io.qonnect.planner.dryrun.DryRunInput;
-import io.qonnect.planner.dryrun.SettledState;
-import io.qonnect.qos.objective.NodeUsage;
+import io.qonnect.qos.objective.NodeUsageCalculator;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,17 +30,17 @@ import org.jspecify.annotations.Nullable;
 final class PlacementComparison {
     private final DryRunInput input;
     private final DryRunInput changed;
-    private final SettledState without;
-    private final SettledState with;
+    private final DryRunFinalState without;
+    private final DryRunFinalState with;
     private final Collection<String> drained;
-    private final MoveReasons reasons;
+    private final MoveExplainer reasons;
     private final Set<String> contested = new HashSet<>();
 
     PlacementComparison(
             DryRunInput input,
             DryRunInput changed,
-            SettledState without,
-            SettledState with,
+            DryRunFinalState without,
+            DryRunFinalState with,
             Collection<String> drained,
             Instant now) {
         this.input = input;
@@ -53,7 +53,7 @@ final class PlacementComparison {
                         .filter(cluster -> !cluster.equals(
                                 place(with.decisions().get(component.application()), component.component())))
                         .forEach(contested::add));
-        this.reasons = new MoveReasons(input, changed, now);
+        this.reasons = new MoveExplainer(input, changed, now);
     }
 
     List<ComponentOutcome> outcomes() {
@@ -70,9 +70,9 @@ final class PlacementComparison {
 
     private ComponentOutcome outcome(AppKey key, ApplicationSpec spec, ComponentSpec component, Decision decision) {
         String name = component.name();
-        Decision anyway = without.decisions().get(key);
+        Decision baselineDecision = without.decisions().get(key);
         String today = place(input.decisions().get(key), name);
-        String from = place(anyway, name);
+        String from = place(baselineDecision, name);
         String to = place(decision, name);
         boolean runs = to != null && !changed.lost().contains(to);
         WhatIfAnswer.Move move = to == null || !runs || to.equals(from)
@@ -81,7 +81,7 @@ final class PlacementComparison {
                         key, name, from, to, reasons.of(key, spec, component, decision, today, from, to));
         List<WhatIfAnswer.Blocked> blocked = blocked(key, name, decision);
         boolean worse = runs
-                ? decision.pending(name) != null && (anyway == null || anyway.pending(name) == null)
+                ? decision.pending(name) != null && (baselineDecision == null || baselineDecision.pending(name) == null)
                 : from != null && !isDone(decision, name);
         WhatIfAnswer.Unplaced unplaced = worse && blocked.isEmpty()
                 ? new WhatIfAnswer.Unplaced(key, name, from, whyLeft(decision, name, from + " is lost"))
@@ -140,14 +140,15 @@ final class PlacementComparison {
     }
 
     private static String whyLeft(Decision decision, String component, String otherwise) {
-        Pending pending = decision.pending(component);
+        PendingComponent pending = decision.pending(component);
         return pending == null ? otherwise : pending.message();
     }
 
-    private static EstimatedConsumption use(ComponentSpec component, @Nullable String cluster, SettledState settled) {
+    private static EstimatedConsumption use(
+            ComponentSpec component, @Nullable String cluster, DryRunFinalState settled) {
         ClusterProfile profile = cluster == null ? null : settled.profiles().get(cluster);
         return profile == null || component.totalRequest().pods() == 0
                 ? EstimatedConsumption.NONE
-                : NodeUsage.perHour(component.totalRequest(), profile);
+                : NodeUsageCalculator.perHour(component.totalRequest(), profile);
     }
 }

@@ -35,7 +35,7 @@ public record WhatIfAnswer(
         EstimatedConsumption change,
         List<String> remarks,
         List<String> commands,
-        @JsonIgnore @Nullable Basis basis) {
+        @JsonIgnore @Nullable SourceData basis) {
 
     public WhatIfAnswer {
         contested = contested == null ? List.of() : contested;
@@ -60,22 +60,22 @@ public record WhatIfAnswer(
     public record Blocked(AppKey application, String component, String cluster, String why) {}
 
     /** The data behind an answer, kept so that the answer can be aggregated again for a subset of the applications. */
-    public static final class Basis {
+    public static final class SourceData {
         private final List<ComponentOutcome> components;
         private final List<String> remarks;
 
         /**
-         * Creates the basis of an answer.
+         * Creates the source data of an answer.
          *
          * @param remarks sentences that do not concern a particular application
          */
-        Basis(List<ComponentOutcome> components, List<String> remarks) {
+        SourceData(List<ComponentOutcome> components, List<String> remarks) {
             this.components = List.copyOf(components);
             this.remarks = List.copyOf(remarks);
         }
     }
 
-    static WhatIfAnswer of(Basis basis, List<String> commands) {
+    static WhatIfAnswer of(SourceData basis, List<String> commands) {
         List<ComponentOutcome> all = basis.components;
         List<String> remarks = new ArrayList<>(basis.remarks);
         remarks.addAll(ComponentOutcome.remarks(all));
@@ -103,10 +103,10 @@ public record WhatIfAnswer(
 
     /** Returns the answer restricted to the wanted applications, including its sums and sentences. */
     public WhatIfAnswer only(Predicate<AppKey> wanted) {
-        Basis all = Objects.requireNonNull(basis, "an answer that was read from JSON cannot be filtered");
-        List<ComponentOutcome> some = all.components.stream()
+        SourceData all = Objects.requireNonNull(basis, "an answer that was read from JSON cannot be filtered");
+        List<ComponentOutcome> selected = all.components.stream()
                 .filter(one -> wanted.test(one.component().application()))
                 .toList();
-        return of(new Basis(some, all.remarks), commands);
+        return of(new SourceData(selected, all.remarks), commands);
     }
 }

@@ -17,7 +17,7 @@ public record WhatIfQuestion(
         List<String> drained,
         List<String> cordoned,
         List<Value> values,
-        List<Added> added,
+        List<AddedCluster> added,
         List<Weights> weights) {
 
     public static final WhatIfQuestion NONE =
@@ -36,8 +36,8 @@ public record WhatIfQuestion(
             @Nullable Double factor,
             @Nullable String value) {}
 
-    /** A new, empty cluster with the nodes, values, labels and distances of an existing one. */
-    public record Added(String name, String like) {}
+    /** A new, empty cluster with the nodes, metric values, labels and round-trip times of an existing one. */
+    public record AddedCluster(String name, String like) {}
 
     /**
      * Hypothetical weights of an application. Objectives that are not named weigh 0.
@@ -55,14 +55,14 @@ public record WhatIfQuestion(
         weights = copy("weights", weights);
     }
 
-    private static <T> List<T> copy(String field, @Nullable List<T> given) {
-        if (given != null && given.stream().anyMatch(Objects::isNull)) {
+    private static <T> List<T> copy(String field, @Nullable List<T> items) {
+        if (items != null && items.stream().anyMatch(Objects::isNull)) {
             throw new IllegalArgumentException(field + " has an entry that is null");
         }
-        return given == null ? List.of() : List.copyOf(given);
+        return items == null ? List.of() : List.copyOf(items);
     }
 
-    public static WhatIfQuestion losing(String... clusters) {
+    public static WhatIfQuestion ofLostClusters(String... clusters) {
         return new WhatIfQuestion(List.of(clusters), List.of(), List.of(), List.of(), List.of(), List.of());
     }
 
@@ -78,7 +78,7 @@ public record WhatIfQuestion(
         return new WhatIfQuestion(List.of(), List.of(), List.of(), List.of(values), List.of(), List.of());
     }
 
-    public static WhatIfQuestion of(Added added) {
+    public static WhatIfQuestion of(AddedCluster added) {
         return new WhatIfQuestion(List.of(), List.of(), List.of(), List.of(), List.of(added), List.of());
     }
 

@@ -1,4 +1,4 @@
-/** Answers what-if questions, and ranks clusters on request, by the rules of the lead. */
+/** Answers what-if questions, and ranks clusters on request, by the rules of the leader. */
 @NullMarked
 package io.qonnect.client.whatif;
 

@@ -9,7 +9,7 @@ import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.reading.ApplicationReader;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -48,7 +48,7 @@ class BackupTest {
         assertThat(read.applications())
                 .hasSize(4)
                 .allSatisfy((key, document) -> assertThat(
-                                effect(ApplicationReader.read(StrictReader.inspect(Json.bytes(document)))
+                                effect(ApplicationReader.read(StrictDocumentParser.inspect(Json.bytes(document)))
                                         .orElseThrow()
                                         .spec()))
                         .isEqualTo(effect(Objects.requireNonNull(view.wishes().get(key))
@@ -84,8 +84,9 @@ class BackupTest {
 
     @Test
     void waitsForEveryAgentAndALead() throws IOException {
-        assertThat(RestoreConditions.unmet(new FederationView(), List.of("edge-1")))
+        assertThat(RestorePreconditions.unmet(new FederationView(), List.of("edge-1")))
                 .containsExactly("waiting for Streams and the agents of edge-1", "waiting for a lead");
-        assertThat(RestoreConditions.unmet(released(), List.of("fog-energy"))).isEmpty();
+        assertThat(RestorePreconditions.unmet(released(), List.of("fog-energy")))
+                .isEmpty();
     }
 }

@@ -3,8 +3,8 @@ package io.qonnect.client.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.application.WishHash;
 import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.name.AppKey;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +20,7 @@ class RestorePlanTest {
     private final Backup backup = backup(line("shop", "x"), line("bank", "x"), line("blog", "x"));
     private final Map<AppKey, Wish> known = Map.of(
             SHOP,
-            new Wish(SHOP, 7, WishHash.DELETED, true, null),
+            new Wish(SHOP, 7, ApplicationSpecHasher.DELETED, true, null),
             BANK,
             ApplicationReader.read(line("bank", "y").getBytes(StandardCharsets.UTF_8))
                     .orElseThrow()

@@ -28,7 +28,7 @@ class FederationContextTest {
         assertThatThrownBy(() -> {
                     FederationContext context = read();
                     context.bootstrapServers();
-                    context.keeper();
+                    context.supervisor();
                 })
                 .hasMessageStartingWith("The context " + state + "/qonnect/default/context.json " + expected)
                 .hasMessageEndingWith(". Remove it, and run `./qonnect up`.");
@@ -38,10 +38,10 @@ class FederationContextTest {
     void checksStartTimeOfTheKeeper() throws IOException {
         ProcessHandle self = ProcessHandle.current();
         write("{\"keeper\": {\"pid\": " + self.pid() + ", \"since\": \"2001-01-01T00:00:00Z\"}}");
-        assertThat(read().keeper()).isEmpty();
+        assertThat(read().supervisor()).isEmpty();
         write("{\"keeper\": {\"pid\": " + self.pid() + ", \"since\": \""
                 + self.info().startInstant().orElseThrow() + "\"}}");
-        assertThat(read().keeper()).contains(self);
+        assertThat(read().supervisor()).contains(self);
     }
 
     private FederationContext read() {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.client.publish.ClusterChange;
+import io.qonnect.client.publish.ClusterRegistrationEditor;
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.cluster.ClusterRegistration;
@@ -90,7 +90,7 @@ class ConnectionChecksTest {
         fixture.put(
                 Topics.CLUSTERS,
                 FOG,
-                ClusterChange.apply(
+                ClusterRegistrationEditor.apply(
                         ClusterRegistration.open(FOG, Tier.fog, null, null, Map.of(), Map.of()),
                         Map.of("network", "flat", "expose", "load-balancer", field, value)));
 
@@ -113,7 +113,7 @@ class ConnectionChecksTest {
             fixture.put(
                     Topics.CLUSTERS,
                     cluster,
-                    ClusterChange.apply(open, Map.of("connectivity", driver, "network", cluster)));
+                    ClusterRegistrationEditor.apply(open, Map.of("connectivity", driver, "network", cluster)));
         }
         ServedApi api = new ServedApi("v1.33.0", Map.of(served, List.of("ServiceExport")));
         fixture.put(

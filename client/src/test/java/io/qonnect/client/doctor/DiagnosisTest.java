@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.decision.CopyState;
-import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.report.CopyCondition;
@@ -125,7 +125,8 @@ class DiagnosisTest {
 
     @Test
     void findsFullEtcd() {
-        fixture.etcdIs(Fixture.member(List.of("NOSPACE"), 0, new FederationSnapshot.Holder("lead-1", Fixture.EPOCH)));
+        fixture.etcdIs(
+                Fixture.member(List.of("NOSPACE"), 0, new FederationSnapshot.LeaseHolder("lead-1", Fixture.EPOCH)));
         assertThat(fixture.complaints())
                 .containsExactly("problem etcd: etcd at http://etcd-1 has the alarm NOSPACE: its database is full, and"
                         + " no lead can campaign. [NOSPACE]");
@@ -134,7 +135,7 @@ class DiagnosisTest {
     @Test
     void warnsWhenOneOfSeveralEtcdMembersIsSilent() {
         FederationSnapshot.Etcd well =
-                Fixture.member(List.of(), 0, new FederationSnapshot.Holder("lead-1", Fixture.EPOCH));
+                Fixture.member(List.of(), 0, new FederationSnapshot.LeaseHolder("lead-1", Fixture.EPOCH));
         fixture.etcdIs(well, FederationSnapshot.Etcd.unreachable("http://etcd-2", "Connection refused"));
         assertThat(fixture.complaints())
                 .containsExactly(
@@ -168,7 +169,7 @@ class DiagnosisTest {
 
     @Test
     void warnsAboutLeaseWithoutTerm() {
-        fixture.etcdIs(Fixture.member(List.of(), 0, new FederationSnapshot.Holder("lead-2", 8)));
+        fixture.etcdIs(Fixture.member(List.of(), 0, new FederationSnapshot.LeaseHolder("lead-2", 8)));
         assertThat(fixture.complaints())
                 .containsExactly(
                         "warning lead: lead-2 holds the lease of epoch 8, and has not begun its term. [TermEnded]");
@@ -199,7 +200,7 @@ class DiagnosisTest {
         for (long epoch = 6; epoch < 9; epoch++) {
             fixture.barrier(epoch, "s");
         }
-        fixture.etcdIs(Fixture.member(List.of(), 0, new FederationSnapshot.Holder("lead-1", 8)));
+        fixture.etcdIs(Fixture.member(List.of(), 0, new FederationSnapshot.LeaseHolder("lead-1", 8)));
         assertThat(fixture.complaints()).containsExactly("warning lead: 4 terms began within 10 min. [TermEnded]");
         fixture.secondsLater(3600);
         assertThat(fixture.complaints()).noneMatch(c -> c.contains("terms began"));
@@ -357,7 +358,7 @@ class DiagnosisTest {
 
     @Test
     void warnsAboutPendingBlockedAndStuckCopies() {
-        Pending pending = new Pending("reviews", Map.of("TierMismatch", 9), "No cluster fits.");
+        PendingComponent pending = new PendingComponent("reviews", Map.of("TierMismatch", 9), "No cluster fits.");
         fixture.decide(List.of(copy("details", CopyState.Preparing)), List.of(pending));
         fixture.report(new Stamp(Fixture.EPOCH, 1), CopyCondition.Blocked, "Service x is not ours");
         assertThat(fixture.complaints())
@@ -411,7 +412,7 @@ class DiagnosisTest {
     void namesClusterOfPendingComponentThatServes() {
         fixture.decide(
                 List.of(copy("details", CopyState.Serving)),
-                List.of(new Pending("details", Map.of("Cordoned", 9), "No cluster fits.")));
+                List.of(new PendingComponent("details", Map.of("Cordoned", 9), "No cluster fits.")));
         assertThat(fixture.complaints())
                 .containsExactly("warning applications: bookinfo/details serves in fog-cost and can go nowhere else:"
                         + " No cluster fits. [Unschedulable]");
@@ -420,7 +421,8 @@ class DiagnosisTest {
     @Test
     void suggestsResumeAfterRepeatedFailures() {
         fixture.decide(
-                List.of(), List.of(new Pending("reviews", Map.of("RepeatedlyFailed", 3), "Failed three times.")));
+                List.of(),
+                List.of(new PendingComponent("reviews", Map.of("RepeatedlyFailed", 3), "Failed three times.")));
         assertThat(fixture.complaints())
                 .containsExactly("warning applications: bookinfo/reviews is placed nowhere: Failed three times."
                         + " [RepeatedlyFailed]");
@@ -431,7 +433,7 @@ class DiagnosisTest {
 
     @Test
     void warnsAboutKeptData() {
-        fixture.decide(List.of(), List.of(new Pending("reviews", Map.of("DataKept", 1), "It stays.")));
+        fixture.decide(List.of(), List.of(new PendingComponent("reviews", Map.of("DataKept", 1), "It stays.")));
         assertThat(fixture.complaints()).containsExactly("warning applications: bookinfo: It stays. [DataKept]");
     }
 }

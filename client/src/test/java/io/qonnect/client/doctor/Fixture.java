@@ -1,6 +1,6 @@
 package io.qonnect.client.doctor;
 
-import io.qonnect.client.SuggestedCommands;
+import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.application.Objective;
@@ -11,7 +11,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionInputs;
 import io.qonnect.kb.decision.DecisionTrigger;
-import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.PaperTestbed;
@@ -42,7 +42,7 @@ final class Fixture {
     private @Nullable String kafkaFault;
     private boolean kafkaRefuses;
     private List<FederationSnapshot.Etcd> etcd =
-            List.of(member(List.of(), 0, new FederationSnapshot.Holder("lead-1", EPOCH)));
+            List.of(member(List.of(), 0, new FederationSnapshot.LeaseHolder("lead-1", EPOCH)));
     private Instant now = AT.plusSeconds(1);
     private boolean started = true;
     private List<FederationSnapshot.Group> groups = List.of(works(Topics.SCORE_GROUP), works(Topics.ASSESS_GROUP));
@@ -64,7 +64,8 @@ final class Fixture {
         return fixture;
     }
 
-    static FederationSnapshot.Etcd member(List<String> alarms, long base, FederationSnapshot.@Nullable Holder holder) {
+    static FederationSnapshot.Etcd member(
+            List<String> alarms, long base, FederationSnapshot.@Nullable LeaseHolder holder) {
         return new FederationSnapshot.Etcd(
                 "http://etcd-1", null, "3.6.16", 40, 1 << 20, 1 << 30, alarms, base, holder, Map.of());
     }
@@ -100,7 +101,7 @@ final class Fixture {
         put(Topics.DECISIONS, "", Decision.barrier(new Stamp(epoch, 0), "t" + epoch, systemId, AT, "lead-1"));
     }
 
-    void decide(List<Copy> copies, List<Pending> pending) {
+    void decide(List<Copy> copies, List<PendingComponent> pending) {
         seq++;
         put(
                 Topics.DECISIONS,
@@ -213,7 +214,7 @@ final class Fixture {
 
     Diagnosis diagnosis() {
         return Diagnosis.of(new FederationSnapshot(
-                new SuggestedCommands("./qonnect", ""),
+                new SuggestedCommandFormatter("./qonnect", ""),
                 started,
                 now,
                 new FederationSnapshot.Kafka(
@@ -223,11 +224,11 @@ final class Fixture {
                         31,
                         topics,
                         specsEnd,
-                        new FederationSnapshot.Extent(0, offset),
+                        new FederationSnapshot.OffsetRange(0, offset),
                         groups),
                 etcd,
                 view,
-                view.cited()));
+                view.highestReferencedStamp()));
     }
 
     /** Returns all findings that are not ok: level, area, sentence and runbook entry. */

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.publish.ClusterChange;
+import io.qonnect.client.publish.ClusterRegistrationEditor;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.cluster.ClusterRegistration;
@@ -27,7 +27,7 @@ class RegistrationWriterTest {
 
     @Test
     void refusesInvalidRegistrations() {
-        ClusterRegistration bad = ClusterChange.apply(OLD, Map.of("gateway", "http://10.0.0.7:80"));
+        ClusterRegistration bad = ClusterRegistrationEditor.apply(OLD, Map.of("gateway", "http://10.0.0.7:80"));
         assertThatThrownBy(() -> RegistrationWriter.bytes(bad))
                 .isInstanceOf(RequestFailed.class)
                 .hasMessageContaining(
@@ -75,7 +75,8 @@ class RegistrationWriterTest {
     private final SharedLog log = new SharedLog();
 
     private RecordMetadata declareRegion() {
-        return RegistrationWriter.change(OLD.name(), old -> ClusterChange.apply(old, Map.of("region", "north")), log);
+        return RegistrationWriter.change(
+                OLD.name(), old -> ClusterRegistrationEditor.apply(old, Map.of("region", "north")), log);
     }
 
     @Test
@@ -86,7 +87,7 @@ class RegistrationWriterTest {
 
         assertThat(declareRegion().offset()).isEqualTo(5);
         ClusterRegistration now = RegistrationWriter.of(log.view(), OLD.name());
-        assertThat(now).isEqualTo(ClusterChange.apply(OLD.asCordoned(), Map.of("region", "north")));
+        assertThat(now).isEqualTo(ClusterRegistrationEditor.apply(OLD.asCordoned(), Map.of("region", "north")));
     }
 
     /**
@@ -113,8 +114,8 @@ class RegistrationWriterTest {
 
     @Test
     void repairsInvalidRegistration() {
-        ClusterRegistration bad = ClusterChange.apply(OLD, Map.of("gateway", "10.0.0.7:80"));
-        ClusterRegistration mended = ClusterChange.apply(bad, Map.of("gateway", "10.0.0.7"));
+        ClusterRegistration bad = ClusterRegistrationEditor.apply(OLD, Map.of("gateway", "10.0.0.7:80"));
+        ClusterRegistration mended = ClusterRegistrationEditor.apply(bad, Map.of("gateway", "10.0.0.7"));
         assertThat(RegistrationWriter.bytes(mended)).isEqualTo(Json.bytes(OLD));
     }
 }

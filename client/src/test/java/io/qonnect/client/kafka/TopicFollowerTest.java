@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.LeadTermCollector.Term;
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
@@ -30,8 +30,8 @@ class TopicFollowerTest {
 
     private final MockConsumer<byte[], byte[]> consumer = new MockConsumer<>("none");
     private final FederationView view = new FederationView();
-    private final TopicFollower follower =
-            new TopicFollower(KafkaAccess.open("kafka:9092"), Topics.DECISIONS::equals, view::accept, consumer);
+    private final TopicFollower follower = new TopicFollower(
+            KafkaConnectionSettings.open("kafka:9092"), Topics.DECISIONS::equals, view::accept, consumer);
 
     /**
      * Records may be trimmed before they are read, for example while a laptop sleeps. The log of decisions then begins
@@ -51,7 +51,7 @@ class TopicFollowerTest {
         barrier(41, new Stamp(7, 13));
         follower.pollMore(Duration.ZERO);
         assertThat(view.terms()).extracting(Term::epoch).containsExactly(7L);
-        assertThat(view.fold().last()).isEqualTo(new Stamp(7, 13));
+        assertThat(view.decisionState().last()).isEqualTo(new Stamp(7, 13));
     }
 
     private void holds(long begin, long end) {
@@ -77,8 +77,8 @@ class TopicFollowerTest {
             }
         };
         submitter.updatePartitions(Topics.SPECS, List.of(new PartitionInfo(Topics.SPECS, 0, null, null, null)));
-        TopicFollower refused =
-                new TopicFollower(KafkaAccess.open("kafka:9092"), Topics.DECISIONS::equals, view::accept, submitter);
+        TopicFollower refused = new TopicFollower(
+                KafkaConnectionSettings.open("kafka:9092"), Topics.DECISIONS::equals, view::accept, submitter);
 
         assertThatThrownBy(refused::readToEnd).hasMessageContaining("The role submitter can only run publish");
         assertThat(refused.isReadingForbidden()).isTrue();
@@ -103,7 +103,10 @@ class TopicFollowerTest {
                         indexed.addRecord(new ConsumerRecord<>(LOG.topic(), 0, offset, new byte[0], new byte[0]))));
         List<Long> read = new ArrayList<>();
         TopicFollower late = new TopicFollower(
-                KafkaAccess.open("kafka:9092"), LOG.topic()::equals, record -> read.add(record.offset()), indexed);
+                KafkaConnectionSettings.open("kafka:9092"),
+                LOG.topic()::equals,
+                record -> read.add(record.offset()),
+                indexed);
         late.skipBefore(time);
         late.readToEnd();
         assertThat(read).containsExactly(2L, 3L);

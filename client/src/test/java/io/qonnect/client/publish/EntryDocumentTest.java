@@ -7,8 +7,8 @@ import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
-import io.qonnect.kb.application.Entry;
-import io.qonnect.kb.application.manifest.EntryObjects;
+import io.qonnect.kb.application.EntryPointSpec;
+import io.qonnect.kb.application.manifest.EntryPointObjectFinder;
 import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.ReadResult;
@@ -48,11 +48,13 @@ class EntryDocumentTest {
 
         assertThat(spec.components()).extracting(ComponentSpec::name).containsExactly("web", "web-entry");
         assertThat(spec.components().get(0).manifests())
-                .extracting(EntryObjects::title)
+                .extracting(EntryPointObjectFinder::title)
                 .containsExactly("Deployment web");
         ComponentSpec entry = spec.components().get(1);
-        assertThat(entry.manifests()).extracting(EntryObjects::title).containsExactly("Service web", "Ingress web");
-        assertThat(entry.entry()).isEqualTo(new Entry(Entry.Policy.Stays, "web", null));
+        assertThat(entry.manifests())
+                .extracting(EntryPointObjectFinder::title)
+                .containsExactly("Service web", "Ingress web");
+        assertThat(entry.entry()).isEqualTo(new EntryPointSpec(EntryPointSpec.Policy.Stays, "web", null));
         assertThat(entry.tiers()).isEmpty();
         assertThat(entry.affinity()).isEqualTo(ClusterAffinity.ANY);
     }
@@ -76,7 +78,8 @@ class EntryDocumentTest {
 
     private static void assertSurvivesBackup(Application application) {
         AppKey key = application.key();
-        String backup = new Backup(List.of(), Map.of(key, WishToApplication.document(key, application.spec()))).text();
+        String backup =
+                new Backup(List.of(), Map.of(key, ApplicationExporter.document(key, application.spec()))).text();
 
         assertThat(Backup.parse(backup).applications().values())
                 .extracting(
@@ -145,7 +148,7 @@ class EntryDocumentTest {
     }
 
     private static List<String> remarks(String document) {
-        return EntryRemarks.of(read(document).orElseThrow().spec());
+        return IngressAddressWarnings.of(read(document).orElseThrow().spec());
     }
 
     private static void assertRefused(String document, String message) {

@@ -6,10 +6,10 @@ import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.application.WishHash;
 import io.qonnect.kb.application.reading.ApplicationReader;
-import io.qonnect.kb.application.reading.DeleteOptions;
+import io.qonnect.kb.application.reading.OrphanDeletionFormat;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.record.ExpectedGeneration;
@@ -88,7 +88,7 @@ class NewestSpecFinderTest {
         publish("shop", "web:2");
         publish("shop", "web:2");
         assertThat(NewestSpecFinder.newest(view, SHOP, inbox).expected()).isEqualTo(ExpectedGeneration.of(9));
-        inbox.add(new TopicRecord(Topics.SPECS, 0, 11, 0, "shop", DeleteOptions.orphan()));
+        inbox.add(new TopicRecord(Topics.SPECS, 0, 11, 0, "shop", OrphanDeletionFormat.orphan()));
         assertThat(NewestSpecFinder.newest(view, SHOP, inbox).expected()).isEqualTo(ExpectedGeneration.of(11));
         assertThat(newest()).isEmpty();
         assertThat(NewestSpecFinder.newest(view, AppKey.parse("bank"), inbox).expected())
@@ -98,7 +98,8 @@ class NewestSpecFinderTest {
     @Test
     void ignoresRecordThatIntakeHasPassedEvenWithoutItsDeadLetter() {
         publish("shop", "web:2");
-        Wish later = new Wish(AppKey.parse("bank"), 9, WishHash.DELETED, true, null).published(null, Instant.EPOCH);
+        Wish later = new Wish(AppKey.parse("bank"), 9, ApplicationSpecHasher.DELETED, true, null)
+                .published(null, Instant.EPOCH);
         view.accept(new TopicRecord(Topics.APPLICATIONS, 1, 0, 0, "bank/bank", Json.bytes(later)));
         assertThat(newest()).contains("web:1");
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.qonnect.kb.application.ApplicationSpec;
-import io.qonnect.kb.application.ForeignService;
+import io.qonnect.kb.application.CrossAppServiceRef;
 import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
@@ -40,10 +40,10 @@ class OutsideConnectivityTest {
 
         assertThat(spec.components().get(0).connectivity()).isEmpty();
         assertThat(spec.components().get(0).foreignServices())
-                .extracting(ForeignService::host)
+                .extracting(CrossAppServiceRef::host)
                 .containsExactly("api.billing", "db.sales");
         assertThat(spec.addresses()).containsExactly("[fd00::1]:80", "kafka.example.org:9092");
-        byte[] written = Json.bytes(WishToApplication.document(AppKey.parse("shop"), spec));
+        byte[] written = Json.bytes(ApplicationExporter.document(AppKey.parse("shop"), spec));
         assertThat(ApplicationReader.read(written).orElseThrow().spec()).isEqualTo(spec);
     }
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.fixture.Seeds;
-import io.qonnect.kb.reader.AmbiguousWordDetector;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.AmbiguousScalarDetector;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
@@ -89,7 +89,7 @@ class YamlPropertyTest {
             })
     void quotesAmbiguousText(String text) {
         String yaml = isTheSameAgain(Json.mapper().createObjectNode().put(text, text));
-        assertThat(AmbiguousWordDetector.remarks(yaml.getBytes(StandardCharsets.UTF_8), "shown"))
+        assertThat(AmbiguousScalarDetector.warnings(yaml.getBytes(StandardCharsets.UTF_8), "shown"))
                 .isEmpty();
     }
 
@@ -108,8 +108,8 @@ class YamlPropertyTest {
     }
 
     private static String isTheSameAgain(JsonNode document) {
-        String yaml = Texts.yaml(document);
-        var read = StrictReader.read(yaml.getBytes(StandardCharsets.UTF_8));
+        String yaml = DisplayFormatter.yaml(document);
+        var read = StrictDocumentParser.read(yaml.getBytes(StandardCharsets.UTF_8));
         assertThat(read.sentences()).as(yaml).isEmpty();
         assertThat(read.orElseThrow().value().toString()).as(yaml).isEqualTo(document.toString());
         return yaml;

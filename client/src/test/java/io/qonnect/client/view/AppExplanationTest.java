@@ -13,7 +13,7 @@ import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
-import io.qonnect.kb.report.BatchWork;
+import io.qonnect.kb.report.BatchJobStatus;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.Report;
@@ -35,23 +35,23 @@ class AppExplanationTest {
 
     @Test
     void namesTheJobThatKeepsAComponentFromABetterCluster() {
-        assertThat(now("fog-energy", new BatchWork.Run("load", null, "1f", false)))
+        assertThat(now("fog-energy", new BatchJobStatus.Run("load", null, "1f", false)))
                 .containsExactly("details takes no better offer while its Job load runs in fog-energy.");
     }
 
     @Test
     void saysNothingOfAJobInTheBestCluster() {
-        assertThat(now("fog-cost", new BatchWork.Run("load", null, "1f", false)))
+        assertThat(now("fog-cost", new BatchJobStatus.Run("load", null, "1f", false)))
                 .isEmpty();
     }
 
     @Test
     void saysNothingOfTheRunOfACronJobWhichHoldsNoMove() {
-        assertThat(now("fog-energy", new BatchWork.Run("bill-29454360", "bill", null, false)))
+        assertThat(now("fog-energy", new BatchJobStatus.Run("bill-29454360", "bill", null, false)))
                 .isEmpty();
     }
 
-    private List<String> now(String cluster, BatchWork.Run run) {
+    private List<String> now(String cluster, BatchJobStatus.Run run) {
         Wish wish = Bookinfo.wish(1, Objective.cost);
         put(Topics.APPLICATIONS, Bookinfo.KEY.toString(), wish);
         put(
@@ -73,7 +73,7 @@ class AppExplanationTest {
                         .build());
         ComponentReport report = new ComponentReport(
                         Bookinfo.KEY.component("details"), STAMP, 1, CopyCondition.Available, true, 1, 1, null, null)
-                .withWork(new BatchWork(List.of(), List.of(run)));
+                .withWork(new BatchJobStatus(List.of(), List.of(run)));
         put(Topics.reports(cluster), "component/" + report.component(), Report.of("i", 1, report));
         return AppExplanation.of(view, Bookinfo.KEY, Optional.of("details"))
                 .components()

@@ -48,7 +48,7 @@ class DoneComponentTest {
         decide(1, List.of(copy(CopyState.Stranded)));
 
         assertThat(state()).isEqualTo(AppState.Serving);
-        ClusterCopies there = ClusterCopies.of(view, "fog-cost");
+        ClusterDrainStatus there = ClusterDrainStatus.of(view, "fog-cost");
         assertThat(there.canAllBeForgotten()).isTrue();
         assertThat(there.drainProgress())
                 .isEqualTo(new OperationProgress(

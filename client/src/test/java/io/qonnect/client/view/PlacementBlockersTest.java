@@ -3,8 +3,8 @@ package io.qonnect.client.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.Pending;
-import io.qonnect.kb.decision.Trial;
+import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.TrialMove;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import java.time.Instant;
@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 class PlacementBlockersTest {
     @Test
     void includesFailuresInSingleClusters() {
-        Pending front = new Pending("front", Map.of("RepeatedlyFailed", 3), "front failed 3 times and is left alone");
+        PendingComponent front =
+                new PendingComponent("front", Map.of("RepeatedlyFailed", 3), "front failed 3 times and is left alone");
         Map<String, Map<String, String>> failures = Map.of(
                 "front", Map.of("a", "no image", "b", "no image", "c", "no image"), "back", Map.of("a", "no image"));
 
@@ -27,13 +28,13 @@ class PlacementBlockersTest {
 
     @Test
     void includesWhatMissedServiceLevelsHoldBack() {
-        Trial over = new Trial(Trial.Phase.Over, "a", Map.of(), List.of(), Map.of());
+        TrialMove over = new TrialMove(TrialMove.Phase.Over, "a", Map.of(), List.of(), Map.of());
         Decision decision = Decision.change(new Stamp(5, 1), "term", "qonnect", Instant.EPOCH, "lead-1")
                 .application(AppKey.parse("shop"), 1)
                 .trials(Map.of(
                         "armed", over,
                         "back", over.withSlow(Map.of("a", Instant.EPOCH)),
-                        "front", over.then(Trial.Phase.NoBetter, "no better")))
+                        "front", over.then(TrialMove.Phase.NoBetter, "no better")))
                 .build();
 
         assertThat(PlacementBlockers.failureMessages(decision))
@@ -42,7 +43,7 @@ class PlacementBlockersTest {
                         "front missed its service level, and is not moved for it again");
     }
 
-    private static Decision decision(List<Pending> pending, Map<String, Map<String, String>> failures) {
+    private static Decision decision(List<PendingComponent> pending, Map<String, Map<String, String>> failures) {
         return Decision.change(new Stamp(5, 1), "term", "qonnect", Instant.EPOCH, "lead-1")
                 .application(AppKey.parse("shop"), 1)
                 .pending(pending)

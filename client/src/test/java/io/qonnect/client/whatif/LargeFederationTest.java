@@ -41,15 +41,15 @@ class LargeFederationTest {
                 Collections.max(copies.entrySet(), Map.Entry.comparingByValue()).getKey();
         assertThat(copies.values().stream().mapToLong(Long::longValue).sum()).isEqualTo(APPLICATIONS * COMPONENTS);
         Map<String, WhatIfQuestion> questions = new LinkedHashMap<>();
-        questions.put("lost", WhatIfQuestion.losing(busiest));
+        questions.put("lost", WhatIfQuestion.ofLostClusters(busiest));
         questions.put("drained", WhatIfQuestion.draining(busiest));
         questions.put("price x 10", WhatIfQuestion.of(new WhatIfQuestion.Value(busiest, "price", 10.0, null)));
-        questions.put("added", WhatIfQuestion.of(new WhatIfQuestion.Added("added", busiest)));
+        questions.put("added", WhatIfQuestion.of(new WhatIfQuestion.AddedCluster("added", busiest)));
         questions.put("weights", WhatIfQuestion.of(new WhatIfQuestion.Weights("app-1", Map.of("carbon", 1.0))));
 
         for (int round = 0; round < ROUNDS; round++) {
             questions.forEach((name, question) -> {
-                WhatIfAnswer answer = timed(name, () -> WhatIf.answer(state, question, SettledFederation.NOW));
+                WhatIfAnswer answer = timed(name, () -> WhatIfEvaluator.answer(state, question, SettledFederation.NOW));
                 assertThat(answer.unplaced()).isEmpty();
                 assertThat(answer.blocked()).isEmpty();
                 if (!question.lost().isEmpty() || !question.drained().isEmpty()) {

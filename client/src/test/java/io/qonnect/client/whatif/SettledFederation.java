@@ -2,10 +2,10 @@ package io.qonnect.client.whatif;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.client.dryrun.FederationState;
-import io.qonnect.client.publish.ClusterChange;
+import io.qonnect.client.publish.ClusterRegistrationEditor;
 import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.application.WishHash;
 import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.cluster.Capacity;
 import io.qonnect.kb.cluster.ClusterProfile;
@@ -15,17 +15,17 @@ import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.cluster.reading.FactConverter;
-import io.qonnect.kb.cluster.reading.NodeLimitsReader;
+import io.qonnect.kb.cluster.reading.NodeAutoscalingLimitsReader;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.record.JsonHash;
-import io.qonnect.kb.report.BatchWork;
+import io.qonnect.kb.report.BatchJobStatus;
+import io.qonnect.kb.report.ClusterCapacityCalculator;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.Heartbeat;
-import io.qonnect.kb.report.NodeCapacity;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Report;
 import io.qonnect.planner.dryrun.ClusterRecords;
@@ -49,7 +49,7 @@ final class SettledFederation {
     private final Map<String, ClusterRegistration> registrations = new TreeMap<>();
     private final Map<String, Resources> sizes = new TreeMap<>();
     private final Map<AppKey, Wish> wishes = new TreeMap<>();
-    private final Map<ComponentKey, BatchWork> work = new TreeMap<>();
+    private final Map<ComponentKey, BatchJobStatus> work = new TreeMap<>();
     private Map<AppKey, Decision> decisions = Map.of();
 
     /** Adds a cluster of the tier fog, with declared values such as {@code price=1 EUR/h}. */
@@ -64,7 +64,7 @@ final class SettledFederation {
         Map<String, String> changes = Arrays.stream(values)
                 .map(value -> value.split("=", 2))
                 .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
-        registrations.computeIfPresent(cluster, (name, old) -> ClusterChange.apply(old, changes));
+        registrations.computeIfPresent(cluster, (name, old) -> ClusterRegistrationEditor.apply(old, changes));
         return this;
     }
 
@@ -85,7 +85,7 @@ final class SettledFederation {
         ApplicationSpec spec = ApplicationReader.read(yaml.getBytes(StandardCharsets.UTF_8))
                 .orElseThrow()
                 .spec();
-        wishes.put(key, new Wish(key, 1, WishHash.of(spec), false, spec));
+        wishes.put(key, new Wish(key, 1, ApplicationSpecHasher.of(spec), false, spec));
         return this;
     }
 
@@ -115,16 +115,17 @@ final class SettledFederation {
                 .filter(manifest -> manifest.path("kind").asText().equals("Job"))
                 .findFirst()
                 .orElseThrow();
-        BatchWork.Run run = new BatchWork.Run(job.at("/metadata/name").asText(), null, JsonHash.of(job), false);
-        work.put(key.component(component), new BatchWork(List.of(), List.of(run)));
+        BatchJobStatus.Run run =
+                new BatchJobStatus.Run(job.at("/metadata/name").asText(), null, JsonHash.of(job), false);
+        work.put(key.component(component), new BatchJobStatus(List.of(), List.of(run)));
         return this;
     }
 
     /** Lets the agent of a component report its active CronJob. */
     SettledFederation scheduled(String application, String component, String cronJob) {
-        BatchWork.Schedule schedule =
-                new BatchWork.Schedule(cronJob, false, NOW.minusSeconds(60), NOW.minusSeconds(3600));
-        work.put(AppKey.parse(application).component(component), new BatchWork(List.of(schedule), List.of()));
+        BatchJobStatus.Schedule schedule =
+                new BatchJobStatus.Schedule(cronJob, false, NOW.minusSeconds(60), NOW.minusSeconds(3600));
+        work.put(AppKey.parse(application).component(component), new BatchJobStatus(List.of(schedule), List.of()));
         return this;
     }
 
@@ -155,8 +156,8 @@ final class SettledFederation {
                     ComponentKey key = decision.getKey().component(copy.component());
                     ComponentReport report = new ComponentReport(
                             key, copy.stamp(), copy.generation(), CopyCondition.Available, true, 1, 1, null, null);
-                    reports.add(
-                            Report.of("a", reports.size(), report.withWork(work.getOrDefault(key, BatchWork.NONE))));
+                    reports.add(Report.of(
+                            "a", reports.size(), report.withWork(work.getOrDefault(key, BatchJobStatus.NONE))));
                     requested = requested.plus(copy.request());
                 }
             }
@@ -169,8 +170,9 @@ final class SettledFederation {
         facts.put(Metric.CPU.id(), FactConverter.declared(Metric.CPU.id(), size.cpuMillis() + "m"));
         facts.put(Metric.MEMORY.id(), FactConverter.declared(Metric.MEMORY.id(), size.memoryBytes() + " B"));
         registration.facts().forEach((metric, text) -> facts.put(metric, FactConverter.declared(metric, text)));
-        Capacity capacity = NodeCapacity.of(
-                List.of(node), NodeLimitsReader.maxCapacity(registration).orElse(null));
+        Capacity capacity = ClusterCapacityCalculator.of(
+                List.of(node),
+                NodeAutoscalingLimitsReader.maxCapacity(registration).orElse(null));
         return new ClusterRecords(
                 name,
                 registration,
@@ -189,7 +191,7 @@ final class SettledFederation {
                         "a",
                         0),
                 reports.stream()
-                        .map(report -> new ClusterRecords.Written(report, NOW))
+                        .map(report -> new ClusterRecords.TimestampedReport(report, NOW))
                         .toList(),
                 Set.of());
     }

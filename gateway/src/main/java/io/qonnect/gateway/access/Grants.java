@@ -4,7 +4,7 @@ import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.Problems;
 import io.qonnect.kb.reader.ReadResult;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.reader.ValueChecks;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -21,12 +21,12 @@ import java.util.stream.Stream;
  * default rights.
  */
 public final class Grants {
-    private static final String EVERY = "*";
+    private static final String WILDCARD = "*";
 
     private record Grant(Set<String> users, Set<String> groups, Set<String> view, Set<String> change, boolean operate) {
         boolean appliesTo(String user, Collection<String> groupsOfUser) {
             return users.contains(user)
-                    || users.contains(EVERY)
+                    || users.contains(WILDCARD)
                     || groupsOfUser.stream().anyMatch(groups::contains);
         }
     }
@@ -39,7 +39,7 @@ public final class Grants {
 
     /** Returns the grants of a YAML text, or all of its problems. */
     public static ReadResult<Grants> read(String text) {
-        return StrictReader.read(text.getBytes(StandardCharsets.UTF_8)).then(document -> {
+        return StrictDocumentParser.read(text.getBytes(StandardCharsets.UTF_8)).then(document -> {
             ValueChecks checks = new ValueChecks(new Problems());
             List<Grant> grants = new ArrayList<>();
             if (checks.isObject(document)) {
@@ -62,7 +62,7 @@ public final class Grants {
         int earlier = checks.problems().size();
         checks.fields(at, List.of("users", "groups", "view", "change", "operate"), List.of());
         Function<LocatedValue, Optional<String>> namespace =
-                item -> item.value().asText().equals(EVERY) ? Optional.of(EVERY) : checks.dnsLabel(item);
+                item -> item.value().asText().equals(WILDCARD) ? Optional.of(WILDCARD) : checks.dnsLabel(item);
         Optional<LocatedValue> operate = at.field("operate");
         operate.filter(field -> !field.value().isBoolean())
                 .ifPresent(field -> checks.add(
@@ -76,7 +76,7 @@ public final class Grants {
         if (checks.problems().size() > earlier) {
             return grant;
         }
-        if (grant.groups().contains(EVERY)) {
+        if (grant.groups().contains(WILDCARD)) {
             checks.add(at.problem(
                     ErrorCodes.VALUE,
                     "names the group *",
@@ -117,7 +117,7 @@ public final class Grants {
 
     private static NamespaceSet namespaces(Stream<String> listed) {
         Set<String> names = listed.collect(Collectors.toSet());
-        return new NamespaceSet(names.contains(EVERY), names);
+        return new NamespaceSet(names.contains(WILDCARD), names);
     }
 
     /** Whether a grant names a group. */

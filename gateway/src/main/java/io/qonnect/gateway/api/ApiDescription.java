@@ -1,7 +1,7 @@
 package io.qonnect.gateway.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -41,7 +41,7 @@ public final class ApiDescription {
         try (InputStream in = Objects.requireNonNull(ApiDescription.class.getResourceAsStream(FILE), FILE)) {
             byte[] bytes = in.readAllBytes();
             text = new String(bytes, StandardCharsets.UTF_8);
-            document = StrictReader.read(bytes).orElseThrow().value();
+            document = StrictDocumentParser.read(bytes).orElseThrow().value();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -13,7 +13,7 @@ import io.qonnect.kb.quantity.DurationParser;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.SafeText;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.ExpectedGeneration;
 import io.qonnect.kb.record.Json;
 import java.time.Duration;
@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ApiRequest(
         User user, Map<String, String> parameters, Body body, Instant now, Function<String, Rights> rightsIn) {
-    /** The name of the header that says which generation a change replaces. */
+    /** The name of the header that says which version of an application a change replaces. */
     public static final String IF_MATCH = "If-Match";
 
     /** The name of the header that says that the application must not exist yet. */
@@ -107,15 +107,14 @@ public record ApiRequest(
         return value.equals("true");
     }
 
-    OptionalLong number(String name, long least, long most) {
+    OptionalLong number(String name, long min, long max) {
         Optional<String> text = text(name);
         if (text.isEmpty()) {
             return OptionalLong.empty();
         }
         long number = text.get().matches("[0-9]{1,18}") ? Long.parseLong(text.get()) : -1;
-        if (number < least || number > most) {
-            throw invalidParameter(
-                    name, "a whole number from " + least + (most == Long.MAX_VALUE ? " on" : " to " + most));
+        if (number < min || number > max) {
+            throw invalidParameter(name, "a whole number from " + min + (max == Long.MAX_VALUE ? " on" : " to " + max));
         }
         return OptionalLong.of(number);
     }
@@ -177,7 +176,7 @@ public record ApiRequest(
 
     /** Reads the body as a record. Unknown fields are refused, because a misspelt one would change the meaning. */
     <T> T body(Class<T> type) {
-        ReadResult<LocatedValue> read = StrictReader.read(body.bytes());
+        ReadResult<LocatedValue> read = StrictDocumentParser.read(body.bytes());
         JsonNode document = read.value()
                 .orElseThrow(() -> ApiError.refused(read.problems()))
                 .value();

@@ -2,11 +2,11 @@ package io.qonnect.gateway.api;
 
 import io.qonnect.client.dryrun.FederationState;
 import io.qonnect.client.dryrun.ServerDryRun;
-import io.qonnect.client.versions.SpecDiff;
+import io.qonnect.client.versions.SpecDiffGenerator;
 import io.qonnect.client.view.AppExplanation;
 import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.client.view.DryRunResult;
-import io.qonnect.client.view.WishRemarks;
+import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.gateway.access.Rights;
 import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.kb.application.Application;
@@ -14,7 +14,7 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.change.ObjectDeletion;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.planner.connectivity.CallWarnings;
+import io.qonnect.planner.connectivity.UnlinkedCallDetector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,13 +25,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a change of an application would do if it were made now.
  *
- * @param generation the one in force, for {@code If-Match}; null = the application was never published
+ * @param generation the number of the current version, for {@code If-Match}; null = the application was never published
  * @param places the present and the future cluster of each component
  * @param explanation the reasons; null for a deletion
- * @param deletions the objects that would be deleted, claims first
- * @param endedCalls the calls that would no longer be linked
+ * @param deletions the objects that would be deleted, volume claims first
+ * @param endedCalls the calls that would no longer be routed between clusters
  * @param replacements the objects that would be deleted and created again
- * @param unlinked the calls that cannot be linked
+ * @param unlinked the calls that cannot be routed between clusters
  * @param diff a unified diff in which the values of Secrets are masked; empty = nothing would change
  */
 record ApplicationChangePreview(
@@ -46,18 +46,19 @@ record ApplicationChangePreview(
         List<String> warnings,
         String diff) {
 
-    /** Returns the preview of publishing a version, by the lead's own rules. */
+    /** Returns the preview of publishing a version, by the leader's own rules. */
     static ApplicationChangePreview ofVersion(FederationModel model, Application wanted, Rights rights) {
-        record Known(FederationState federation, Optional<Wish> inForce, Map<AppKey, Wish> visible) {}
+        record PreviewInput(FederationState federation, Optional<Wish> inForce, Map<AppKey, Wish> visible) {}
         AppKey key = wanted.key();
-        Known known = model.read(state -> {
+        PreviewInput known = model.read(state -> {
             Map<AppKey, Wish> visible = new TreeMap<>(state.view().wishes());
             visible.keySet().removeIf(other -> !rights.mayView(other.namespace()));
-            return new Known(FederationState.of(state.view()), ApplicationQueries.wish(state, key), visible);
+            return new PreviewInput(
+                    FederationState.of(state.view()), ApplicationQueryHandlers.wish(state, key), visible);
         });
-        ServerDryRun.Answer answer = new ServerDryRun(known.federation()).ask(key, wanted.spec());
+        ServerDryRun.Result answer = new ServerDryRun(known.federation()).run(key, wanted.spec());
         DryRunResult result = answer.outlook();
-        List<String> warnings = new ArrayList<>(WishRemarks.ofDocument(wanted.spec()));
+        List<String> warnings = new ArrayList<>(PublishWarnings.ofDocument(wanted.spec()));
         ObjectDeletion.dataWarning(result.deletions()).ifPresent(warnings::add);
         ServerDryRun.uncheckedKinds(wanted.spec()).ifPresent(warnings::add);
         return new ApplicationChangePreview(
@@ -70,7 +71,7 @@ record ApplicationChangePreview(
                 answer.replacements(),
                 // the remarks reveal which Services other applications have, so use only the applications that the user
                 // may view
-                CallWarnings.unlinked(key, wanted.spec(), known.visible()),
+                UnlinkedCallDetector.unlinked(key, wanted.spec(), known.visible()),
                 warnings,
                 diff(key, known.inForce(), wanted.spec()));
     }
@@ -92,15 +93,15 @@ record ApplicationChangePreview(
                 List.of(),
                 List.of(),
                 List.of(),
-                orphan ? List.of() : WishRemarks.ofDeletion(key, Map.of(key, inForce)),
+                orphan ? List.of() : PublishWarnings.ofDeletion(key, Map.of(key, inForce)),
                 diff(key, Optional.of(inForce), null));
     }
 
     private static String diff(AppKey key, Optional<Wish> inForce, @Nullable ApplicationSpec wanted) {
-        return SpecDiff.of(
+        return SpecDiffGenerator.of(
                 key,
-                inForce.map(wish -> SpecDiff.Side.of(wish.generation(), wish.spec()))
-                        .orElse(new SpecDiff.Side("now", null)),
-                new SpecDiff.Side("after this change", wanted));
+                inForce.map(wish -> SpecDiffGenerator.Side.of(wish.generation(), wish.spec()))
+                        .orElse(new SpecDiffGenerator.Side("now", null)),
+                new SpecDiffGenerator.Side("after this change", wanted));
     }
 }

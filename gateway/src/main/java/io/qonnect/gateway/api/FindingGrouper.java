@@ -6,8 +6,8 @@ import io.qonnect.client.doctor.Finding;
 import io.qonnect.client.doctor.Runbook;
 import io.qonnect.client.view.AppState;
 import io.qonnect.client.view.AppStatus;
-import io.qonnect.gateway.model.PeriodicFindings;
-import io.qonnect.gateway.model.PresentState;
+import io.qonnect.gateway.model.CurrentFederationState;
+import io.qonnect.gateway.model.DoctorFindingsCache;
 import io.qonnect.kb.name.AppKey;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -43,7 +43,8 @@ final class FindingGrouper {
             List<String> found,
             List<AppKey> applications) {}
 
-    private record Found(Finding finding, @Nullable AppKey application) {
+    private record ApplicationFinding(
+            Finding finding, @Nullable AppKey application) {
         String cause() {
             Runbook entry = finding.runbook();
             return entry == null ? finding.area().name() : entry.heading();
@@ -54,23 +55,24 @@ final class FindingGrouper {
      * Returns the groups, problems first. Findings about the whole federation need the right to view all namespaces,
      * because they may name any application.
      */
-    static List<FindingGroup> of(PresentState state, PeriodicFindings checkup, ApiRequest request) {
-        FederationSnapshot snapshot = checkup.snapshot(state.view(), request.now());
-        List<Found> all = new ArrayList<>();
+    static List<FindingGroup> of(CurrentFederationState state, DoctorFindingsCache findingsCache, ApiRequest request) {
+        FederationSnapshot snapshot = findingsCache.snapshot(state.view(), request.now());
+        List<ApplicationFinding> all = new ArrayList<>();
         if (request.rights().view().all()) {
-            checkup.findings().forEach(finding -> all.add(new Found(finding, null)));
+            findingsCache.findings().forEach(finding -> all.add(new ApplicationFinding(finding, null)));
         }
         if (request.rights().view().all() || request.rights().operate()) {
-            Diagnosis.ofClusters(snapshot).forEach(finding -> all.add(new Found(finding, null)));
+            Diagnosis.ofClusters(snapshot).forEach(finding -> all.add(new ApplicationFinding(finding, null)));
         }
         state.applications().forEach((key, entry) -> {
             if (request.includes(key) && !isHealthy(entry.status())) {
-                Diagnosis.ofApplication(snapshot, key).forEach(finding -> all.add(new Found(finding, key)));
+                Diagnosis.ofApplication(snapshot, key)
+                        .forEach(finding -> all.add(new ApplicationFinding(finding, key)));
             }
         });
         return all.stream()
                 .filter(found -> found.finding().level() != Finding.Level.ok)
-                .collect(Collectors.groupingBy(Found::cause, LinkedHashMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(ApplicationFinding::cause, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
                 .map(FindingGrouper::group)
@@ -82,7 +84,7 @@ final class FindingGrouper {
         return status.state() == AppState.Serving && status.troubles().isEmpty();
     }
 
-    private static FindingGroup group(List<Found> all) {
+    private static FindingGroup group(List<ApplicationFinding> all) {
         Finding first = all.get(0).finding();
         return new FindingGroup(
                 first.area(),

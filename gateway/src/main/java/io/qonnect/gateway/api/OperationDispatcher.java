@@ -16,20 +16,20 @@ public final class OperationDispatcher {
     private final Map<String, Function<ApiRequest, ApiReply>> byId = new HashMap<>();
     private final FederationModel model;
 
-    public OperationDispatcher(GatewayModels models, ChangeWriter writer) {
+    public OperationDispatcher(GatewayModels models, UserChangeWriter writer) {
         model = models.present();
-        SavingsQueries savings = new SavingsQueries(models.past());
+        SavingsQueryHandlers savings = new SavingsQueryHandlers(models.past());
         byId.put("getSavings", savings::report);
         byId.put("exportSavings", savings::csv);
 
-        FederationQueries federation = new FederationQueries(models, savings);
+        FederationQueryHandlers federation = new FederationQueryHandlers(models, savings);
         byId.put("getOverview", federation::overview);
         byId.put("listFindings", federation::findings);
         byId.put("listEvents", federation::events);
         byId.put("listMoves", federation::moves);
         byId.put("search", federation::search);
 
-        ApplicationQueries applications = new ApplicationQueries(models);
+        ApplicationQueryHandlers applications = new ApplicationQueryHandlers(models);
         byId.put("listApplications", applications::list);
         byId.put("listComponents", applications::components);
         byId.put("getApplication", applications::get);
@@ -39,7 +39,7 @@ public final class OperationDispatcher {
         byId.put("getExplanation", applications::explanation);
         byId.put("getRanking", applications::ranking);
 
-        ApplicationChanges applicationChanges = new ApplicationChanges(model, writer);
+        ApplicationChangeHandlers applicationChanges = new ApplicationChangeHandlers(model, writer);
         byId.put("publishApplication", applicationChanges::publish);
         byId.put("replaceApplication", applicationChanges::replace);
         byId.put("deleteApplication", applicationChanges::delete);
@@ -47,12 +47,12 @@ public final class OperationDispatcher {
         byId.put("rollBack", applicationChanges::rollBack);
         byId.put("resumeApplication", applicationChanges::resume);
 
-        ClusterQueries clusters = new ClusterQueries(models);
+        ClusterQueryHandlers clusters = new ClusterQueryHandlers(models);
         byId.put("listClusters", clusters::list);
         byId.put("getCluster", clusters::get);
         byId.put("getCurves", clusters::curves);
 
-        ClusterChanges clusterChanges = new ClusterChanges(model, writer);
+        ClusterChangeHandlers clusterChanges = new ClusterChangeHandlers(model, writer);
         byId.put("cordon", clusterChanges::cordon);
         byId.put("uncordon", clusterChanges::uncordon);
         byId.put("drain", clusterChanges::drain);

@@ -10,10 +10,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** Holds deletions back when there are so many that they look like an accident. Thread safe. */
+/** Holds deletions of applications back when there are so many that they look like an accident. Thread safe. */
 final class DeletionLimiter {
     static final String HELD = "DeletionHeld";
-    static final int MOST = 5;
+    static final int MAX_DELETIONS = 5;
 
     /**
      * How long a deletion waits for further deletions from the same command, so that the first deletions of a mass
@@ -36,11 +36,11 @@ final class DeletionLimiter {
      * Decides whether one deletion passes, waits or is held. Once any deletion is held, all deletions are held until an
      * operator resumes them. The hold is recorded in the status of the resources, so it survives a change of leader.
      *
-     * @param asked all resources whose deletion would delete an application, including {@code resource}
+     * @param requested all resources whose deletion would delete an application, including {@code resource}
      * @param resumedAt when an operator last resumed deletions
      */
     synchronized Verdict verdict(
-            HubResource resource, List<HubResource> asked, Optional<Instant> resumedAt, Instant now) {
+            HubResource resource, List<HubResource> requested, Optional<Instant> resumedAt, Instant now) {
         if (isResumed(resource, resumedAt)) {
             return Verdict.Pass;
         }
@@ -51,10 +51,10 @@ final class DeletionLimiter {
                 .removeIf(at -> at.plus(WINDOW).isBefore(now)
                         || resumedAt.filter(at::isBefore).isPresent());
         List<HubResource> open =
-                asked.stream().filter(other -> !isResumed(other, resumedAt)).toList();
+                requested.stream().filter(other -> !isResumed(other, resumedAt)).toList();
         Set<String> recent = new HashSet<>(passed.keySet());
         open.forEach(other -> recent.add(other.id()));
-        if (recent.size() > MOST
+        if (recent.size() > MAX_DELETIONS
                 || open.stream().anyMatch(other -> other.status().reason().equals(HELD))) {
             return Verdict.Hold;
         }

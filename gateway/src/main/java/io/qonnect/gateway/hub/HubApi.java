@@ -3,13 +3,16 @@ package io.qonnect.gateway.hub;
 import java.io.IOException;
 import java.util.List;
 
-/** The hub's API server. A write fails with {@link Outdated} unless the resource is still at the version that is passed. */
+/**
+ * The API server of the hub, the cluster that holds the Application resources. A write fails with
+ * {@link StaleResourceException} unless the resource is still at the version that is passed.
+ */
 public interface HubApi {
     /**
      * Thrown when a resource has changed or was deleted since it was read. That change triggers another reconciliation.
      */
-    final class Outdated extends IOException {
-        public Outdated(String resource) {
+    final class StaleResourceException extends IOException {
+        public StaleResourceException(String resource) {
             super(resource + " has changed");
         }
     }

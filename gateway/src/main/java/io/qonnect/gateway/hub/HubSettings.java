@@ -10,10 +10,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of a gateway that mirrors a hub.
+ * The settings for mirroring the Application resources of a Kubernetes cluster (the hub) to Kafka.
  *
- * @param owner the name by which the hub owns applications
- * @param kubeconfig the hub's kubeconfig; null = the hub is the cluster in which the gateway runs
+ * @param owner the name by which the hub cluster owns applications
+ * @param kubeconfig the hub cluster's kubeconfig; null = the hub cluster is the cluster in which the gateway runs
  * @param webhook null = the gateway serves no validating webhook
  */
 public record HubSettings(

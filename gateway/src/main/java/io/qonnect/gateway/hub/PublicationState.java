@@ -2,9 +2,9 @@ package io.qonnect.gateway.hub;
 
 import io.qonnect.client.view.AppStatus;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.IntakePreview;
-import io.qonnect.gateway.model.ApplicationEntry;
-import io.qonnect.gateway.model.PresentState;
+import io.qonnect.client.view.SpecAcceptancePredictor;
+import io.qonnect.gateway.model.CachedApplicationStatus;
+import io.qonnect.gateway.model.CurrentFederationState;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Decision;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The outcome of publishing a resource to Kafka.
  *
- * @param inForce the application's status, if the application's current wish matches the resource; else null
+ * @param inForce the application's status, if the application's current version matches the resource; else null
  * @param publishAgain whether publishing again could have a different result
  */
 record PublicationState(
@@ -31,9 +31,9 @@ record PublicationState(
         List<ResourceStatus.Component> components,
         boolean publishAgain) {
     /** The maximum number of components that a status lists, so that it cannot exceed etcd's size limit. */
-    private static final int MOST_COMPONENTS = 100;
+    private static final int MAX_COMPONENTS = 100;
 
-    private static final int LONGEST_WHY = 300;
+    private static final int MAX_REASON_LENGTH = 300;
 
     /**
      * The minimum time before the same generation of a resource is published again, so that refused resources do not
@@ -42,8 +42,8 @@ record PublicationState(
     private static final Duration RETRY_AFTER = Duration.ofSeconds(30);
 
     /**
-     * Time after which a record is published again if Intake has neither accepted nor refused it, because Kafka may
-     * have lost the record.
+     * Time after which a record is published again if the Intake validator has neither accepted nor refused it, because
+     * Kafka may have lost the record.
      */
     private static final Duration LOST_AFTER = Duration.ofMinutes(10);
 
@@ -65,11 +65,11 @@ record PublicationState(
     /**
      * Determines the outcome by comparing what was published for a resource with the federation's current state.
      *
-     * @param owner the name by which this hub owns applications
-     * @param hash the hash that the resource's wish has once it is accepted
+     * @param owner the name by which this hub cluster owns applications
+     * @param hash the hash that the resource's application has once it is accepted
      */
     static PublicationState of(
-            PresentState state,
+            CurrentFederationState state,
             AppKey key,
             String owner,
             String hash,
@@ -78,7 +78,7 @@ record PublicationState(
             Instant now) {
         FederationView view = state.view();
         Wish wish = view.wishes().get(key);
-        ApplicationEntry entry = state.applications().get(key);
+        CachedApplicationStatus entry = state.applications().get(key);
         boolean owned = wish != null && owner.equals(wish.owner());
         if (wish != null && entry != null && owned && wish.hash().equals(hash)) {
             return new PublicationState(
@@ -89,8 +89,8 @@ record PublicationState(
         }
         boolean mayDiffer =
                 now.isAfter(sent.at().plus(RETRY_AFTER)) && hasChangedSince(view, key.namespace(), sent.offset());
-        Optional<DeadLetter> refusal =
-                view.refusedSpec(sent.offset()).filter(letter -> key.toString().equals(letter.key()));
+        Optional<DeadLetter> refusal = view.refusedSpec(sent.offset())
+                .filter(deadLetter -> key.toString().equals(deadLetter.key()));
         if (refusal.isPresent()) {
             return new PublicationState(
                     ResourceHealth.stalled(
@@ -105,35 +105,37 @@ record PublicationState(
         if (owned && wish.deleted()) {
             return waiting(true); // an earlier resource of this name was deleted
         }
-        String again =
+        String retryHint =
                 ". To publish this resource again, give its annotation " + HubResource.TAKE_OVER + " a new value.";
         return of(
                 owned
                         ? ResourceHealth.stalled(
                                 "Superseded",
                                 "Kafka has a newer version from this hub, generation " + wish.generation()
-                                        + ", as after a restore of the hub" + again)
+                                        + ", as after a restore of the hub" + retryHint)
                         : ResourceHealth.stalled(
                                 "TakenOver",
                                 "The application was " + (wish.deleted() ? "deleted" : "taken over")
-                                        + Author.by(wish.author()) + " in generation " + wish.generation() + again));
+                                        + Author.by(wish.author()) + " in generation " + wish.generation()
+                                        + retryHint));
     }
 
     /**
-     * Whether the namespace's tenant or one of its wishes has changed after the given offset. Intake might then decide
-     * differently on the same record.
+     * Whether the namespace's limits or one of its applications have changed after the given offset. The Intake
+     * validator might then decide differently on the same record.
      */
     private static boolean hasChangedSince(FederationView view, String namespace, long offset) {
         Tenant tenant = view.tenants().get(namespace);
         return (tenant != null && tenant.generation() > offset)
-                || IntakePreview.wishesOf(view, namespace).anyMatch(wish -> wish.generation() > offset);
+                || SpecAcceptancePredictor.wishesOf(view, namespace).anyMatch(wish -> wish.generation() > offset);
     }
 
-    private static List<ResourceStatus.Component> components(FederationView view, AppKey key, ApplicationEntry entry) {
+    private static List<ResourceStatus.Component> components(
+            FederationView view, AppKey key, CachedApplicationStatus entry) {
         List<ClusterChoice> choices =
-                view.fold().decision(key).map(Decision::choices).orElse(List.of());
+                view.decisionState().decision(key).map(Decision::choices).orElse(List.of());
         return entry.components().stream()
-                .limit(MOST_COMPONENTS)
+                .limit(MAX_COMPONENTS)
                 .map(component -> new ResourceStatus.Component(
                         component.component(),
                         component.state().name(),
@@ -143,7 +145,7 @@ record PublicationState(
                                         .filter(choice -> choice.component().equals(component.component()))
                                         .flatMap(choice -> choice.why().stream())
                                         .findFirst())
-                                .map(why -> SafeText.plain(why, LONGEST_WHY))
+                                .map(why -> SafeText.plain(why, MAX_REASON_LENGTH))
                                 .orElse(null)))
                 .toList();
     }

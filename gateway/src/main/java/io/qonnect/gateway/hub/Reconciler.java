@@ -1,11 +1,11 @@
 package io.qonnect.gateway.hub;
 
-import io.qonnect.client.publish.WishToApplication;
-import io.qonnect.client.view.IntakePreview;
-import io.qonnect.gateway.api.ChangeWriter;
+import io.qonnect.client.publish.ApplicationExporter;
+import io.qonnect.client.view.SpecAcceptancePredictor;
+import io.qonnect.gateway.api.UserChangeWriter;
 import io.qonnect.gateway.hub.ResourceStatus.Publication;
+import io.qonnect.gateway.model.CurrentFederationState;
 import io.qonnect.gateway.model.FederationModel;
-import io.qonnect.gateway.model.PresentState;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
@@ -42,10 +42,10 @@ public final class Reconciler {
     private final String owner;
     private final HubApi hub;
     private final FederationModel model;
-    private final ChangeWriter writer;
+    private final UserChangeWriter writer;
     private final InstantSource clock;
     private final DeletionLimiter deletions = new DeletionLimiter();
-    private final Map<String, Checked> checked = new ConcurrentHashMap<>();
+    private final Map<String, ValidationResult> checked = new ConcurrentHashMap<>();
 
     /**
      * The cached result of parsing and validating a resource, which is the most expensive step of a reconciliation.
@@ -53,14 +53,15 @@ public final class Reconciler {
      * @param version identifies the spec and the tenant that the result depends on
      * @param hash null = the resource is invalid
      */
-    private record Checked(List<?> version, @Nullable String hash, List<String> problems) {}
+    private record ValidationResult(
+            List<?> version, @Nullable String hash, List<String> problems) {}
 
     /**
      * Creates a reconciler.
      *
-     * @param owner the name by which this hub owns applications
+     * @param owner the name by which this hub cluster owns applications
      */
-    public Reconciler(String owner, HubApi hub, FederationModel model, ChangeWriter writer, InstantSource clock) {
+    public Reconciler(String owner, HubApi hub, FederationModel model, UserChangeWriter writer, InstantSource clock) {
         this.owner = owner;
         this.hub = hub;
         this.model = model;
@@ -105,7 +106,7 @@ public final class Reconciler {
     }
 
     private void mirror(HubResource resource) throws IOException {
-        Checked read = check(resource);
+        ValidationResult read = check(resource);
         String hash = read.hash();
         Publication sent = resource.status().published();
         if (hash == null) {
@@ -118,7 +119,7 @@ public final class Reconciler {
         AppKey key = resource.key().orElseThrow();
         if (sent == null
                 || !sent.isOf(resource)
-                || standing(resource, key, hash, sent).publishAgain()) {
+                || publicationState(resource, key, hash, sent).publishAgain()) {
             boolean takesOver = resource.takeOver() != null
                     && (sent == null || !resource.takeOver().equals(sent.takeOver()));
             long offset = writer.spec(key, resource.document(), headers().takingOver(takesOver));
@@ -128,26 +129,27 @@ public final class Reconciler {
                     offset,
                     clock.instant().truncatedTo(ChronoUnit.SECONDS));
         }
-        report(resource, standing(resource, key, hash, sent), sent);
+        report(resource, publicationState(resource, key, hash, sent), sent);
     }
 
-    private PublicationState standing(HubResource resource, AppKey key, String hash, Publication sent) {
+    private PublicationState publicationState(HubResource resource, AppKey key, String hash, Publication sent) {
         return model.read(
                 state -> PublicationState.of(state, key, owner, hash, resource.status(), sent, clock.instant()));
     }
 
-    private Checked check(HubResource resource) {
+    private ValidationResult check(HubResource resource) {
         List<?> version = List.of(
                 resource.uid(),
                 resource.spec(),
-                model.read(state -> IntakePreview.tenant(state.view(), resource.namespace())));
-        Checked known = checked.get(resource.id());
+                model.read(state -> SpecAcceptancePredictor.tenant(state.view(), resource.namespace())));
+        ValidationResult known = checked.get(resource.id());
         if (known == null || !known.version().equals(version)) {
             ReadResult<Application> read = resource.read();
-            known = new Checked(
+            known = new ValidationResult(
                     version,
                     read.value()
-                            .map(application -> model.read(state -> IntakePreview.hash(state.view(), application)))
+                            .map(application ->
+                                    model.read(state -> SpecAcceptancePredictor.hash(state.view(), application)))
                             .orElse(null),
                     read.sentences());
             checked.put(resource.id(), known);
@@ -164,7 +166,10 @@ public final class Reconciler {
         DeletionLimiter.Verdict verdict = owned.isEmpty()
                 ? DeletionLimiter.Verdict.Pass
                 : deletions.verdict(
-                        resource, requestedDeletions(), model.read(PresentState::deletionsResumedAt), clock.instant());
+                        resource,
+                        requestedDeletions(),
+                        model.read(CurrentFederationState::deletionsResumedAt),
+                        clock.instant());
         if (verdict == DeletionLimiter.Verdict.Wait) {
             return Optional.of(Duration.ofMillis(500));
         }
@@ -174,13 +179,13 @@ public final class Reconciler {
                     PublicationState.of(
                             ResourceHealth.stalled(
                                     DeletionLimiter.HELD,
-                                    "More than " + DeletionLimiter.MOST
+                                    "More than " + DeletionLimiter.MAX_DELETIONS
                                             + " applications were to be deleted within a minute, so this one still runs. To delete them, run `qonnect resume --deletions`. To keep this one, set spec.deletionPolicy to Orphan.")),
                     resource.status().published());
             return Optional.empty();
         }
-        // send the deletion even if no application is known, since a spec may still wait in the inbox; Intake deletes
-        // only what this hub owns
+        // send the deletion even if no application is known, since a spec may still wait in the specs topic; the Intake
+        // validator deletes only what this hub cluster owns
         resource.key().ifPresent(key -> writer.spec(key, null, headers()));
         return removeFinalizer(resource);
     }
@@ -194,7 +199,7 @@ public final class Reconciler {
                 .toList();
     }
 
-    /** Returns the current wish of a resource's application, if this hub owns the application. */
+    /** Returns the current version of a resource's application, if this hub cluster owns the application. */
     private Optional<Wish> ownedBy(HubResource resource) {
         return resource.key()
                 .flatMap(key -> model.read(
@@ -202,11 +207,11 @@ public final class Reconciler {
                 .filter(wish -> !wish.deleted() && owner.equals(wish.owner()));
     }
 
-    /** Publishes the current wish again without an owner, so that anybody may change the application from now on. */
+    /** Publishes the current version again without an owner, so that anybody may change the application from now on. */
     private void disown(Wish wish) {
         writer.spec(
                 wish.application(),
-                Json.bytes(WishToApplication.document(
+                Json.bytes(ApplicationExporter.document(
                         wish.application(), wish.wanted().orElseThrow())),
                 ChangeHeaders.by(owner).takingOver(true).expecting(ExpectedGeneration.of(wish.generation())));
     }
@@ -224,15 +229,15 @@ public final class Reconciler {
         return Optional.empty();
     }
 
-    private void report(HubResource resource, PublicationState standing, @Nullable Publication sent)
+    private void report(HubResource resource, PublicationState publicationState, @Nullable Publication sent)
             throws IOException {
-        ResourceStatus status = standing.status(resource, sent, clock.instant());
+        ResourceStatus status = publicationState.status(resource, sent, clock.instant());
         if (status.equals(resource.status())) {
             return;
         }
         hub.writeStatus(resource, status);
         if (!status.reason().equals(resource.status().reason()) && !ROUTINE.contains(status.reason())) {
-            hub.writeEvent(resource, standing.health());
+            hub.writeEvent(resource, publicationState.health());
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.qonnect.gateway.hub;
 
 import io.qonnect.client.view.AppStatus;
-import io.qonnect.kb.decision.Pending;
 import io.qonnect.kb.reader.SafeText;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -16,11 +15,11 @@ import java.util.stream.Stream;
  * @param reason a word in CamelCase
  */
 public record ResourceHealth(Kind kind, String reason, String message) {
-    static final int LONGEST_MESSAGE = 1_000;
+    static final int MAX_MESSAGE_LENGTH = 1_000;
 
     /** The types of conditions. */
     public enum Kind {
-        /** The application serves as wished. */
+        /** The application serves as its spec requests. */
         Ready,
         /** The application is progressing towards Ready, and needs no help. */
         Reconciling,
@@ -29,7 +28,7 @@ public record ResourceHealth(Kind kind, String reason, String message) {
     }
 
     public ResourceHealth {
-        message = SafeText.plain(message, LONGEST_MESSAGE);
+        message = SafeText.plain(message, MAX_MESSAGE_LENGTH);
     }
 
     static ResourceHealth stalled(String reason, String message) {
@@ -37,9 +36,9 @@ public record ResourceHealth(Kind kind, String reason, String message) {
     }
 
     /**
-     * Returns the health of an application whose wish matches its resource.
+     * Returns the health of an application whose accepted version matches its resource.
      *
-     * @param wasReady whether the application has already been Ready with this wish. If so, a move is only an
+     * @param wasReady whether the application has already been Ready with this version. If so, a move is only an
      *     optimisation, and the application stays Ready while all its components serve
      */
     public static ResourceHealth of(AppStatus status, boolean wasReady) {

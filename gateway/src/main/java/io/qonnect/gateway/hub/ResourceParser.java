@@ -26,15 +26,15 @@ public final class ResourceParser {
      * The maximum nesting depth: the API server's limit, plus a margin for the list or AdmissionReview that encloses an
      * object.
      */
-    private static final int DEEPEST = 10_100;
+    private static final int MAX_DEPTH = 10_100;
 
     private static final JsonFactory JSON = JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxNestingDepth(DEEPEST)
+                    .maxNestingDepth(MAX_DEPTH)
                     .maxNameLength(Integer.MAX_VALUE)
                     .build())
             .streamWriteConstraints(
-                    StreamWriteConstraints.builder().maxNestingDepth(DEEPEST).build())
+                    StreamWriteConstraints.builder().maxNestingDepth(MAX_DEPTH).build())
             .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
             .build();
 

@@ -80,7 +80,7 @@ public record ResourceStatus(
         return condition(ResourceHealth.Kind.Ready).map(Condition::reason).orElse("");
     }
 
-    /** Whether this status shows the application as Ready at the given generation of its wish. */
+    /** Whether this status shows the application as Ready at the given generation in Kafka. */
     boolean wasReadyAt(long wishGeneration) {
         return Objects.equals(generation, wishGeneration)
                 && condition(ResourceHealth.Kind.Ready)

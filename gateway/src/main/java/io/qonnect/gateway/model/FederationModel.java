@@ -1,6 +1,6 @@
 package io.qonnect.gateway.model;
 
-import io.qonnect.client.versions.VersionCollector;
+import io.qonnect.client.versions.ApplicationVersionCollector;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.topic.Topics;
@@ -26,7 +26,7 @@ public final class FederationModel {
     /** The time without contact with Kafka after which the model counts as stale. */
     private static final Duration STALE_AFTER = Duration.ofSeconds(8);
 
-    private final PresentState state = new PresentState();
+    private final CurrentFederationState state = new CurrentFederationState();
     private final ReadWriteLock lock = new ReentrantReadWriteLock();
     private final Condition changed = lock.writeLock().newCondition();
     private final Set<AppKey> changedApplications = ConcurrentHashMap.newKeySet();
@@ -43,7 +43,10 @@ public final class FederationModel {
     public interface Listener {
         default void applicationChanged(AppKey application) {}
 
-        /** Reports that a tenant or an operator's order has been read from Kafka. Either may affect any application. */
+        /**
+         * Reports that a change of namespace limits or an operator's command has been read from Kafka. Either may
+         * affect any application.
+         */
         default void rulesChanged() {}
     }
 
@@ -60,7 +63,7 @@ public final class FederationModel {
     /** Whether the model needs the records of a topic. */
     public static boolean needsTopic(String topic) {
         return Topics.clusterOfReports(topic).isPresent()
-                || VersionCollector.reads(topic)
+                || ApplicationVersionCollector.reads(topic)
                 || Set.of(
                                 Topics.APPLICATIONS,
                                 Topics.DECISIONS,
@@ -132,10 +135,10 @@ public final class FederationModel {
     }
 
     /** Runs a query on the state. The result must hold no reference into the state, which changes afterwards. */
-    public <T> T read(Function<PresentState, T> question) {
+    public <T> T read(Function<CurrentFederationState, T> query) {
         lock.readLock().lock();
         try {
-            return question.apply(state);
+            return query.apply(state);
         } finally {
             lock.readLock().unlock();
         }
@@ -171,12 +174,12 @@ public final class FederationModel {
     }
 
     /** Waits until a query returns a result. The query runs again whenever records have been added. */
-    public <T> Optional<T> await(Function<PresentState, Optional<T>> question, Duration atMost)
+    public <T> Optional<T> await(Function<CurrentFederationState, Optional<T>> query, Duration atMost)
             throws InterruptedException {
         lock.writeLock().lock();
         try {
-            Optional<T> answer = question.apply(state);
-            for (long left = atMost.toNanos(); answer.isEmpty() && left > 0; answer = question.apply(state)) {
+            Optional<T> answer = query.apply(state);
+            for (long left = atMost.toNanos(); answer.isEmpty() && left > 0; answer = query.apply(state)) {
                 left = changed.awaitNanos(left);
             }
             return answer;

@@ -1,10 +1,10 @@
 package io.qonnect.gateway.model;
 
-import io.qonnect.client.history.HistoryRollup;
+import io.qonnect.client.history.UsageHistoryAggregator;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.history.HistoryRecord;
-import io.qonnect.kb.reading.ReadingReader;
+import io.qonnect.kb.reading.ReadingParser;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
 import java.time.Duration;
@@ -21,8 +21,8 @@ public final class HistoryModel {
     /** How long the history is kept, which equals the retention of its topic. */
     public static final Duration KEPT = Duration.ofDays(35);
 
-    private final HistoryRollup history = new HistoryRollup();
-    private final ClusterCurves curves = new ClusterCurves();
+    private final UsageHistoryAggregator history = new UsageHistoryAggregator();
+    private final ClusterMetricHistory metricHistory = new ClusterMetricHistory();
     private long historyOffset = -1;
 
     /** Whether this class needs the records of a topic. */
@@ -31,8 +31,8 @@ public final class HistoryModel {
     }
 
     /**
-     * Adds a record. An unreadable record is skipped: Streams reports bad readings, and {@code doctor} reports other
-     * bad records.
+     * Adds a record. An unreadable record is skipped: the Kafka Streams process reports bad readings, and
+     * {@code doctor} reports other bad records.
      */
     public synchronized void accept(TopicRecord record, Instant now) {
         byte[] value = record.value();
@@ -44,15 +44,15 @@ public final class HistoryModel {
             Json.tryRead(value, HistoryRecord.class).ifPresent(read -> history.accept(read, now));
             historyOffset = record.offset();
         } else if (record.topic().equals(Topics.READINGS)) {
-            ReadingReader.read(value, written).value().ifPresent(reading -> curves.accept(reading, now));
+            ReadingParser.read(value, written).value().ifPresent(reading -> metricHistory.accept(reading, now));
         } else if (record.partition() == 0) {
-            Json.tryRead(value, ClusterProfile.class).ifPresent(profile -> curves.accept(profile, written, now));
+            Json.tryRead(value, ClusterProfile.class).ifPresent(profile -> metricHistory.accept(profile, written, now));
         }
     }
 
     public synchronized void trimExpired(Instant now) {
         history.trim(now.minus(KEPT), now);
-        curves.trim(now);
+        metricHistory.trim(now);
     }
 
     /** Returns a number that changes whenever the history does. */
@@ -61,11 +61,11 @@ public final class HistoryModel {
     }
 
     /** Runs a query on the history. The result must hold no reference into the history, which changes afterwards. */
-    public synchronized <T> T history(Function<HistoryRollup, T> question) {
-        return question.apply(history);
+    public synchronized <T> T history(Function<UsageHistoryAggregator, T> query) {
+        return query.apply(history);
     }
 
-    public synchronized List<ClusterCurves.MetricCurve> curves(ClusterProfile profile, Instant now) {
-        return curves.of(profile, now);
+    public synchronized List<ClusterMetricHistory.MetricCurve> curves(ClusterProfile profile, Instant now) {
+        return metricHistory.of(profile, now);
     }
 }

@@ -15,7 +15,7 @@ final class MetricTimeSeries {
 
     private final String unit;
 
-    /** Values by seconds since 1970. */
+    /** The metric's values, keyed by the Unix time in seconds from which each holds. */
     private final NavigableMap<Long, Double> points = new TreeMap<>();
 
     MetricTimeSeries(String unit) {
@@ -31,7 +31,8 @@ final class MetricTimeSeries {
     }
 
     /**
-     * Adds a value. Values outside the last hour are stored at a coarse resolution, which bounds the size of the curve.
+     * Adds a value. Values outside the last hour are stored at a coarse resolution, which bounds the size of the
+     * series.
      */
     void add(Instant time, double value, Instant now) {
         long second = time.getEpochSecond();

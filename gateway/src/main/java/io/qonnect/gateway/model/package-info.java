@@ -1,4 +1,4 @@
-/** The state of a federation, folded from the records of its topics. No I/O and no clock. */
+/** The state of a federation, built from the records of its topics. No I/O and no clock. */
 @NullMarked
 package io.qonnect.gateway.model;
 

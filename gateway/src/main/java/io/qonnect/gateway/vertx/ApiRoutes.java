@@ -174,8 +174,8 @@ final class ApiRoutes {
 
     private Future<ApiReply> run(
             ApiDescription.Operation operation, RoutingContext context, User user, Map<String, String> parameters) {
-        boolean asks = operation.id().equals("whatIf") || "true".equals(parameters.get("dryRun"));
-        RequestQueue queue = operation.method().equals("GET") ? reads : asks ? previews : changes;
+        boolean isPreview = operation.id().equals("whatIf") || "true".equals(parameters.get("dryRun"));
+        RequestQueue queue = operation.method().equals("GET") ? reads : isPreview ? previews : changes;
         operations.admit(operation.id(), user, queue == changes, clock.instant());
         Context loop = vertx.getOrCreateContext();
         return queue.run(

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class EventStreams {
     private static final Duration CHANGE_INTERVAL = Duration.ofMillis(200);
-    private static final Duration BEAT_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(5);
 
     /** The time after which a stream ends, so that its user's rights are looked up again. */
     private static final Duration LIFETIME = Duration.ofMinutes(5);
@@ -53,7 +53,8 @@ final class EventStreams {
      * @param current false = the gateway has lost contact with Kafka, and its data may be outdated
      * @param currentAt the last time at which the gateway was known to have all records; null = never
      */
-    record Beat(Instant at, boolean current, @Nullable Instant currentAt) {}
+    record HeartbeatEvent(
+            Instant at, boolean current, @Nullable Instant currentAt) {}
 
     /**
      * The event that lists what has changed.
@@ -67,7 +68,7 @@ final class EventStreams {
         this.model = model;
         this.limits = limits;
         vertx.setPeriodic(CHANGE_INTERVAL.toMillis(), id -> sendChanges());
-        vertx.setPeriodic(BEAT_INTERVAL.toMillis(), id -> sendHeartbeats());
+        vertx.setPeriodic(HEARTBEAT_INTERVAL.toMillis(), id -> sendHeartbeats());
     }
 
     void open(HttpServerResponse response, User user, String client, Set<String> namespaces) {
@@ -95,14 +96,15 @@ final class EventStreams {
     }
 
     private void sendHeartbeats() {
-        String beat = heartbeatEvent();
-        List.copyOf(subscribers).forEach(subscriber -> send(subscriber, beat));
+        String heartbeat = heartbeatEvent();
+        List.copyOf(subscribers).forEach(subscriber -> send(subscriber, heartbeat));
     }
 
     private String heartbeatEvent() {
         Instant now = clock.instant();
         return event(
-                "beat", new Beat(now, model.isCurrent(now), model.currentAt().orElse(null)));
+                "beat",
+                new HeartbeatEvent(now, model.isCurrent(now), model.currentAt().orElse(null)));
     }
 
     private void sendChanges() {
@@ -110,7 +112,7 @@ final class EventStreams {
         Instant now = clock.instant();
         Map<Rights, Optional<String>> events = new HashMap<>();
         for (Subscriber subscriber : List.copyOf(subscribers)) {
-            if (now.isAfter(subscriber.ends()) || lacksRightsFor(changes, subscriber)) {
+            if (now.isAfter(subscriber.ends()) || lacksPermissionsFor(changes, subscriber)) {
                 subscribers.remove(subscriber);
                 subscriber.response().end(event("expired", Map.of()));
             } else {
@@ -121,7 +123,7 @@ final class EventStreams {
     }
 
     /** Whether a change is in a new namespace, for which the user's rights have not been looked up. */
-    private static boolean lacksRightsFor(ModelChanges changes, Subscriber subscriber) {
+    private static boolean lacksPermissionsFor(ModelChanges changes, Subscriber subscriber) {
         return changes.applications().stream()
                 .map(AppKey::namespace)
                 .anyMatch(namespace -> !subscriber.rights().mayView(namespace)

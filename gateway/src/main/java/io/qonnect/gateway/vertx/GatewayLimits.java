@@ -1,6 +1,6 @@
 package io.qonnect.gateway.vertx;
 
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import java.time.Duration;
 
 /**
@@ -12,7 +12,7 @@ import java.time.Duration;
  */
 public record GatewayLimits(int requestsPerSecond, int streams, int streamsPerUser) {
     /** The maximum size of a request body, which equals the size limit of an application. */
-    static final int BODY_BYTES = StrictReader.LIMIT;
+    static final int BODY_BYTES = StrictDocumentParser.LIMIT;
 
     /** The time in which a body must have arrived. */
     static final Duration BODY_TIMEOUT = Duration.ofSeconds(15);

@@ -71,7 +71,7 @@ public final class GatewayServer implements AutoCloseable {
     private Router router(FederationModel model, OperationDispatcher operations) {
         Router router = Router.router(vertx);
         new ApiRoutes(vertx, model, operations, login, limits, clock).mount(router);
-        ConsoleFiles.mount(router);
+        ConsoleFileRoutes.mount(router);
         router.route().failureHandler(ReplySender::fail);
         List.of(400, 404)
                 .forEach(status -> router.errorHandler(status, context -> ReplySender.unrouted(context, status)));

@@ -1,6 +1,6 @@
 package io.qonnect.gateway.vertx;
 
-import io.qonnect.gateway.hub.AdmissionReview;
+import io.qonnect.gateway.hub.AdmissionReviewHandler;
 import io.qonnect.gateway.hub.HubSettings;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -24,14 +24,14 @@ import org.slf4j.LoggerFactory;
 public final class WebhookServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WebhookServer.class);
 
-    /** A review has two versions of an object, and an API server accepts 3 MiB for each. */
-    private static final int LONGEST_BODY = 7 * 1024 * 1024;
+    /** An AdmissionReview has two versions of an object, and an API server accepts 3 MiB for each. */
+    private static final int MAX_BODY_BYTES = 7 * 1024 * 1024;
 
     /**
      * The limit on concurrent requests, so that their bodies cannot fill the heap. Further requests get 503, and the
      * API server then stores the resource unchecked.
      */
-    private static final int MOST_REQUESTS = 16;
+    private static final int MAX_REQUESTS = 16;
 
     private static final Duration CERTIFICATE_CHECK = Duration.ofMinutes(1);
 
@@ -55,7 +55,7 @@ public final class WebhookServer implements AutoCloseable {
         Router router = Router.router(vertx);
         router.route().handler(this::limitRequests);
         router.post("/validate")
-                .handler(BodyHandler.create(false).setBodyLimit(LONGEST_BODY))
+                .handler(BodyHandler.create(false).setBodyLimit(MAX_BODY_BYTES))
                 .blockingHandler(WebhookServer::review, false);
         router.route()
                 .failureHandler(context -> context.response()
@@ -92,7 +92,7 @@ public final class WebhookServer implements AutoCloseable {
     }
 
     private void limitRequests(RoutingContext context) {
-        if (requests >= MOST_REQUESTS) {
+        if (requests >= MAX_REQUESTS) {
             context.fail(503);
             return;
         }
@@ -104,7 +104,7 @@ public final class WebhookServer implements AutoCloseable {
     private static void review(RoutingContext context) {
         Buffer body = context.body().buffer();
         try {
-            byte[] reply = AdmissionReview.answer(body == null ? new byte[0] : body.getBytes());
+            byte[] reply = AdmissionReviewHandler.answer(body == null ? new byte[0] : body.getBytes());
             context.response().putHeader("Content-Type", "application/json").end(Buffer.buffer(reply));
         } catch (IOException e) {
             context.response()

@@ -7,7 +7,7 @@ import io.qonnect.gateway.fixture.ApiClient;
 import io.qonnect.gateway.fixture.Documents;
 import io.qonnect.gateway.fixture.RecordedGateway;
 import io.qonnect.gateway.fixture.RequestGenerator;
-import io.qonnect.kb.application.WishHash;
+import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.ChangeHeaders;
@@ -124,7 +124,7 @@ class ChangingTest {
         gateway.accept(DOCUMENT);
         // expectation: the wish's hash is hidden too, because anybody who has the rest of the document could test
         // password guesses against the hash
-        String hash = WishHash.of(ApplicationReader.read(DOCUMENT.getBytes(StandardCharsets.UTF_8))
+        String hash = ApplicationSpecHasher.of(ApplicationReader.read(DOCUMENT.getBytes(StandardCharsets.UTF_8))
                 .orElseThrow()
                 .spec());
 

@@ -3,13 +3,13 @@ package io.qonnect.it.agent;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
-import io.qonnect.agent.reconcile.api.MemberApi;
+import io.qonnect.agent.reconcile.api.MemberClusterApi;
 
 class InMemoryMemberApiTest extends MemberApiContractTest {
     private final InMemoryMemberApi api = new InMemoryMemberApi();
 
     @Override
-    MemberApi api() {
+    MemberClusterApi api() {
         return api;
     }
 

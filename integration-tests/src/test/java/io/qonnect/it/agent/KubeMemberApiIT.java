@@ -2,9 +2,9 @@ package io.qonnect.it.agent;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.kubernetes.KubeMemberApi;
+import io.qonnect.agent.kubernetes.KubeMemberClusterApi;
 import io.qonnect.agent.kubernetes.client.KubeClients;
-import io.qonnect.agent.reconcile.api.MemberApi;
+import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.it.testbed.NeedsTools;
 import io.qonnect.testbed.NodeSpec;
 import io.qonnect.testbed.ProgressListener;
@@ -12,7 +12,7 @@ import io.qonnect.testbed.etcd.Etcd;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import io.qonnect.testbed.kubernetes.KubeCluster;
 import io.qonnect.testbed.kubernetes.KubeOptions;
-import io.qonnect.testbed.tools.Tools;
+import io.qonnect.testbed.tools.ExternalToolProvider;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -27,11 +27,11 @@ class KubeMemberApiIT extends MemberApiContractTest {
 
     private static Etcd etcd;
     private static KubeCluster cluster;
-    private static KubeMemberApi api;
+    private static KubeMemberClusterApi api;
 
     @BeforeAll
     static void start() throws IOException {
-        Tools.Kubernetes tools = Tools.ofUser().kubernetes(ProgressListener.SILENT);
+        ExternalToolProvider.Kubernetes tools = ExternalToolProvider.ofUser().kubernetes(ProgressListener.SILENT);
         etcd = Etcd.start("etcd", tools.etcd(), folder.resolve("etcd"), Etcd.Options.TEST);
         cluster = KubeCluster.start(
                 "one",
@@ -41,7 +41,7 @@ class KubeMemberApiIT extends MemberApiContractTest {
                 tools,
                 folder.resolve("one"),
                 KubeOptions.TEST);
-        api = new KubeMemberApi(KubeClients.of(cluster.agentKubeconfig()).calls());
+        api = new KubeMemberClusterApi(KubeClients.of(cluster.agentKubeconfig()).calls());
     }
 
     @AfterAll
@@ -55,7 +55,7 @@ class KubeMemberApiIT extends MemberApiContractTest {
     }
 
     @Override
-    MemberApi api() {
+    MemberClusterApi api() {
         return api;
     }
 

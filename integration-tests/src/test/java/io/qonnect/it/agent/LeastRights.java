@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.client.rights.AgentRights;
+import io.qonnect.client.rights.AgentRbacManifests;
 import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.StrictReader;
-import io.qonnect.testbed.kubernetes.ApiRefused;
+import io.qonnect.kb.reader.StrictDocumentParser;
+import io.qonnect.testbed.kubernetes.ApiErrorResponseException;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import io.qonnect.testbed.kubernetes.ClusterView;
 import java.io.IOException;
@@ -32,7 +32,8 @@ public final class LeastRights {
      * @return the new content of the kubeconfig
      */
     public static String only(ClusterView administrator, Path kubeconfig) throws IOException {
-        for (LocatedValue object : StrictReader.readAll(AgentRights.yaml().getBytes(StandardCharsets.UTF_8))
+        for (LocatedValue object : StrictDocumentParser.readAll(
+                        AgentRbacManifests.yaml().getBytes(StandardCharsets.UTF_8))
                 .orElseThrow()) {
             create(administrator, object.value());
         }
@@ -40,7 +41,7 @@ public final class LeastRights {
                 .atMost(Duration.ofSeconds(60))
                 .until(
                         () -> administrator
-                                .get(SECRETS, AgentRights.NAMESPACE, AgentRights.TOKEN)
+                                .get(SECRETS, AgentRbacManifests.NAMESPACE, AgentRbacManifests.TOKEN)
                                 .map(s -> s.at("/data/token").asText(""))
                                 .filter(t -> !t.isEmpty()),
                         Optional::isPresent)
@@ -55,7 +56,7 @@ public final class LeastRights {
         JsonNode namespace = object.at("/metadata/namespace");
         try {
             administrator.create(resource, namespace.isMissingNode() ? null : namespace.asText(), object);
-        } catch (ApiRefused refused) {
+        } catch (ApiErrorResponseException refused) {
             assertThat(refused.status()).as(refused.getMessage()).isEqualTo(409);
         }
     }

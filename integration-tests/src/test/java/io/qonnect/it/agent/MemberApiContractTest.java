@@ -8,15 +8,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.drift.ObjectFingerprint;
 import io.qonnect.agent.inventory.AppInventory;
-import io.qonnect.agent.inventory.ComponentEntry;
 import io.qonnect.agent.inventory.CreatedJob;
+import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.JobResult;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.kubernetes.KubeMemberApi;
+import io.qonnect.agent.kubernetes.KubeMemberClusterApi;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.agent.reconcile.api.MemberApi;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.reconcile.api.MemberClusterApi;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * The contract of {@link MemberApi}. Subclasses run these tests against the in-memory fake, a simulated API server and
+ * The contract of {@link MemberClusterApi}. Subclasses run these tests against the in-memory fake, a simulated API server and
  * a real API server.
  */
 abstract class MemberApiContractTest {
@@ -39,7 +39,7 @@ abstract class MemberApiContractTest {
 
     private String namespace = "";
 
-    abstract MemberApi api();
+    abstract MemberClusterApi api();
 
     /** Changes an object made by {@link #config} with a merge patch, as a field manager other than the agent. */
     abstract void changeByOthers(ObjectRef ref, JsonNode mergePatch);
@@ -75,7 +75,7 @@ abstract class MemberApiContractTest {
         api().inventories();
         ObjectRef ref = new ObjectRef(InMemoryMemberApi.UNSERVED, "Certificate", namespace, "web");
 
-        MemberApi.Written written = api().write(inventory(), List.of(ref));
+        MemberClusterApi.WriteResult written = api().write(inventory(), List.of(ref));
 
         assertThat(written.read()).isEmpty();
         assertThat(api().inventory(written.inventory().application())).isEqualTo(written.inventory());
@@ -239,7 +239,7 @@ abstract class MemberApiContractTest {
                 .addObject()
                 .put("name", "main")
                 .put("image", "web:1");
-        ObjectNode marked = new ObjectLabels("contract").mark(pod, shop.component("web"), new Stamp(7, 1));
+        ObjectNode marked = new OwnershipLabeler("contract").mark(pod, shop.component("web"), new Stamp(7, 1));
 
         // Retry, because Kubernetes rejects pods until it has created the namespace's service account.
         await().atMost(Duration.ofSeconds(60))
@@ -361,7 +361,8 @@ abstract class MemberApiContractTest {
         JsonNode there = apply(config("there", "1"));
         ObjectRef absent = ObjectRef.of(config("not-there", "1"));
 
-        MemberApi.Written written = api().write(inventory(), List.of(ObjectRef.of(config("there", "1")), absent));
+        MemberClusterApi.WriteResult written =
+                api().write(inventory(), List.of(ObjectRef.of(config("there", "1")), absent));
 
         assertThat(written.inventory().resourceVersion()).isNotNull();
         assertThat(written.read()).containsOnlyKeys(ObjectRef.of(config("there", "1")), absent);
@@ -381,8 +382,8 @@ abstract class MemberApiContractTest {
     @Test
     void recreatesDeletedInventory() throws ApiFailure {
         AppInventory known = api().write(inventory());
-        api().createNamespace(KubeMemberApi.NAMESPACE);
-        api().deleteNamespace(api().namespace(KubeMemberApi.NAMESPACE).orElseThrow());
+        api().createNamespace(KubeMemberClusterApi.NAMESPACE);
+        api().deleteNamespace(api().namespace(KubeMemberClusterApi.NAMESPACE).orElseThrow());
 
         // Kubernetes deletes namespaces with a delay.
         await().atMost(Duration.ofSeconds(60))
@@ -402,8 +403,8 @@ abstract class MemberApiContractTest {
                 "done", new CreatedJob(3, "b", new JobResult(true, null, null)),
                 "failed", new CreatedJob(3, "c", new JobResult(false, "BackoffLimitExceeded", "it failed")));
         List<ObjectRef> objects = List.of(ObjectRef.of(config("a", "1")));
-        ComponentEntry entry =
-                new ComponentEntry(new Stamp(7, 1), 3, Command.Action.Run, objects, null, jobs, Set.of("data-web-0"));
+        InventoryEntry entry =
+                new InventoryEntry(new Stamp(7, 1), 3, Command.Action.Run, objects, null, jobs, Set.of("data-web-0"));
         return new AppInventory(application, null, true, Map.of("web", entry), null);
     }
 
@@ -449,7 +450,7 @@ abstract class MemberApiContractTest {
         for (String key : keys) {
             texts.put(key, "text");
         }
-        return new ObjectLabels("contract")
+        return new OwnershipLabeler("contract")
                 .mark(object, new ComponentKey(new AppKey(namespace, "shop"), "web"), new Stamp(7, 1));
     }
 

@@ -17,7 +17,7 @@ import io.qonnect.testbed.kubernetes.ClusterView;
 import io.qonnect.testbed.kubernetes.PodBehaviour;
 import io.qonnect.testbed.process.ChildProcess;
 import io.qonnect.testbed.process.ChildProcessSpec;
-import io.qonnect.testbed.sim.SimProcess;
+import io.qonnect.testbed.sim.SimClusterProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,8 +46,8 @@ class SetBackIT {
     @Test
     void agentRestoresCommandedState() throws Exception {
         try (Broker broker = Broker.start("broker", folder.resolve("broker"), false);
-                SimProcess members =
-                        SimProcess.start(List.of(CLUSTER), folder.resolve("members"), PodBehaviour.USUAL, false);
+                SimClusterProcess members = SimClusterProcess.start(
+                        List.of(CLUSTER), folder.resolve("members"), PodBehaviour.DEFAULT, false);
                 KafkaProducer<String, byte[]> producer = new KafkaProducer<>(
                         Map.of("bootstrap.servers", broker.bootstrapServers()),
                         new StringSerializer(),
@@ -76,7 +76,7 @@ class SetBackIT {
         }
     }
 
-    private ChildProcess agent(Broker broker, SimProcess members) {
+    private ChildProcess agent(Broker broker, SimClusterProcess members) {
         Map<String, String> environment = Map.of(
                 "QONNECT_BOOTSTRAP_SERVERS",
                 broker.bootstrapServers(),

@@ -2,12 +2,12 @@ package io.qonnect.it.agent;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.kubernetes.KubeMemberApi;
+import io.qonnect.agent.kubernetes.KubeMemberClusterApi;
 import io.qonnect.agent.kubernetes.client.KubeClients;
-import io.qonnect.agent.reconcile.api.MemberApi;
+import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import io.qonnect.testbed.kubernetes.PodBehaviour;
-import io.qonnect.testbed.sim.SimProcess;
+import io.qonnect.testbed.sim.SimClusterProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,13 +21,13 @@ class SimMemberApiTest extends MemberApiContractTest {
     @TempDir
     private static Path folder;
 
-    private static @Nullable SimProcess process;
-    private static @Nullable KubeMemberApi api;
+    private static @Nullable SimClusterProcess process;
+    private static @Nullable KubeMemberClusterApi api;
 
     @BeforeAll
     static void start() throws IOException {
-        process = SimProcess.start(List.of("one"), folder.resolve("sim"), PodBehaviour.USUAL, false);
-        api = new KubeMemberApi(
+        process = SimClusterProcess.start(List.of("one"), folder.resolve("sim"), PodBehaviour.DEFAULT, false);
+        api = new KubeMemberClusterApi(
                 KubeClients.of(process.cluster("one").agentKubeconfig()).calls());
     }
 
@@ -39,7 +39,7 @@ class SimMemberApiTest extends MemberApiContractTest {
     }
 
     @Override
-    MemberApi api() {
+    MemberClusterApi api() {
         return Objects.requireNonNull(api);
     }
 

@@ -3,7 +3,7 @@ package io.qonnect.it.apiserver;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.kubernetes.Kubeconfig;
-import io.qonnect.testbed.kubernetes.TrustedCertificates;
+import io.qonnect.testbed.kubernetes.TlsContextFactory;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -29,7 +29,7 @@ final class ApiClient {
         this.config = Kubeconfig.read(kubeconfig);
         this.client = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
-                .sslContext(TrustedCertificates.contextFor(config.authority()))
+                .sslContext(TlsContextFactory.contextFor(config.authority()))
                 .connectTimeout(Duration.ofSeconds(5))
                 .build();
     }

@@ -7,10 +7,10 @@ import io.qonnect.testbed.NodeSpec;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import io.qonnect.testbed.kubernetes.ClusterView;
 import io.qonnect.testbed.kubernetes.DeploymentAvailability;
-import io.qonnect.testbed.kubernetes.NodeObject;
+import io.qonnect.testbed.kubernetes.NodeObjectWriter;
 import io.qonnect.testbed.kubernetes.PodBehaviour;
 import io.qonnect.testbed.process.PortAllocator;
-import io.qonnect.testbed.sim.SimHost;
+import io.qonnect.testbed.sim.SimClusterHost;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ class HundredClustersTest {
     @Test
     void runInThisJvmEachWithAWorkloadOfItsOwn() {
         Path certificate = folder.resolve("ca.crt");
-        try (SimHost host = new SimHost(certificate)) {
+        try (SimClusterHost host = new SimClusterHost(certificate)) {
             long begun = System.nanoTime();
             List<ClusterView> views = new ArrayList<>();
             for (int i = 0; i < CLUSTERS; i++) {
@@ -41,7 +41,7 @@ class HundredClustersTest {
                 host.start("c" + i, port, Set.of("token-" + i), QUICK);
                 views.add(new ClusterView("c" + i, "https://127.0.0.1:" + port, "token-" + i, certificate));
             }
-            views.forEach(v -> NodeObject.put(v, new NodeSpec("worker", "4", "8Gi", "8Gi", Map.of())));
+            views.forEach(v -> NodeObjectWriter.put(v, new NodeSpec("worker", "4", "8Gi", "8Gi", Map.of())));
             views.forEach(v -> v.create(
                     ApiResource.DEPLOYMENTS, "default", ClusterCases.workload("Deployment", v.cluster(), 1, "a:1")));
 

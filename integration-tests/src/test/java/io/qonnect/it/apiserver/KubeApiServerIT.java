@@ -6,7 +6,7 @@ import io.qonnect.testbed.ProgressListener;
 import io.qonnect.testbed.etcd.Etcd;
 import io.qonnect.testbed.kubernetes.KubeCluster;
 import io.qonnect.testbed.kubernetes.KubeOptions;
-import io.qonnect.testbed.tools.Tools;
+import io.qonnect.testbed.tools.ExternalToolProvider;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +26,7 @@ class KubeApiServerIT extends UpdateCases {
 
     @BeforeAll
     static void start() {
-        Tools.Kubernetes tools = Tools.ofUser().kubernetes(ProgressListener.SILENT);
+        ExternalToolProvider.Kubernetes tools = ExternalToolProvider.ofUser().kubernetes(ProgressListener.SILENT);
         Etcd objects = Etcd.start("etcd", tools.etcd(), folder.resolve("etcd"), Etcd.Options.TEST);
         etcd = objects;
         cluster = KubeCluster.start("one", 0, NODE, objects.endpoint(), tools, folder.resolve("one"), KubeOptions.TEST);

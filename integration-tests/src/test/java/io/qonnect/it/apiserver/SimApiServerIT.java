@@ -2,7 +2,7 @@ package io.qonnect.it.apiserver;
 
 import io.qonnect.testbed.MemberCluster;
 import io.qonnect.testbed.kubernetes.PodBehaviour;
-import io.qonnect.testbed.sim.SimProcess;
+import io.qonnect.testbed.sim.SimClusterProcess;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -15,11 +15,11 @@ class SimApiServerIT extends ApiServerContractTest {
     @TempDir
     private static Path folder;
 
-    private static @Nullable SimProcess process;
+    private static @Nullable SimClusterProcess process;
 
     @BeforeAll
     static void start() {
-        process = SimProcess.start(List.of("one"), folder.resolve("sim"), PodBehaviour.USUAL, false);
+        process = SimClusterProcess.start(List.of("one"), folder.resolve("sim"), PodBehaviour.DEFAULT, false);
         process.cluster("one").setNode(NODE);
     }
 

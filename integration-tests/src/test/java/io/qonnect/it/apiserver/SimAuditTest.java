@@ -8,7 +8,7 @@ import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import io.qonnect.testbed.kubernetes.ClusterView;
 import io.qonnect.testbed.kubernetes.PodBehaviour;
-import io.qonnect.testbed.sim.SimProcess;
+import io.qonnect.testbed.sim.SimClusterProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ class SimAuditTest {
 
     @Test
     void logsOnlyWritesOfAgent() throws Exception {
-        try (SimProcess process = SimProcess.start(List.of("one"), folder, PodBehaviour.USUAL, true)) {
+        try (SimClusterProcess process = SimClusterProcess.start(List.of("one"), folder, PodBehaviour.DEFAULT, true)) {
             ClusterView agent = ClusterView.of(process.cluster("one").agentKubeconfig());
             ClusterView admin = process.cluster("one").view();
             ObjectNode settings = Json.mapper().createObjectNode();
@@ -38,7 +38,7 @@ class SimAuditTest {
         }
 
         List<String> noted = new ArrayList<>();
-        for (String line : Files.readAllLines(SimProcess.auditLog(folder, "one"))) {
+        for (String line : Files.readAllLines(SimClusterProcess.auditLog(folder, "one"))) {
             JsonNode event = Json.mapper().readTree(line);
             noted.add(String.join(
                     " ",

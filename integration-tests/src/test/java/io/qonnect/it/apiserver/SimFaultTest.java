@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.qonnect.testbed.kubernetes.PodBehaviour;
 import io.qonnect.testbed.sim.ApiFault;
 import io.qonnect.testbed.sim.SimCluster;
-import io.qonnect.testbed.sim.SimProcess;
+import io.qonnect.testbed.sim.SimClusterProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -27,11 +27,11 @@ class SimFaultTest extends ClusterCases {
     @TempDir
     private static Path folder;
 
-    private static @Nullable SimProcess process;
+    private static @Nullable SimClusterProcess process;
 
     @BeforeAll
     static void start() {
-        process = SimProcess.start(List.of("one", "two"), folder.resolve("sim"), PodBehaviour.USUAL, false);
+        process = SimClusterProcess.start(List.of("one", "two"), folder.resolve("sim"), PodBehaviour.DEFAULT, false);
     }
 
     @AfterAll

@@ -5,13 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.agent.kubernetes.KubeMemberApi;
+import io.qonnect.agent.kubernetes.KubeMemberClusterApi;
 import io.qonnect.agent.kubernetes.client.KubeClients;
 import io.qonnect.agent.reconcile.CommandOutcome;
 import io.qonnect.agent.reconcile.CommandOutcome.Phase;
 import io.qonnect.agent.reconcile.Reconciler;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.it.agent.LeastRights;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.AppKey;
@@ -37,15 +37,16 @@ abstract class UpdateCases extends ApiServerContractTest {
 
     private AppKey application = AppKey.parse("updated");
     private boolean adopts;
-    private KubeMemberApi agent;
+    private KubeMemberClusterApi agent;
     private Reconciler reconciler;
 
     @BeforeEach
     void anAgent() throws IOException, ApiFailure {
         application = AppKey.parse("updated-" + ++applications);
-        agent = new KubeMemberApi(KubeClients.of(cluster().agentKubeconfig()).calls());
+        agent = new KubeMemberClusterApi(
+                KubeClients.of(cluster().agentKubeconfig()).calls());
         agent.inventories();
-        reconciler = new Reconciler(agent, new ObjectLabels("qonnect"));
+        reconciler = new Reconciler(agent, new OwnershipLabeler("qonnect"));
     }
 
     /**
@@ -241,8 +242,8 @@ abstract class UpdateCases extends ApiServerContractTest {
         Path kubeconfig = folder.resolve("least");
         Files.writeString(
                 kubeconfig, LeastRights.only(cluster().view(), cluster().agentKubeconfig()));
-        agent = new KubeMemberApi(KubeClients.of(kubeconfig).calls());
-        reconciler = new Reconciler(agent, new ObjectLabels("qonnect"));
+        agent = new KubeMemberClusterApi(KubeClients.of(kubeconfig).calls());
+        reconciler = new Reconciler(agent, new OwnershipLabeler("qonnect"));
         ObjectNode robot = json("{'apiVersion':'v1','kind':'ServiceAccount','metadata':{'name':'robot'}}");
         ObjectNode web = workload("Deployment", "web", 0, "web:1");
         run(1, robot, web);
@@ -309,7 +310,8 @@ abstract class UpdateCases extends ApiServerContractTest {
         adopts = false;
 
         assertThat(outcome.phase()).as(outcome.message()).isEqualTo(Phase.Applied);
-        assertThat(deployed().at("/metadata/labels").has(ObjectLabels.SYSTEM)).isTrue();
+        assertThat(deployed().at("/metadata/labels").has(OwnershipLabeler.SYSTEM))
+                .isTrue();
         assertThat(deployed().path("spec")).isEqualTo(before.path("spec"));
         assertThat(run(3, web).phase()).isEqualTo(Phase.Applied);
         assertThat(deployed().path("spec")).isEqualTo(before.path("spec"));
@@ -317,7 +319,7 @@ abstract class UpdateCases extends ApiServerContractTest {
         ObjectNode next = container("'image':'web:2','env':[{'name':'A','value':'1'}]");
         assertThat(run(4, next).phase()).isEqualTo(Phase.Applied);
         assertThat(deployed().at("/spec/template/spec/containers/0/env")).hasSize(1);
-        assertThat(deployed().at("/spec/template/metadata/labels").has(ObjectLabels.SYSTEM))
+        assertThat(deployed().at("/spec/template/metadata/labels").has(OwnershipLabeler.SYSTEM))
                 .isTrue();
     }
 

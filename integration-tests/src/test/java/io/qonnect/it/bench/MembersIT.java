@@ -7,14 +7,14 @@ import io.qonnect.it.testbed.NeedsTools;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.NodeSpec;
 import io.qonnect.testbed.ProgressListener;
-import io.qonnect.testbed.bench.observe.MemberWatcher;
+import io.qonnect.testbed.bench.observe.MemberClusterWatcher;
 import io.qonnect.testbed.bench.observe.ObservedObject;
 import io.qonnect.testbed.etcd.Etcd;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import io.qonnect.testbed.kubernetes.ClusterView;
 import io.qonnect.testbed.kubernetes.KubeCluster;
 import io.qonnect.testbed.kubernetes.KubeOptions;
-import io.qonnect.testbed.tools.Tools;
+import io.qonnect.testbed.tools.ExternalToolProvider;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ class MembersIT {
 
     @BeforeAll
     static void start() {
-        Tools.Kubernetes tools = Tools.ofUser().kubernetes(ProgressListener.SILENT);
+        ExternalToolProvider.Kubernetes tools = ExternalToolProvider.ofUser().kubernetes(ProgressListener.SILENT);
         etcd = Etcd.start("etcd", tools.etcd(), folder.resolve("etcd"), Etcd.Options.TEST);
         cluster = KubeCluster.start("one", 0, NODE, etcd.endpoint(), tools, folder.resolve("one"), KubeOptions.TEST);
     }
@@ -56,7 +56,7 @@ class MembersIT {
     void followsDeploymentsAcrossServerRestart() throws Exception {
         List<ObservedObject> told = Collections.synchronizedList(new ArrayList<>());
         ClusterView view = ClusterView.of(cluster.kubeconfig());
-        try (MemberWatcher members = new MemberWatcher(Map.of("one", cluster.kubeconfig()), told::add)) {
+        try (MemberClusterWatcher members = new MemberClusterWatcher(Map.of("one", cluster.kubeconfig()), told::add)) {
             members.awaitListed(PATIENCE);
             long begun = System.nanoTime();
             view.create(ApiResource.DEPLOYMENTS, "default", deployment("web"));

@@ -7,7 +7,7 @@ import com.marcnuri.helm.LintResult;
 import com.marcnuri.helm.TemplateCommand;
 import com.marcnuri.helm.UpgradeCommand;
 import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -53,7 +53,7 @@ public record Chart(Path folder) {
     List<JsonNode> render(String release, String namespace, Map<String, String> values) {
         TemplateCommand command = new Helm(folder).template().withName(release).withNamespace(namespace);
         values.forEach(command::set);
-        return StrictReader.readAll(command.call().getBytes(StandardCharsets.UTF_8)).orElseThrow().stream()
+        return StrictDocumentParser.readAll(command.call().getBytes(StandardCharsets.UTF_8)).orElseThrow().stream()
                 .map(LocatedValue::value)
                 .toList();
     }

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.client.rights.AgentRights;
+import io.qonnect.client.rights.AgentRbacManifests;
 import io.qonnect.kb.link.Driver;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -72,23 +72,23 @@ class ChartTest {
     void agentRightsMatchRbacCommand() throws IOException {
         assertThat(Chart.AGENT.folder().resolve("files/rights.yaml"))
                 .as("make it anew: ./qonnect rbac > charts/qonnect-agent/files/rights.yaml")
-                .hasContent(AgentRights.yaml());
+                .hasContent(AgentRbacManifests.yaml());
 
-        List<JsonNode> printed = read(AgentRights.yaml()).stream()
+        List<JsonNode> printed = read(AgentRbacManifests.yaml()).stream()
                 .filter(object -> !NOT_OF_THE_CHART.contains(object.path("kind").asText()))
                 .toList();
         assertThat(rights(Map.of("watchdog.enabled", "true"))).containsExactlyInAnyOrderElementsOf(printed);
         assertThat(rights(Map.of()))
                 .hasSizeLessThan(printed.size())
                 .isSubsetOf(printed)
-                .noneMatch(object -> object.toString().contains(AgentRights.WATCHDOG));
+                .noneMatch(object -> object.toString().contains(AgentRbacManifests.WATCHDOG));
         assertThat(rights(Map.of("rbac.create", "false"))).isEmpty();
     }
 
     @ParameterizedTest
     @EnumSource(names = "VALUES", mode = EnumSource.Mode.EXCLUDE)
     void addsRightsAndProbePortOfDriver(Driver driver) throws IOException {
-        String added = AgentRights.yaml(driver);
+        String added = AgentRbacManifests.yaml(driver);
         assertThat(Chart.AGENT.folder().resolve("files/rights-" + driver.id() + ".yaml"))
                 .as("make it anew from the end of ./qonnect rbac --connectivity " + driver.id())
                 .hasContent(added);
@@ -97,7 +97,7 @@ class ChartTest {
         assertThat(rights(values))
                 .containsAll(read(added))
                 .hasSize(rights(Map.of()).size() + 2);
-        assertThat(render(Chart.AGENT, AgentRights.NAMESPACE, MEMBER, values))
+        assertThat(render(Chart.AGENT, AgentRbacManifests.NAMESPACE, MEMBER, values))
                 .filteredOn(object -> object.at("/metadata/labels").has(Links.EXPORT))
                 .extracting(service -> service.at("/spec/type").asText())
                 .containsExactly("NodePort");
@@ -106,7 +106,7 @@ class ChartTest {
     @Test
     void addsRightsForCustomResources() {
         String definition = "externalsecrets.external-secrets.io";
-        List<JsonNode> added = read(AgentRights.yaml(List.of(definition)));
+        List<JsonNode> added = read(AgentRbacManifests.yaml(List.of(definition)));
 
         assertThat(added.get(0).at("/rules/0/apiGroups/0").asText()).isEqualTo("external-secrets.io");
         assertThat(rights(Map.of("rbac.customResources[0]", definition))).containsAll(added);
@@ -116,9 +116,10 @@ class ChartTest {
 
     @Test
     void servesMetricsOnLoopbackUnlessMonitored() {
-        assertThat(render(Chart.AGENT, AgentRights.NAMESPACE, MEMBER, Map.of()).toString())
+        assertThat(render(Chart.AGENT, AgentRbacManifests.NAMESPACE, MEMBER, Map.of())
+                        .toString())
                 .doesNotContain("METRICS");
-        assertThat(render(Chart.AGENT, AgentRights.NAMESPACE, MEMBER, Map.of("metrics.enabled", "true"))
+        assertThat(render(Chart.AGENT, AgentRbacManifests.NAMESPACE, MEMBER, Map.of("metrics.enabled", "true"))
                         .toString())
                 .contains("127.0.0.1:9464")
                 .doesNotContain("livenessProbe");
@@ -134,20 +135,21 @@ class ChartTest {
     @Test
     void rendersWithoutNewerValues() {
         Map<String, String> absent = Map.of("metrics", "null", "traces", "null", "networkPolicy", "null");
-        assertThat(render(Chart.AGENT, AgentRights.NAMESPACE, MEMBER, absent))
-                .isEqualTo(render(Chart.AGENT, AgentRights.NAMESPACE, MEMBER, Map.of()));
+        assertThat(render(Chart.AGENT, AgentRbacManifests.NAMESPACE, MEMBER, absent))
+                .isEqualTo(render(Chart.AGENT, AgentRbacManifests.NAMESPACE, MEMBER, Map.of()));
         assertThat(render(Chart.CONTROL, "qonnect", FEDERATION, absent))
                 .isEqualTo(render(Chart.CONTROL, "qonnect", FEDERATION, Map.of()));
     }
 
     @Test
     void opensNoPortWithoutDriver() {
-        assertThat(render(Chart.AGENT, AgentRights.NAMESPACE, MEMBER, Map.of()).toString())
+        assertThat(render(Chart.AGENT, AgentRbacManifests.NAMESPACE, MEMBER, Map.of())
+                        .toString())
                 .doesNotContain("qonnect-probe", "QONNECT_PROBE_ADDRESS");
     }
 
     private static List<JsonNode> rights(Map<String, String> more) {
-        return render(Chart.AGENT, AgentRights.NAMESPACE, MEMBER, more).stream()
+        return render(Chart.AGENT, AgentRbacManifests.NAMESPACE, MEMBER, more).stream()
                 .filter(object -> object.path("apiVersion").asText().startsWith("rbac.")
                         || object.path("kind").asText().equals("ServiceAccount"))
                 .peek(object -> ((ObjectNode) object.path("metadata")).remove("labels"))
@@ -178,7 +180,7 @@ class ChartTest {
     })
     void rejectsInvalidValuesByName(String value, String wrong) {
         String parent = value.contains(".") ? value.substring(0, value.indexOf('.')) : value;
-        assertThatThrownBy(() -> render(Chart.AGENT, AgentRights.NAMESPACE, MEMBER, Map.of(value, wrong)))
+        assertThatThrownBy(() -> render(Chart.AGENT, AgentRbacManifests.NAMESPACE, MEMBER, Map.of(value, wrong)))
                 .hasMessageContaining("schema")
                 .hasMessageContaining(parent);
     }
@@ -188,7 +190,7 @@ class ChartTest {
         Map<String, String> secret = Map.of("kafka.secret", "kafka-client");
         assertThat(Stream.concat(
                         pods(Chart.CONTROL, "qonnect", FEDERATION, secret),
-                        pods(Chart.AGENT, AgentRights.NAMESPACE, MEMBER, secret)))
+                        pods(Chart.AGENT, AgentRbacManifests.NAMESPACE, MEMBER, secret)))
                 .hasSize(3)
                 .allSatisfy(pod ->
                         assertThat(pod.sourceOf("QONNECT_KAFKA_CONFIG")).isEqualTo("kafka-client client.properties"));
@@ -264,7 +266,7 @@ class ChartTest {
                 "tolerations[0].tolerationSeconds", "90");
         assertThat(Stream.concat(
                         pods(Chart.CONTROL, "qonnect", FEDERATION, given),
-                        pods(Chart.AGENT, AgentRights.NAMESPACE, MEMBER, given)))
+                        pods(Chart.AGENT, AgentRbacManifests.NAMESPACE, MEMBER, given)))
                 .hasSize(3)
                 .allSatisfy(pod -> assertThat(pod.spec().path("tolerations"))
                         .extracting(t -> t.path("key").asText() + " "
@@ -278,7 +280,8 @@ class ChartTest {
         Map<String, JsonNode> pods = new HashMap<>();
         Stream.concat(
                         render(Chart.CONTROL, "qonnect", FEDERATION, Map.of()).stream(),
-                        render(Chart.AGENT, AgentRights.NAMESPACE, MEMBER, Map.of("watchdog.enabled", "true")).stream())
+                        render(Chart.AGENT, AgentRbacManifests.NAMESPACE, MEMBER, Map.of("watchdog.enabled", "true"))
+                                .stream())
                 .filter(object -> object.path("kind").asText().equals("Deployment"))
                 .forEach(object -> pods.put(object.at("/metadata/name").asText(), object.at("/spec/template/spec")));
         return pods;
@@ -300,7 +303,7 @@ class ChartTest {
     }
 
     private static List<JsonNode> read(String yaml) {
-        return StrictReader.readAll(yaml.getBytes(StandardCharsets.UTF_8)).orElseThrow().stream()
+        return StrictDocumentParser.readAll(yaml.getBytes(StandardCharsets.UTF_8)).orElseThrow().stream()
                 .map(LocatedValue::value)
                 .toList();
     }

@@ -3,9 +3,9 @@ package io.qonnect.it.chart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.client.rights.KafkaRights;
-import io.qonnect.client.rights.StrimziUser;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.client.rights.KafkaAcls;
+import io.qonnect.client.rights.StrimziUserGenerator;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.TopicSpec;
 import io.qonnect.kb.topic.Topics;
@@ -78,14 +78,14 @@ class GeneratedFilesTest {
                 "users",
                         new TreeMap<>(Map.of(
                                 "qonnect-control",
-                                acls(KafkaRights.Role.control),
+                                acls(KafkaAcls.Role.control),
                                 "qonnect-feed",
-                                acls(KafkaRights.Role.feed),
+                                acls(KafkaAcls.Role.feed),
                                 "qonnect-gateway",
-                                acls(KafkaRights.Role.gateway),
+                                acls(KafkaAcls.Role.gateway),
                                 "qonnect-operator",
-                                acls(KafkaRights.Role.operator))),
-                "memberUsers", Map.of(MEMBER, acls(KafkaRights.Role.agent))));
+                                acls(KafkaAcls.Role.operator))),
+                "memberUsers", Map.of(MEMBER, acls(KafkaAcls.Role.agent))));
         assertCurrent(
                 Chart.UMBRELLA.folder().resolve("files/kafka.json"),
                 Json.mapper().valueToTree(content).toPrettyString() + "\n");
@@ -117,9 +117,9 @@ class GeneratedFilesTest {
                 .toList();
     }
 
-    private static JsonNode acls(KafkaRights.Role role) {
-        String user = StrimziUser.yaml(role, MEMBER, "User:any", "any").orElseThrow();
-        return StrictReader.readAll(user.getBytes(StandardCharsets.UTF_8))
+    private static JsonNode acls(KafkaAcls.Role role) {
+        String user = StrimziUserGenerator.yaml(role, MEMBER, "User:any", "any").orElseThrow();
+        return StrictDocumentParser.readAll(user.getBytes(StandardCharsets.UTF_8))
                 .orElseThrow()
                 .get(0)
                 .value()

@@ -10,7 +10,7 @@ import io.qonnect.gateway.hub.ResourceStatus;
 import io.qonnect.it.testbed.NeedsTools;
 import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -94,7 +94,8 @@ class HealthChecksIT {
     }
 
     private List<String> verdicts(Path folder) throws IOException, InterruptedException {
-        JsonNode settings = StrictReader.readAll(Files.readAllBytes(Path.of("../examples/gitops/argo-cd/health.yaml")))
+        JsonNode settings = StrictDocumentParser.readAll(
+                        Files.readAllBytes(Path.of("../examples/gitops/argo-cd/health.yaml")))
                 .orElseThrow()
                 .get(0)
                 .value();

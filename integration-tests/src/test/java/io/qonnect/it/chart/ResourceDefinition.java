@@ -2,8 +2,8 @@ package io.qonnect.it.chart;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.client.text.Texts;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.process.Folders;
 import java.io.IOException;
@@ -29,7 +29,7 @@ final class ResourceDefinition {
         JsonNode schema = Json.mapper()
                 .readTree(
                         Path.of("../kb-topics/schemas/application.schema.json").toFile());
-        JsonNode definition = StrictReader.readAll(Folders.resource(ResourceDefinition.class, "definition.yaml")
+        JsonNode definition = StrictDocumentParser.readAll(Folders.resource(ResourceDefinition.class, "definition.yaml")
                         .getBytes(StandardCharsets.UTF_8))
                 .orElseThrow()
                 .get(0)
@@ -39,7 +39,7 @@ final class ResourceDefinition {
                 .withObject("/spec/versions/0/schema/openAPIV3Schema/properties")
                 .set("spec", new ResourceDefinition(schema).structural(schema.at("/properties/spec")));
         return "# Generated from kb-topics/schemas/application.schema.json by GeneratedFilesTest.\n"
-                + Texts.yaml(definition);
+                + DisplayFormatter.yaml(definition);
     }
 
     private ObjectNode structural(JsonNode given) {

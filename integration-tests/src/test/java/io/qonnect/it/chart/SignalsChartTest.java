@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.signals.config.Source;
-import io.qonnect.signals.config.SourceFile;
+import io.qonnect.signals.config.MetricSource;
+import io.qonnect.signals.config.MetricSourceFileReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +55,7 @@ class SignalsChartTest {
     void givesTheProcessAFileThatItReads(@TempDir Path volumes) throws IOException {
         List<JsonNode> objects = render(Map.of());
         PodSpec pod = new PodSpec(object(objects, "Deployment", "q-signals").at("/spec/template/spec"));
-        Path file = Path.of(pod.environment("pod", volumes).getOrDefault(SourceFile.VARIABLE, ""));
+        Path file = Path.of(pod.environment("pod", volumes).getOrDefault(MetricSourceFileReader.VARIABLE, ""));
         Files.createDirectories(volumes.resolve("sources"));
         Files.writeString(
                 file,
@@ -67,7 +67,9 @@ class SignalsChartTest {
         assertThat(pod.command()).isEqualTo("qonnect-signals");
         assertThat(pod.spec().at("/volumes/2/projected/sources/1/secret/name").asText())
                 .isEqualTo("keys");
-        assertThat(SourceFile.read(file).orElseThrow()).extracting(Source::name).containsExactly("carbon");
+        assertThat(MetricSourceFileReader.read(file).orElseThrow())
+                .extracting(MetricSource::name)
+                .containsExactly("carbon");
     }
 
     @Test

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.client.rights.AgentRights;
-import io.qonnect.kb.topic.ApplicationPartitions;
+import io.qonnect.client.rights.AgentRbacManifests;
+import io.qonnect.kb.topic.ApplicationTopicPartitionCount;
 import io.qonnect.kb.topic.Topics;
 import java.io.File;
 import java.io.IOException;
@@ -39,7 +39,7 @@ class UmbrellaTest {
     private static List<JsonNode> render(Map<String, String> more) {
         Map<String, String> values = new HashMap<>(IMAGES);
         values.putAll(more);
-        return chart.render("qonnect", AgentRights.NAMESPACE, values);
+        return chart.render("qonnect", AgentRbacManifests.NAMESPACE, values);
     }
 
     private static List<String> objects(Map<String, String> more) {
@@ -63,7 +63,7 @@ class UmbrellaTest {
         assertThat(objects)
                 .filteredOn(object -> object.at("/spec/partitions").asInt() > 1)
                 .extracting(topic -> topic.at("/metadata/name").asText() + "=" + topic.at("/spec/partitions"))
-                .containsExactlyInAnyOrderElementsOf(ApplicationPartitions.TOPICS.stream()
+                .containsExactlyInAnyOrderElementsOf(ApplicationTopicPartitionCount.TOPICS.stream()
                         .map(topic -> topic + "=24")
                         .toList());
         assertThat(objects.stream()
@@ -144,7 +144,8 @@ class UmbrellaTest {
                 .anyMatch(Files::isExecutable);
         List<String> command = new ArrayList<>(
                 List.of("helm", "template", "qonnect", chart.folder().toString()));
-        command.addAll(List.of("--namespace", AgentRights.NAMESPACE, "--api-versions", "security.openshift.io/v1"));
+        command.addAll(
+                List.of("--namespace", AgentRbacManifests.NAMESPACE, "--api-versions", "security.openshift.io/v1"));
         IMAGES.forEach((key, value) -> command.addAll(List.of("--set", key + "=" + value)));
         Process helm = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)

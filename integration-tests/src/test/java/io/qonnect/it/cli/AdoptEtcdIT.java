@@ -3,7 +3,7 @@ package io.qonnect.it.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.cli.Main;
-import io.qonnect.client.etcd.EtcdGateway;
+import io.qonnect.client.etcd.EtcdHttpClient;
 import io.qonnect.it.testbed.NeedsTools;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.Stamp;
@@ -13,7 +13,7 @@ import io.qonnect.kb.topic.kafka.TopicAdmin;
 import io.qonnect.testbed.ProgressListener;
 import io.qonnect.testbed.etcd.Etcd;
 import io.qonnect.testbed.kafka.Broker;
-import io.qonnect.testbed.tools.Tools;
+import io.qonnect.testbed.tools.ExternalToolProvider;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -44,7 +44,10 @@ class AdoptEtcdIT {
     static void start() {
         broker = Broker.start("broker", folder.resolve("broker"), false);
         etcd = Etcd.start(
-                "etcd", Tools.ofUser().etcd(ProgressListener.SILENT), folder.resolve("etcd"), Etcd.Options.TEST);
+                "etcd",
+                ExternalToolProvider.ofUser().etcd(ProgressListener.SILENT),
+                folder.resolve("etcd"),
+                Etcd.Options.TEST);
         try (var admin = broker.admin()) {
             new TopicAdmin(admin, Duration.ofSeconds(30)).ensure(Topics.shared());
         }
@@ -64,7 +67,7 @@ class AdoptEtcdIT {
 
         assertThat(run("adopt-etcd", "other")).isEqualTo(1);
         assertThat(err.toString()).contains("SYSTEM-ID is \"other\"").contains("is of \"qonnect\"");
-        EtcdGateway gateway = new EtcdGateway(etcd.endpoint());
+        EtcdHttpClient gateway = new EtcdHttpClient(etcd.endpoint());
         assertThat(gateway.get("/qonnect/qonnect/base")).isEmpty();
 
         assertThat(run("adopt-etcd", "qonnect")).isZero();

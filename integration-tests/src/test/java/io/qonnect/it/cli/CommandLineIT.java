@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.qonnect.cli.Main;
 import io.qonnect.client.kafka.TopicFollower;
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.application.Application;
+import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.application.WishHash;
 import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.event.Event;
@@ -160,7 +160,7 @@ class CommandLineIT {
         assertThat(run("apply", "-f", file.toString())).isZero();
         var again = ApplicationReader.read(last(Topics.SPECS).value().getBytes(StandardCharsets.UTF_8))
                 .orElseThrow();
-        assertThat(WishHash.of(again.spec())).isEqualTo(WishHash.of(application.spec()));
+        assertThat(ApplicationSpecHasher.of(again.spec())).isEqualTo(ApplicationSpecHasher.of(application.spec()));
     }
 
     @Test
@@ -251,7 +251,7 @@ class CommandLineIT {
     void followerReadsTopicsOfNewCluster() throws Exception {
         List<String> seen = new ArrayList<>();
         try (TopicFollower follower = new TopicFollower(
-                KafkaAccess.open(broker.bootstrapServers()),
+                KafkaConnectionSettings.open(broker.bootstrapServers()),
                 topic -> topic.equals(Topics.EVENTS)
                         || Topics.REPORTS.matcher(topic).matches(),
                 entry -> seen.add(entry.topic()))) {

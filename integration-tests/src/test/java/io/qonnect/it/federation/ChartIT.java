@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.client.rights.AgentRights;
+import io.qonnect.client.rights.AgentRbacManifests;
 import io.qonnect.it.chart.Chart;
 import io.qonnect.it.chart.PodSpec;
 import io.qonnect.kb.record.Json;
@@ -47,7 +47,7 @@ class ChartIT {
 
     @Test
     void agentRunsWithRightsOfItsChart() {
-        String namespace = AgentRights.NAMESPACE;
+        String namespace = AgentRbacManifests.NAMESPACE;
         restricted(namespace);
         Chart.AGENT.install(
                 "edge",
@@ -83,7 +83,7 @@ class ChartIT {
     void leadsAndStreamsBecomeReady() throws IOException {
         String namespace = "qonnect";
         restricted(namespace);
-        Path routes = Folders.make(folder.resolve("routes"));
+        Path routes = Folders.create(folder.resolve("routes"));
         Files.copy(Path.of("../examples/routes/decisions.yaml"), routes.resolve("decisions.yaml"));
         Chart.CONTROL.install(
                 "qonnect",
@@ -138,7 +138,7 @@ class ChartIT {
         PodSpec spec = new PodSpec(pod.path("spec"));
         spec.spec()
                 .path("volumes")
-                .forEach(v -> Folders.make(folder.resolve(v.path("name").asText())));
+                .forEach(v -> Folders.create(folder.resolve(v.path("name").asText())));
         Map<String, String> environment =
                 new TreeMap<>(spec.environment(pod.at("/metadata/name").asText(), folder));
         environment.putAll(more);
@@ -168,7 +168,7 @@ class ChartIT {
     private String kubeconfig(String namespace) {
         ObjectNode request = Json.mapper().createObjectNode();
         request.put("apiVersion", "authentication.k8s.io/v1").put("kind", "TokenRequest");
-        ApiResource token = new ApiResource("v1", "serviceaccounts/" + AgentRights.NAME + "/token");
+        ApiResource token = new ApiResource("v1", "serviceaccounts/" + AgentRbacManifests.NAME + "/token");
         String issued = member.view()
                 .create(token, namespace, request)
                 .at("/status/token")

@@ -72,7 +72,7 @@ final class Fleet {
                         "linger.ms",
                         "0",
                         "max.in.flight.requests.per.connection",
-                        ProducerOrderingConfig.REQUESTS_UNDER_WAY,
+                        ProducerOrderingConfig.MAX_IN_FLIGHT_REQUESTS,
                         "max.request.size",
                         Integer.toString(32 * 1024 * 1024),
                         "buffer.memory",

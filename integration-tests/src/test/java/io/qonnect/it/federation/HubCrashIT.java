@@ -6,15 +6,15 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.gateway.api.ChangeWriter;
+import io.qonnect.gateway.api.UserChangeWriter;
 import io.qonnect.gateway.hub.HubApi;
 import io.qonnect.gateway.hub.HubResource;
 import io.qonnect.gateway.hub.Reconciler;
 import io.qonnect.gateway.hub.ResourceHealth;
 import io.qonnect.gateway.hub.ResourceParser;
 import io.qonnect.gateway.hub.ResourceStatus;
-import io.qonnect.gateway.kafka.KafkaChangeWriter;
-import io.qonnect.gateway.kafka.ModelFeeds;
+import io.qonnect.gateway.kafka.KafkaUserChangeWriter;
+import io.qonnect.gateway.kafka.ModelUpdaters;
 import io.qonnect.gateway.model.GatewayModels;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.name.AppKey;
@@ -54,8 +54,8 @@ class HubCrashIT {
 
     private static TestHub hub;
     private static final GatewayModels MODELS = GatewayModels.empty(false);
-    private static ModelFeeds feeds;
-    private static KafkaChangeWriter kafka;
+    private static ModelUpdaters feeds;
+    private static KafkaUserChangeWriter kafka;
 
     /** The number of steps left until the crash, with one step before and one after each write. Negative = no crash. */
     private int stepsLeft = -1;
@@ -66,9 +66,9 @@ class HubCrashIT {
     static void start() {
         hub = new TestHub(folder);
         hub.createNamespace(NAMESPACE);
-        feeds = new ModelFeeds(hub.kafka, MODELS);
+        feeds = new ModelUpdaters(hub.kafka, MODELS);
         feeds.start();
-        kafka = new KafkaChangeWriter(hub.kafka);
+        kafka = new KafkaUserChangeWriter(hub.kafka);
     }
 
     @AfterAll
@@ -187,7 +187,7 @@ class HubCrashIT {
         }
     }
 
-    private final class CrashingWriter implements ChangeWriter {
+    private final class CrashingWriter implements UserChangeWriter {
         @Override
         public long spec(AppKey application, byte @Nullable [] value, ChangeHeaders headers) {
             return write(() -> kafka.spec(application, value, headers));

@@ -7,11 +7,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.IntakePreview;
+import io.qonnect.client.view.SpecAcceptancePredictor;
 import io.qonnect.it.operations.Operator;
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.testbed.federation.LocalHub;
@@ -36,7 +36,7 @@ final class TestHub implements AutoCloseable {
     final LocalHub local;
     final ClusterView api;
     final Operator operator = new Operator(Fleet.shared().federation().bootstrapServers());
-    final KafkaAccess kafka = KafkaAccess.open(operator.bootstrapServers());
+    final KafkaConnectionSettings kafka = KafkaConnectionSettings.open(operator.bootstrapServers());
 
     private final FederationView view = new FederationView();
     private final TopicFollower follower =
@@ -67,7 +67,7 @@ final class TestHub implements AutoCloseable {
     }
 
     static JsonNode yaml(String text) {
-        return StrictReader.readAll(text.getBytes(StandardCharsets.UTF_8))
+        return StrictDocumentParser.readAll(text.getBytes(StandardCharsets.UTF_8))
                 .orElseThrow()
                 .get(0)
                 .value()
@@ -138,7 +138,7 @@ final class TestHub implements AutoCloseable {
     Map<String, Wish> applications(String namespace) {
         operator.run("set", "tenant", "marker");
         follower.readToEnd();
-        return IntakePreview.wishesOf(view, namespace)
+        return SpecAcceptancePredictor.wishesOf(view, namespace)
                 .filter(wish -> !wish.deleted())
                 .collect(Collectors.toMap(wish -> wish.application().name(), wish -> wish));
     }

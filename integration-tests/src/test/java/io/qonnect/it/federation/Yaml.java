@@ -1,7 +1,7 @@
 package io.qonnect.it.federation;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import java.nio.charset.StandardCharsets;
 
 /** Parses Kubernetes objects written in YAML. */
@@ -9,7 +9,7 @@ final class Yaml {
     private Yaml() {}
 
     static JsonNode tree(String yaml) {
-        return StrictReader.read(yaml.getBytes(StandardCharsets.UTF_8))
+        return StrictDocumentParser.read(yaml.getBytes(StandardCharsets.UTF_8))
                 .orElseThrow()
                 .value();
     }

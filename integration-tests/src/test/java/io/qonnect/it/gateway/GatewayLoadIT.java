@@ -7,7 +7,7 @@ import io.qonnect.gateway.fixture.ApiClient;
 import io.qonnect.gateway.fixture.Documents;
 import io.qonnect.it.testbed.NeedsTools;
 import io.qonnect.testbed.ProgressListener;
-import io.qonnect.testbed.bench.proc.CpuUse;
+import io.qonnect.testbed.bench.proc.CpuTimeSnapshot;
 import io.qonnect.testbed.bench.proc.MemoryUse;
 import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.federation.Federation;
@@ -123,9 +123,9 @@ class GatewayLoadIT {
 
     private static void measure(String phase, Map<String, Long> pids, Supplier<HttpLoad.Reads> reads)
             throws IOException {
-        CpuUse before = CpuUse.now(pids);
+        CpuTimeSnapshot before = CpuTimeSnapshot.now(pids);
         HttpLoad.Reads result = reads.get();
-        CpuUse after = CpuUse.now(pids);
+        CpuTimeSnapshot after = CpuTimeSnapshot.now(pids);
         System.out.printf(
                 "[gateway] %s: %s; cores of the lead %.3f, of the gateway %.3f; %d MB resident; load %.1f%n",
                 phase,

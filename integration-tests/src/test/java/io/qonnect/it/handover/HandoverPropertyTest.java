@@ -16,8 +16,8 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.KeptClaims;
-import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.RetainedVolumeClaims;
 import io.qonnect.kb.fixture.ShopObjects;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -97,7 +97,7 @@ class HandoverPropertyTest {
         if (!decision.pending().isEmpty()) {
             assertThat(decision.pending())
                     .as("only claims in two clusters hold a version up")
-                    .allMatch(pending -> pending.has(Pending.DATA_KEPT));
+                    .allMatch(pending -> pending.has(PendingComponent.DATA_KEPT));
             return;
         }
         assertThat(decision.copies())
@@ -109,7 +109,7 @@ class HandoverPropertyTest {
             if (owner == null && ObjectIds.isClaim(ObjectIds.of(object))) {
                 assertThat(decision.kept())
                         .as("a dropped claim stays only where its component moved away")
-                        .extracting(KeptClaims::cluster)
+                        .extracting(RetainedVolumeClaims::cluster)
                         .containsAll(now.keySet());
                 continue;
             }

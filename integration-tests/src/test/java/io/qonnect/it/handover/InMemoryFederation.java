@@ -1,13 +1,13 @@
 package io.qonnect.it.handover;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.agent.inventory.ComponentEntry;
+import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.CommandOutcome;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
 import io.qonnect.agent.reconcile.Reconciler;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.CopyState;
@@ -54,7 +54,7 @@ final class InMemoryFederation {
             InMemoryMemberApi api = new InMemoryMemberApi();
             lead.cluster(cluster);
             apis.put(cluster, api);
-            agents.put(cluster, new Reconciler(api, new ObjectLabels("qonnect")));
+            agents.put(cluster, new Reconciler(api, new OwnershipLabeler("qonnect")));
         }
     }
 
@@ -97,7 +97,7 @@ final class InMemoryFederation {
             case Applied -> lead.report(delivery.cluster(), report(command, CopyCondition.Available, 1));
             case Stopping -> open.add(key);
             case ObjectsGone -> {
-                ComponentEntry entry = agent.recordGone(command.component(), outcome.inventory(), Instant.EPOCH)
+                InventoryEntry entry = agent.recordGone(command.component(), outcome.inventory(), Instant.EPOCH)
                         .components()
                         .get(command.component().component());
                 ComponentReport gone = report(command, CopyCondition.Gone, 0);

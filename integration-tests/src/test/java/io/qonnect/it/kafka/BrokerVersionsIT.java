@@ -1,6 +1,6 @@
 package io.qonnect.it.kafka;
 
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.testbed.real.HostRequirements;
 import java.nio.file.Path;
 import java.util.Map;
@@ -35,7 +35,7 @@ class BrokerVersionsIT {
         try (KafkaContainer kafka = new KafkaContainer("apache/kafka:" + version)) {
             kafka.start();
 
-            FirstApplication.runsWith(Map.of(KafkaAccess.SERVERS, kafka.getBootstrapServers()), folder);
+            FirstApplication.runsWith(Map.of(KafkaConnectionSettings.SERVERS, kafka.getBootstrapServers()), folder);
         }
     }
 }

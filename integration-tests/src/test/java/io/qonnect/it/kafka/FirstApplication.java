@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.qonnect.cli.Main;
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.testbed.federation.ClusterKind;
 import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.federation.Federation;
@@ -60,8 +60,8 @@ final class FirstApplication {
                 Federation.start(options, kafka, Distribution.find(), line -> System.out.println(line))) {
             List<String> command = new ArrayList<>(List.of("publish", "-f", file.toString(), "--wait"));
             command.addAll(List.of("--bootstrap-servers", federation.bootstrapServers()));
-            if (kafka.containsKey(KafkaAccess.FILE)) {
-                command.addAll(List.of("--kafka-config", kafka.get(KafkaAccess.FILE)));
+            if (kafka.containsKey(KafkaConnectionSettings.FILE)) {
+                command.addAll(List.of("--kafka-config", kafka.get(KafkaConnectionSettings.FILE)));
             }
 
             // a cluster counts as ready only after a few heartbeats of its agent

@@ -2,8 +2,8 @@ package io.qonnect.it.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.kb.access.kafka.KafkaAccess;
-import io.qonnect.kb.topic.ApplicationPartitions;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.kb.topic.ApplicationTopicPartitionCount;
 import io.qonnect.kb.topic.TopicFinding;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.kb.topic.kafka.TopicAdmin;
@@ -34,10 +34,10 @@ class PartitionCountIT {
                     .filter(topic -> !topic.name().equals(Topics.RESCORE))
                     .toList());
 
-            FirstApplication.runsWith(Map.of(KafkaAccess.SERVERS, broker.bootstrapServers()), folder);
+            FirstApplication.runsWith(Map.of(KafkaConnectionSettings.SERVERS, broker.bootstrapServers()), folder);
 
-            assertThat(topics.partitions(ApplicationPartitions.TOPICS).values())
-                    .hasSameSizeAs(ApplicationPartitions.TOPICS)
+            assertThat(topics.partitions(ApplicationTopicPartitionCount.TOPICS).values())
+                    .hasSameSizeAs(ApplicationTopicPartitionCount.TOPICS)
                     .containsOnly(PARTITIONS);
             assertThat(topics.check(Topics.shared()))
                     .noneMatch(finding -> finding.severity() == TopicFinding.Severity.Problem);

@@ -1,6 +1,6 @@
 package io.qonnect.it.lead;
 
-import io.qonnect.kb.access.etcd.EtcdAccess;
+import io.qonnect.kb.access.etcd.EtcdConnectionSettings;
 import io.qonnect.routes.etcd.EtcdLease;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ final class Contenders implements AutoCloseable {
 
     LeaseRecorder start(String name, Duration ttl, String... endpoints) {
         LeaseRecorder recorder = new LeaseRecorder();
-        EtcdLease lease = new EtcdLease(EtcdAccess.open(List.of(endpoints)), "it", name, ttl, recorder);
+        EtcdLease lease = new EtcdLease(EtcdConnectionSettings.open(List.of(endpoints)), "it", name, ttl, recorder);
         all.add(recorder);
         recorder.lease = lease;
         lease.warmUp();

@@ -95,7 +95,7 @@ class CutLeadIT {
      */
     @Test
     void writesDecisionOnceWhenAckIsLost() {
-        kafka.applyToxic(ProxyDirection.toServer, (bytes, arrivedNanos, on) -> {
+        kafka.applyFault(ProxyDirection.toServer, (bytes, arrivedNanos, on) -> {
             if (new String(bytes, StandardCharsets.ISO_8859_1).contains("second/second")) {
                 kafka.cut(ProxyDirection.toClient);
             }
@@ -103,7 +103,7 @@ class CutLeadIT {
         });
         environment.publish("second", 2, A);
         awaitPlace("second");
-        kafka.applyToxic(ProxyDirection.toServer, NetworkFault.NONE);
+        kafka.applyFault(ProxyDirection.toServer, NetworkFault.NONE);
         kafka.reset();
         kafka.heal();
         environment.publish("third", 3, A);
@@ -121,7 +121,7 @@ class CutLeadIT {
     @Test
     void slowKafkaDoesNotEndTerm() {
         for (ProxyDirection direction : ProxyDirection.values()) {
-            kafka.applyToxic(direction, NetworkFault.latency(Duration.ofMillis(100), Duration.ofMillis(50), 7));
+            kafka.applyFault(direction, NetworkFault.latency(Duration.ofMillis(100), Duration.ofMillis(50), 7));
         }
         for (int i = 2; i < 12; i++) {
             environment.publish("app-" + i, i, A);

@@ -10,7 +10,7 @@ import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.DecisionFold;
+import io.qonnect.kb.decision.DecisionLogReducer;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.name.AppKey;
@@ -30,7 +30,7 @@ import io.qonnect.kb.topic.kafka.TopicAdmin;
 import io.qonnect.testbed.ProgressListener;
 import io.qonnect.testbed.etcd.Etcd;
 import io.qonnect.testbed.kafka.Broker;
-import io.qonnect.testbed.tools.Tools;
+import io.qonnect.testbed.tools.ExternalToolProvider;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -82,7 +82,10 @@ final class LeadEnvironment implements AutoCloseable {
     LeadEnvironment(Path folder, Map<Integer, Integer> detours) {
         broker = Broker.start("broker", folder.resolve("broker"), false, detours);
         etcd = Etcd.start(
-                "etcd", Tools.ofUser().etcd(ProgressListener.SILENT), folder.resolve("etcd"), Etcd.Options.TEST);
+                "etcd",
+                ExternalToolProvider.ofUser().etcd(ProgressListener.SILENT),
+                folder.resolve("etcd"),
+                Etcd.Options.TEST);
         ensureTopics();
         producer = new KafkaProducer<>(
                 Map.of(
@@ -91,7 +94,7 @@ final class LeadEnvironment implements AutoCloseable {
                         "linger.ms",
                         0,
                         "max.in.flight.requests.per.connection",
-                        ProducerOrderingConfig.REQUESTS_UNDER_WAY,
+                        ProducerOrderingConfig.MAX_IN_FLIGHT_REQUESTS,
                         "reconnect.backoff.max.ms",
                         200),
                 new ByteArraySerializer(),
@@ -246,12 +249,12 @@ final class LeadEnvironment implements AutoCloseable {
 
     /** Reads and folds the decision log. */
     Log log() {
-        DecisionFold fold = new DecisionFold();
+        DecisionLogReducer fold = new DecisionLogReducer();
         List<Decision> effective = new ArrayList<>();
         int others = 0;
         for (ConsumerRecord<byte[], byte[]> record : records(Topics.DECISIONS)) {
             Decision decision = Json.tryRead(record.value(), Decision.class).orElseThrow();
-            if (fold.accept(record.offset(), decision) == DecisionFold.Verdict.Effective) {
+            if (fold.accept(record.offset(), decision) == DecisionLogReducer.Verdict.Effective) {
                 effective.add(decision);
             } else {
                 others++;
@@ -267,7 +270,7 @@ final class LeadEnvironment implements AutoCloseable {
      * @param effective effective records in order
      * @param others number of other records
      */
-    record Log(DecisionFold fold, List<Decision> effective, int others) {
+    record Log(DecisionLogReducer fold, List<Decision> effective, int others) {
         /** Returns the cluster of the application's only copy; empty = no decision yet. */
         String place(String app) {
             return fold.decision(AppKey.parse(app))

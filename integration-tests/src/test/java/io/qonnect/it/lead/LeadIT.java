@@ -3,7 +3,7 @@ package io.qonnect.it.lead;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.qonnect.client.etcd.EtcdGateway;
+import io.qonnect.client.etcd.EtcdHttpClient;
 import io.qonnect.it.testbed.NeedsTools;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.Decision;
@@ -220,7 +220,7 @@ class LeadIT {
         // Set-up: raise the epoch base in etcd, so that the empty replacement etcd will grant lower epochs than the log
         // already has.
         leads.get("lead-1").terminate();
-        new EtcdGateway(environment.etcd.endpoint()).put("/qonnect/" + LeadEnvironment.SYSTEM + "/base", "100");
+        new EtcdHttpClient(environment.etcd.endpoint()).put("/qonnect/" + LeadEnvironment.SYSTEM + "/base", "100");
         leads.start("lead-2");
         environment.publish("second", 2, A);
         awaitPlace("second", A);
@@ -232,7 +232,7 @@ class LeadIT {
                         .map(r -> Json.tryRead(r.value(), Event.class).orElseThrow())
                         .anyMatch(e ->
                                 e.reason().equals("epoch-floor") && e.message().contains("above " + highest)));
-        new EtcdGateway(environment.etcd.endpoint())
+        new EtcdHttpClient(environment.etcd.endpoint())
                 .put("/qonnect/" + LeadEnvironment.SYSTEM + "/base", Long.toString(highest));
         environment.publish("third", 3, B);
         awaitPlace("third", B);

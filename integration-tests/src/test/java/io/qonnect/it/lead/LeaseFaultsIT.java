@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.etcd.EtcdGateway;
+import io.qonnect.client.etcd.EtcdHttpClient;
 import io.qonnect.it.testbed.NeedsTools;
 import io.qonnect.testbed.ProgressListener;
 import io.qonnect.testbed.etcd.Etcd;
 import io.qonnect.testbed.network.ProxyDirection;
 import io.qonnect.testbed.network.TcpProxy;
-import io.qonnect.testbed.tools.Tools;
+import io.qonnect.testbed.tools.ExternalToolProvider;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -45,12 +45,13 @@ class LeaseFaultsIT {
     }
 
     private String one(Etcd.Options options) {
-        etcds.add(Etcd.start("etcd", Tools.ofUser().etcd(ProgressListener.SILENT), folder, options));
+        etcds.add(Etcd.start("etcd", ExternalToolProvider.ofUser().etcd(ProgressListener.SILENT), folder, options));
         return etcds.get(0).endpoint();
     }
 
     private String[] three() {
-        etcds.addAll(Etcd.start(3, Tools.ofUser().etcd(ProgressListener.SILENT), folder, Etcd.Options.TEST));
+        etcds.addAll(
+                Etcd.start(3, ExternalToolProvider.ofUser().etcd(ProgressListener.SILENT), folder, Etcd.Options.TEST));
         return etcds.stream().map(Etcd::endpoint).toArray(String[]::new);
     }
 
@@ -89,7 +90,7 @@ class LeaseFaultsIT {
     void recoversFromLostCampaignResponse() {
         String etcd = one(Etcd.Options.TEST);
         TcpProxy proxy = before(etcd);
-        proxy.applyToxic(ProxyDirection.toServer, (bytes, arrivedNanos, on) -> {
+        proxy.applyFault(ProxyDirection.toServer, (bytes, arrivedNanos, on) -> {
             // Drop etcd's response to the campaign request, which is the only request that contains the field "name".
             if (new String(bytes, StandardCharsets.ISO_8859_1).contains("\"name\"")) {
                 proxy.cut(ProxyDirection.toClient);
@@ -97,7 +98,7 @@ class LeaseFaultsIT {
             on.write(bytes);
         });
         LeaseRecorder first = contenders.start("lead-1", through(proxy));
-        EtcdGateway keys = new EtcdGateway(etcd);
+        EtcdHttpClient keys = new EtcdHttpClient(etcd);
         await().atMost(SOON).until(() -> keys.get("/qonnect/it/leader").isPresent());
         LeaseRecorder second = contenders.start("lead-2", etcd);
         second.lease().contended().join();
@@ -157,7 +158,7 @@ class LeaseFaultsIT {
     void limitsRetriesWithoutQuorum() {
         TcpProxy proxy = before(three()[2]);
         AtomicInteger connections = new AtomicInteger();
-        proxy.applyToxic(ProxyDirection.toServer, (bytes, arrivedNanos, on) -> {
+        proxy.applyFault(ProxyDirection.toServer, (bytes, arrivedNanos, on) -> {
             if (new String(bytes, StandardCharsets.ISO_8859_1).startsWith("PRI * HTTP/2.0")) {
                 connections.incrementAndGet();
             }
@@ -179,7 +180,7 @@ class LeaseFaultsIT {
     @Test
     void fullEtcdKeepsLeaderButElectsNone() {
         String etcd = one(Etcd.Options.TEST.quota(16 << 20));
-        EtcdGateway keys = new EtcdGateway(etcd);
+        EtcdHttpClient keys = new EtcdHttpClient(etcd);
         LeaseRecorder lead = contenders.start("lead-1", etcd);
         await().atMost(SOON).until(lead::leads);
 
@@ -195,7 +196,7 @@ class LeaseFaultsIT {
         await().during(TTL).atMost(TTL.plusSeconds(1)).until(() -> !standby.leads());
     }
 
-    private static void fill(EtcdGateway keys) {
+    private static void fill(EtcdHttpClient keys) {
         String mebibyte = "x".repeat(1 << 20);
         try {
             for (int i = 0; i < 100; i++) {

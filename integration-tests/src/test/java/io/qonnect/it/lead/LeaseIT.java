@@ -3,13 +3,13 @@ package io.qonnect.it.lead;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.qonnect.client.etcd.EtcdGateway;
+import io.qonnect.client.etcd.EtcdHttpClient;
 import io.qonnect.client.etcd.EtcdInspector;
 import io.qonnect.it.testbed.NeedsTools;
 import io.qonnect.kb.record.ProductVersion;
 import io.qonnect.testbed.ProgressListener;
 import io.qonnect.testbed.etcd.Etcd;
-import io.qonnect.testbed.tools.Tools;
+import io.qonnect.testbed.tools.ExternalToolProvider;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -30,7 +30,8 @@ class LeaseIT {
 
     @BeforeEach
     void start() {
-        etcd = Etcd.start("etcd", Tools.ofUser().etcd(ProgressListener.SILENT), folder, Etcd.Options.TEST);
+        etcd = Etcd.start(
+                "etcd", ExternalToolProvider.ofUser().etcd(ProgressListener.SILENT), folder, Etcd.Options.TEST);
     }
 
     @AfterEach
@@ -85,7 +86,7 @@ class LeaseIT {
 
     @Test
     void listsStandbyUntilItLeads() {
-        EtcdGateway gateway = new EtcdGateway(etcd.endpoint());
+        EtcdHttpClient gateway = new EtcdHttpClient(etcd.endpoint());
         LeaseRecorder first = contender("lead-1");
         await().until(first::leads);
         contender("lead-2");
@@ -133,7 +134,7 @@ class LeaseIT {
         LeaseRecorder lead = contender("lead-1");
         await().until(lead::leads);
 
-        new EtcdGateway(etcd.endpoint()).put("/qonnect/it/leader", "somebody");
+        new EtcdHttpClient(etcd.endpoint()).put("/qonnect/it/leader", "somebody");
 
         await().atMost(TTL).until(() -> !lead.losses().isEmpty());
         assertThat(lead.losses().get(0)).isEqualTo("another replica holds the leader key");
@@ -153,7 +154,7 @@ class LeaseIT {
 
     @Test
     void addsBaseToEpochs() {
-        new EtcdGateway(etcd.endpoint()).put("/qonnect/it/base", "41");
+        new EtcdHttpClient(etcd.endpoint()).put("/qonnect/it/base", "41");
         LeaseRecorder lead = contender("lead-1");
         await().until(lead::leads);
         long before = lead.epochs().get(0);

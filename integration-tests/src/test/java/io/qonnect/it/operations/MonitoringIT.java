@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.it.testbed.NeedsTools;
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.ProgressListener;
 import io.qonnect.testbed.federation.Distribution;
@@ -61,7 +61,7 @@ class MonitoringIT {
         collector = closeAtEnd(new SpanCollector());
         Broker broker = closeAtEnd(Broker.start("broker", folder.resolve("broker"), false));
         environment = Map.of(
-                KafkaAccess.SERVERS,
+                KafkaConnectionSettings.SERVERS,
                 broker.bootstrapServers(),
                 "OTEL_EXPORTER_OTLP_ENDPOINT",
                 collector.endpoint(),

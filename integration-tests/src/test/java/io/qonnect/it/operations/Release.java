@@ -10,7 +10,7 @@ import io.qonnect.kb.record.ProductVersion;
 import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.process.ChildProcess;
 import io.qonnect.testbed.process.ChildProcessSpec;
-import io.qonnect.testbed.tools.Tools;
+import io.qonnect.testbed.tools.ExternalToolProvider;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,8 +71,8 @@ public record Release(Path folder) {
 
     /** Builds the release's processes from the history of the repository, unless they are in the cache. */
     public Distribution build() throws IOException {
-        Path home =
-                Files.createDirectories(Tools.userCache().resolve("released").resolve(toString()));
+        Path home = Files.createDirectories(
+                ExternalToolProvider.userCache().resolve("released").resolve(toString()));
         if (!Files.exists(home.resolve("built"))) {
             String script = "git -C .. archive \"$1\" | tar -x -C \"$2\" && cd \"$2\""
                     + " && mvn -B -q -DskipTests -pl routes,streams,agent-sidecar,cli -am package && touch built";

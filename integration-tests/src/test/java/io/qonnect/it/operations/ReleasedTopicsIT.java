@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.it.testbed.NeedsTools;
-import io.qonnect.kb.access.kafka.KafkaAccess;
-import io.qonnect.kb.topic.ApplicationPartitions;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.kb.topic.ApplicationTopicPartitionCount;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.kb.topic.kafka.GroupBacklog;
 import io.qonnect.testbed.ProgressListener;
@@ -14,7 +14,7 @@ import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.federation.Federation;
 import io.qonnect.testbed.federation.TestbedClusterSpec;
 import io.qonnect.testbed.kafka.Broker;
-import io.qonnect.testbed.kafka.KnowledgeBaseSetup;
+import io.qonnect.testbed.kafka.FederationTopicInitializer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,7 +45,7 @@ class ReleasedTopicsIT {
         List<JsonNode> records = release.records();
         int members = release.shown("clusters").size();
         try (Broker broker = Broker.start("broker", folder.resolve("broker"), false)) {
-            KnowledgeBaseSetup.prepare(
+            FederationTopicInitializer.prepare(
                     broker.access(),
                     TestbedClusterSpec.first(members).stream()
                             .map(TestbedClusterSpec::registration)
@@ -53,7 +53,7 @@ class ReleasedTopicsIT {
             write(broker, records);
             try (Federation federation = Federation.start(
                     Operator.simulated(folder, members).withLeads(0).withStreams(0),
-                    Map.of(KafkaAccess.SERVERS, broker.bootstrapServers()),
+                    Map.of(KafkaConnectionSettings.SERVERS, broker.bootstrapServers()),
                     Distribution.find(),
                     ProgressListener.SILENT)) {
                 // starting the federation registered the clusters with defaults, so write the recorded registrations
@@ -75,7 +75,7 @@ class ReleasedTopicsIT {
                         .awaitReady();
                 try (Admin admin = Admin.create(broker.access().client(Map.of()))) {
                     awaitReadToPresentEnd(admin, Topics.ASSESS_GROUP, members);
-                    awaitReadToPresentEnd(admin, Topics.SCORE_GROUP, ApplicationPartitions.DEFAULT);
+                    awaitReadToPresentEnd(admin, Topics.SCORE_GROUP, ApplicationTopicPartitionCount.DEFAULT);
                 }
                 federation
                         .startSuccessor("lead-1", Distribution.find(), Map.of())
@@ -141,7 +141,7 @@ class ReleasedTopicsIT {
             for (JsonNode record : records) {
                 String topic = record.path("topic").asText();
                 IntStream partitions = topic.equals(Topics.CLUSTER_PROFILES) && profilesOnce
-                        ? IntStream.range(0, ApplicationPartitions.DEFAULT)
+                        ? IntStream.range(0, ApplicationTopicPartitionCount.DEFAULT)
                         : IntStream.of(record.path("partition").asInt());
                 for (int partition : partitions.toArray()) {
                     producer.send(new ProducerRecord<>(

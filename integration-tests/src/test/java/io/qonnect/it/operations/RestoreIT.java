@@ -4,10 +4,10 @@ import static io.qonnect.it.operations.Operator.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.cli.ExitCode;
-import io.qonnect.client.etcd.EtcdGateway;
+import io.qonnect.client.etcd.EtcdHttpClient;
 import io.qonnect.it.testbed.NeedsTools;
-import io.qonnect.kb.access.etcd.LeaseKeys;
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.access.etcd.LeaderElectionKeys;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.testbed.ProgressListener;
 import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.federation.Federation;
@@ -41,7 +41,7 @@ class RestoreIT {
         try (Broker first = Broker.start("first", folder.resolve("first"), false);
                 Federation federation = Federation.start(
                         Operator.simulated(folder, 2),
-                        Map.of(KafkaAccess.SERVERS, first.bootstrapServers()),
+                        Map.of(KafkaConnectionSettings.SERVERS, first.bootstrapServers()),
                         Distribution.find(),
                         ProgressListener.SILENT)) {
             Operator before = new Operator(first.bootstrapServers());
@@ -57,7 +57,7 @@ class RestoreIT {
             processes.forEach(name -> federation.product(name).kill());
             federation.etcd().replaceEmpty();
             try (Broker second = Broker.start("second", folder.resolve("second"), false)) {
-                Map<String, String> kafka = Map.of(KafkaAccess.SERVERS, second.bootstrapServers());
+                Map<String, String> kafka = Map.of(KafkaConnectionSettings.SERVERS, second.bootstrapServers());
                 Operator after = new Operator(second.bootstrapServers());
                 assertThat(after.attempt("backup").code())
                         .as("a backup of the empty Kafka")
@@ -101,7 +101,7 @@ class RestoreIT {
      * grant.
      */
     private static void raiseEpoch(Federation federation) {
-        new EtcdGateway(federation.etcdEndpoints()).put(LeaseKeys.base("qonnect"), "100");
+        new EtcdHttpClient(federation.etcdEndpoints()).put(LeaderElectionKeys.base("qonnect"), "100");
         federation.lead(1).terminate();
         federation.startSuccessor("lead-1", Distribution.find(), Map.of()).awaitReady();
     }

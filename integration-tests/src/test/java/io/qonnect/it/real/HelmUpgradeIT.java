@@ -15,7 +15,7 @@ import io.qonnect.testbed.images.TestbedImages.ProductImage;
 import io.qonnect.testbed.process.ChildProcess;
 import io.qonnect.testbed.process.ChildProcessSpec;
 import io.qonnect.testbed.real.RealCluster;
-import io.qonnect.testbed.tools.Tools;
+import io.qonnect.testbed.tools.ExternalToolProvider;
 import io.qonnect.testbed.traffic.TrafficGenerator;
 import io.qonnect.testbed.traffic.TrafficSummary;
 import java.io.IOException;
@@ -61,7 +61,7 @@ class HelmUpgradeIT {
         System.out.println("seed " + seed);
         Random random = new Random(seed);
         Distribution old = release.build();
-        RealClusterImages present = RealClusterImages.make(Distribution.find(), ProgressListener.SILENT);
+        RealClusterImages present = RealClusterImages.build(Distribution.find(), ProgressListener.SILENT);
         boolean linked = release.hasLinks();
         try (RealFederation real = RealFederation.start(
                 old,
@@ -115,14 +115,14 @@ class HelmUpgradeIT {
     }
 
     private static void upgradeAll(RealFederation real, Distribution to, Random random) throws IOException {
-        RealClusterImages images = RealClusterImages.make(to, ProgressListener.SILENT);
+        RealClusterImages images = RealClusterImages.build(to, ProgressListener.SILENT);
         List<Installation> order = installations(real.federation());
         Collections.shuffle(order, random);
         for (Installation installation : order) {
             RealCluster cluster = real.federation().real().cluster(installation.cluster());
             String chart = installation.isAgent() ? "charts/qonnect-agent" : "charts/qonnect-control";
             List<String> command = List.of(
-                    Tools.ofUser().helm().toString(),
+                    ExternalToolProvider.ofUser().helm().toString(),
                     "upgrade",
                     installation.name(),
                     to.home().resolve(chart).toString(),

@@ -8,7 +8,7 @@ import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.bench.Percentiles;
 import io.qonnect.testbed.federation.LocalHub;
 import io.qonnect.testbed.real.RealCluster;
-import io.qonnect.testbed.tools.Tools;
+import io.qonnect.testbed.tools.ExternalToolProvider;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -169,7 +169,7 @@ class HubChartIT {
 
     private void helm(String... flags) throws IOException, InterruptedException {
         run(
-                Tools.ofUser().helm().toString(),
+                ExternalToolProvider.ofUser().helm().toString(),
                 Stream.concat(
                                 Stream.of(
                                         "upgrade",

@@ -7,7 +7,7 @@ import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.link.Driver;
 import io.qonnect.testbed.federation.Federation;
 import io.qonnect.testbed.federation.TestbedClusterSpec;
-import io.qonnect.testbed.kafka.KnowledgeBaseSetup;
+import io.qonnect.testbed.kafka.FederationTopicInitializer;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -70,7 +70,7 @@ class IstioIT {
         }
         federation.real().useDriver(driver, federation.bootstrapServers());
         Connectivity mesh = new Connectivity(driver, "testbed", null, Map.of());
-        KnowledgeBaseSetup.prepare(
+        FederationTopicInitializer.prepare(
                 federation.bootstrapServers(),
                 federation.clusters().stream()
                         .map(cluster -> cluster.realRegistration(true).withConnectivity(mesh))

@@ -12,7 +12,7 @@ import io.qonnect.testbed.process.ChildProcess;
 import io.qonnect.testbed.process.ChildProcessSpec;
 import io.qonnect.testbed.process.PortAllocator;
 import io.qonnect.testbed.process.ReadinessWaiter;
-import io.qonnect.testbed.tools.Tools;
+import io.qonnect.testbed.tools.ExternalToolProvider;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ import java.util.Map;
 
 /** A real istiod for one cluster, on the loopback interface. {@code .ci/istiod} builds it. */
 final class Istiod implements AutoCloseable {
-    private static final Path HOME = Tools.userCache().resolve("istio");
+    private static final Path HOME = ExternalToolProvider.userCache().resolve("istio");
     private static final Path PROGRAM = HOME.resolve("pilot-discovery");
     private static final String NAMESPACE = "istio-system";
     private static final ApiResource SECRETS = new ApiResource("v1", "secrets");

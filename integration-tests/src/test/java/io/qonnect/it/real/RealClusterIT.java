@@ -59,7 +59,7 @@ class RealClusterIT {
 
     @BeforeAll
     static void start() {
-        folder = Folders.make(
+        folder = Folders.create(
                 temporary.resolve("a-folder-such-as-a-user-may-have/for-all-that-is-kept/qonnect/demo-12345"));
         images = TestbedImages.ofUser(ProgressListener.SILENT).small();
         network = RealNetwork.create(folder);

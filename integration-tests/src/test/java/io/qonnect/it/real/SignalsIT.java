@@ -6,7 +6,7 @@ import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.it.operations.Operator;
 import io.qonnect.it.operations.Prometheus;
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.topic.Topics;
@@ -160,7 +160,9 @@ class SignalsIT {
     private static List<Event> moves(RealFederation real, String application) {
         FederationView view = new FederationView();
         try (TopicFollower events = new TopicFollower(
-                KafkaAccess.open(real.federation().bootstrapServers()), Topics.EVENTS::equals, view::accept)) {
+                KafkaConnectionSettings.open(real.federation().bootstrapServers()),
+                Topics.EVENTS::equals,
+                view::accept)) {
             events.readToEnd();
         }
         return view.events().stream()

@@ -15,7 +15,7 @@ import io.qonnect.testbed.ProgressListener;
 import io.qonnect.testbed.access.KafkaUsers;
 import io.qonnect.testbed.etcd.Etcd;
 import io.qonnect.testbed.federation.TestbedClusterSpec;
-import io.qonnect.testbed.kafka.KnowledgeBaseSetup;
+import io.qonnect.testbed.kafka.FederationTopicInitializer;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import io.qonnect.testbed.kubernetes.ClusterView;
 import io.qonnect.testbed.kubernetes.KubeCluster;
@@ -23,7 +23,7 @@ import io.qonnect.testbed.kubernetes.KubeOptions;
 import io.qonnect.testbed.kubernetes.Kubeconfig;
 import io.qonnect.testbed.process.Folders;
 import io.qonnect.testbed.process.PortAllocator;
-import io.qonnect.testbed.tools.Tools;
+import io.qonnect.testbed.tools.ExternalToolProvider;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -60,7 +60,7 @@ class LoginIT {
     @BeforeAll
     static void start() throws Exception {
         federation = new SecuredFederation(folder);
-        KnowledgeBaseSetup.prepare(
+        FederationTopicInitializer.prepare(
                 federation.users.access(federation.broker.bootstrapServers(), KafkaUsers.ADMIN),
                 List.of(new TestbedClusterSpec(SecuredFederation.CLUSTER, Tier.edge, TestbedClusterSpec.Profile.energy)
                         .registration()));
@@ -171,7 +171,7 @@ class LoginIT {
 
     @Test
     void logsInWithTokensOfKubernetesAndTheRolesOfTheChart() {
-        Tools.Kubernetes tools = Tools.ofUser().kubernetes(ProgressListener.SILENT);
+        ExternalToolProvider.Kubernetes tools = ExternalToolProvider.ofUser().kubernetes(ProgressListener.SILENT);
         NodeSpec node = new NodeSpec("worker", "6", "7160844288", "4114046976", Map.of());
         try (Etcd etcd = Etcd.start("hub-etcd", tools.etcd(), folder.resolve("hub-etcd"), Etcd.Options.TEST);
                 KubeCluster hub = KubeCluster.start(

@@ -2,10 +2,10 @@ package io.qonnect.it.secured;
 
 import static org.awaitility.Awaitility.await;
 
-import io.qonnect.client.rights.KafkaRights;
-import io.qonnect.client.rights.KafkaRights.Role;
+import io.qonnect.client.rights.KafkaAcls;
+import io.qonnect.client.rights.KafkaAcls.Role;
 import io.qonnect.gateway.Gateway;
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.testbed.ProgressListener;
 import io.qonnect.testbed.access.CertificateAuthority;
@@ -19,8 +19,8 @@ import io.qonnect.testbed.process.ChildProcess;
 import io.qonnect.testbed.process.ChildProcessSpec;
 import io.qonnect.testbed.process.ReadinessWaiter;
 import io.qonnect.testbed.sim.SimCluster;
-import io.qonnect.testbed.sim.SimProcess;
-import io.qonnect.testbed.tools.Tools;
+import io.qonnect.testbed.sim.SimClusterProcess;
+import io.qonnect.testbed.tools.ExternalToolProvider;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,7 +51,7 @@ final class SecuredFederation implements AutoCloseable {
     private final Path folder;
     private final CertificateAuthority authority;
     private final Etcd etcd;
-    private final SimProcess members;
+    private final SimClusterProcess members;
     private final List<ChildProcess> processes = new ArrayList<>();
 
     SecuredFederation(Path folder) throws InterruptedException, ExecutionException {
@@ -61,11 +61,11 @@ final class SecuredFederation implements AutoCloseable {
                 folder,
                 authority,
                 List.of("qonnect-lead", "qonnect-streams", "qonnect-gateway", "operator", "submitter", CLUSTER));
-        var simulated = CompletableFuture.supplyAsync(
-                () -> SimProcess.start(List.of(CLUSTER), folder.resolve("members"), PodBehaviour.USUAL, false));
+        var simulated = CompletableFuture.supplyAsync(() ->
+                SimClusterProcess.start(List.of(CLUSTER), folder.resolve("members"), PodBehaviour.DEFAULT, false));
         etcd = Etcd.start(
                 "etcd",
-                Tools.ofUser().etcd(ProgressListener.SILENT),
+                ExternalToolProvider.ofUser().etcd(ProgressListener.SILENT),
                 folder.resolve("etcd"),
                 Etcd.Options.TEST.secured(authority));
         broker = Broker.start("broker", folder.resolve("broker"), users);
@@ -85,7 +85,7 @@ final class SecuredFederation implements AutoCloseable {
 
     private void allow(String principal, Role role) throws InterruptedException, ExecutionException {
         List<AclBinding> rights = new ArrayList<>();
-        for (KafkaRights.Right right : KafkaRights.of(role, CLUSTER)) {
+        for (KafkaAcls.AclRule right : KafkaAcls.of(role, CLUSTER)) {
             ResourcePattern what = new ResourcePattern(
                     SecurityUtils.resourceType(capital(right.resource())),
                     right.name().isEmpty() ? Resource.CLUSTER_NAME : right.name(),
@@ -135,8 +135,10 @@ final class SecuredFederation implements AutoCloseable {
     Gateway startGateway(Map<String, String> login) {
         Map<String, String> environment = new TreeMap<>(login);
         environment.putIfAbsent("QONNECT_GATEWAY_ADDRESS", "127.0.0.1:0");
-        environment.put(KafkaAccess.SERVERS, broker.bootstrapServers());
-        environment.put(KafkaAccess.FILE, users.clientFile("qonnect-gateway").toString());
+        environment.put(KafkaConnectionSettings.SERVERS, broker.bootstrapServers());
+        environment.put(
+                KafkaConnectionSettings.FILE,
+                users.clientFile("qonnect-gateway").toString());
         Gateway gateway = Gateway.start(environment);
         await().atMost(PATIENCE).until(gateway::isReady);
         return gateway;
@@ -157,8 +159,8 @@ final class SecuredFederation implements AutoCloseable {
 
     private ChildProcess start(String name, List<String> command, Path clientFile, Map<String, String> own) {
         Map<String, String> environment = new TreeMap<>(own);
-        environment.put(KafkaAccess.SERVERS, broker.bootstrapServers());
-        environment.put(KafkaAccess.FILE, clientFile.toString());
+        environment.put(KafkaConnectionSettings.SERVERS, broker.bootstrapServers());
+        environment.put(KafkaConnectionSettings.FILE, clientFile.toString());
         environment.put("QONNECT_NAME", name);
         environment.put("QONNECT_PROFILE", "fast");
         environment.put("QONNECT_READY_FILE", ready(name).toString());

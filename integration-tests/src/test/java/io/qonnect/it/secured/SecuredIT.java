@@ -6,12 +6,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.Main;
-import io.qonnect.client.etcd.EtcdGateway;
+import io.qonnect.client.etcd.EtcdHttpClient;
 import io.qonnect.client.etcd.EtcdInspector;
 import io.qonnect.gateway.Gateway;
 import io.qonnect.gateway.vertx.login.LoginFactory;
 import io.qonnect.it.testbed.NeedsTools;
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.kb.topic.kafka.TopicAdmin;
 import io.qonnect.testbed.kubernetes.ApiResource;
@@ -157,7 +157,7 @@ class SecuredIT {
                 .as(() -> err.toString())
                 .isZero();
         assertThat(out.toString()).startsWith("blind published");
-        KafkaAccess submitter = guarded.users.access(guarded.broker.bootstrapServers(), "submitter");
+        KafkaConnectionSettings submitter = guarded.users.access(guarded.broker.bootstrapServers(), "submitter");
         assertThatThrownBy(() -> read(submitter, Topics.SPECS)).isInstanceOf(TopicAuthorizationException.class);
     }
 
@@ -166,7 +166,8 @@ class SecuredIT {
         try (var admin = guarded.broker.admin()) {
             new TopicAdmin(admin, PATIENCE).ensure(Topics.ofCluster("edge-8"));
         }
-        KafkaAccess agent = guarded.users.access(guarded.broker.bootstrapServers(), SecuredFederation.CLUSTER);
+        KafkaConnectionSettings agent =
+                guarded.users.access(guarded.broker.bootstrapServers(), SecuredFederation.CLUSTER);
 
         for (String topic :
                 List.of(Topics.commands("edge-8"), Topics.DECISIONS, Topics.reports(SecuredFederation.CLUSTER))) {
@@ -178,7 +179,7 @@ class SecuredIT {
         }
     }
 
-    private static void read(KafkaAccess access, String topic) {
+    private static void read(KafkaConnectionSettings access, String topic) {
         try (var consumer = new KafkaConsumer<>(
                 access.client(Map.of()), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             TopicPartition partition = new TopicPartition(topic, 0);
@@ -188,7 +189,7 @@ class SecuredIT {
         }
     }
 
-    private static void write(KafkaAccess access, String topic) throws Exception {
+    private static void write(KafkaConnectionSettings access, String topic) throws Exception {
         try (var producer =
                 new KafkaProducer<>(access.client(Map.of()), new ByteArraySerializer(), new ByteArraySerializer())) {
             producer.send(new ProducerRecord<>(topic, new byte[] {1})).get();
@@ -265,12 +266,13 @@ class SecuredIT {
 
     @Test
     void etcdRequiresClientCertificate() {
-        var known = EtcdInspector.inspect(EtcdGateway.of(guarded.etcdEnvironment(), guarded.etcdEndpoint()), "qonnect");
+        var known =
+                EtcdInspector.inspect(EtcdHttpClient.of(guarded.etcdEnvironment(), guarded.etcdEndpoint()), "qonnect");
         assertThat(known.fault()).isNull();
         assertThat(known.lead()).isNotNull();
 
         var stranger = EtcdInspector.inspect(
-                EtcdGateway.of(
+                EtcdHttpClient.of(
                         Map.of("QONNECT_ETCD_CA", guarded.etcdEnvironment().getOrDefault("QONNECT_ETCD_CA", "")),
                         guarded.etcdEndpoint()),
                 "qonnect");

@@ -55,7 +55,7 @@ class OAuthIT {
                 sasl.jaas.config=org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required;
                 """.formatted(
                             tokens.getAddress().getPort()));
-            StreamsSettings.Read read = StreamsSettings.of(Map.of(
+            StreamsSettings.ParseResult read = StreamsSettings.of(Map.of(
                     "QONNECT_BOOTSTRAP_SERVERS",
                     "127.0.0.1:" + port,
                     "QONNECT_KAFKA_CONFIG",

@@ -68,7 +68,7 @@ final class Streams implements AutoCloseable {
                         "linger.ms",
                         0,
                         "max.in.flight.requests.per.connection",
-                        ProducerOrderingConfig.REQUESTS_UNDER_WAY,
+                        ProducerOrderingConfig.MAX_IN_FLIGHT_REQUESTS,
                         "max.request.size",
                         30_000_000,
                         "buffer.memory",

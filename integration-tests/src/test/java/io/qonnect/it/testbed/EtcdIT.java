@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.qonnect.testbed.ProgressListener;
 import io.qonnect.testbed.etcd.Etcd;
 import io.qonnect.testbed.process.HttpProbe;
-import io.qonnect.testbed.tools.Tools;
+import io.qonnect.testbed.tools.ExternalToolProvider;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -30,7 +30,8 @@ class EtcdIT {
 
     @BeforeEach
     void start() {
-        etcd = Etcd.start("etcd", Tools.ofUser().etcd(ProgressListener.SILENT), folder, Etcd.Options.TEST);
+        etcd = Etcd.start(
+                "etcd", ExternalToolProvider.ofUser().etcd(ProgressListener.SILENT), folder, Etcd.Options.TEST);
     }
 
     @AfterEach

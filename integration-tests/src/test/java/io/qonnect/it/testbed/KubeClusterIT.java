@@ -17,7 +17,7 @@ import io.qonnect.testbed.kubernetes.KubeOptions;
 import io.qonnect.testbed.kubernetes.PodBehaviour;
 import io.qonnect.testbed.kubernetes.RecordedChange;
 import io.qonnect.testbed.process.ChildProcess;
-import io.qonnect.testbed.tools.Tools;
+import io.qonnect.testbed.tools.ExternalToolProvider;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,7 +43,7 @@ class KubeClusterIT {
 
     @BeforeAll
     static void start() {
-        Tools.Kubernetes tools = Tools.ofUser().kubernetes(ProgressListener.SILENT);
+        ExternalToolProvider.Kubernetes tools = ExternalToolProvider.ofUser().kubernetes(ProgressListener.SILENT);
         etcd = Etcd.start("etcd", tools.etcd(), folder.resolve("etcd"), Etcd.Options.TEST);
         cluster = KubeCluster.start(
                 "one", 0, NODE, etcd.endpoint(), tools, folder.resolve("one"), KubeOptions.TEST.withAudit());
@@ -85,7 +85,7 @@ class KubeClusterIT {
                     .filter(DeploymentAvailability::isAvailable)
                     .findFirst()
                     .orElseThrow();
-            assertThat(Duration.ofNanos(first.nanos() - created)).isGreaterThan(PodBehaviour.USUAL.startMin());
+            assertThat(Duration.ofNanos(first.nanos() - created)).isGreaterThan(PodBehaviour.DEFAULT.startMin());
         }
     }
 

@@ -1,6 +1,6 @@
 package io.qonnect.it.testbed;
 
-import io.qonnect.testbed.tools.Tools;
+import io.qonnect.testbed.tools.ExternalToolProvider;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -22,7 +22,7 @@ public @interface NeedsTools {
             if (System.getenv("CI") != null) {
                 return ConditionEvaluationResult.enabled("CI must run it");
             }
-            return Tools.ofUser()
+            return ExternalToolProvider.ofUser()
                     .missing()
                     .map(ConditionEvaluationResult::disabled)
                     .orElseGet(() -> ConditionEvaluationResult.enabled("the servers can be had"));

@@ -82,7 +82,7 @@ public final class EnvironmentReader {
         return path(variable, "a path", any -> true);
     }
 
-    /** Returns a path that passes a check, such as {@code Files::isDirectory}. */
+    /** Returns the path in a variable, if it passes a check, such as {@code Files::isDirectory}. */
     public Optional<Path> path(String variable, String expected, Predicate<Path> check) {
         return parse(variable, expected, text -> {
             try {
@@ -93,7 +93,7 @@ public final class EnvironmentReader {
         });
     }
 
-    /** Returns the name of the installation, which its leads and agents share. */
+    /** Returns the name of the installation, which all its leader processes and agents share. */
     public String systemId() {
         return dnsLabel("QONNECT_SYSTEM_ID").orElse("qonnect");
     }

@@ -7,7 +7,7 @@ import java.time.Duration;
  * safe.
  */
 public final class LogThrottle {
-    private static final long AGAIN_NANOS = Duration.ofMinutes(1).toNanos();
+    private static final long REPEAT_INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
 
     private String lastMessage = "";
     private long lastLoggedNanos;
@@ -18,7 +18,7 @@ public final class LogThrottle {
      * @param nanos monotonic time
      */
     public boolean isDue(String what, long nanos) {
-        if (what.equals(lastMessage) && nanos - lastLoggedNanos < AGAIN_NANOS) {
+        if (what.equals(lastMessage) && nanos - lastLoggedNanos < REPEAT_INTERVAL_NANOS) {
             return false;
         }
         lastMessage = what;

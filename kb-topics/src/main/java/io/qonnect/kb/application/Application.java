@@ -6,13 +6,14 @@ import io.qonnect.kb.name.AppKey;
  * A valid application.
  *
  * @param key its key
- * @param spec its normal form
+ * @param spec its specification, with defaults filled in
  */
 public record Application(AppKey key, ApplicationSpec spec) {
     /**
-     * Returns this application as a wish. The generation is the offset of the application's record in {@code specs}.
+     * Returns this application as a {@link Wish}, the record of an accepted version. The generation is the offset of
+     * the application's record in the topic {@code specs}.
      */
     public Wish wish(long generation) {
-        return new Wish(key, generation, WishHash.of(spec), false, spec);
+        return new Wish(key, generation, ApplicationSpecHasher.of(spec), false, spec);
     }
 }

@@ -40,7 +40,7 @@ public record ApplicationSpec(
                 others, qos, tolerationSeconds, fencing, minImprovementPercent, cooldownSeconds, converted);
     }
 
-    /** Returns a copy with a note about its conversion. */
+    /** Returns a copy with notes on its conversion from another document format. */
     public ApplicationSpec convertedBy(@Nullable FormatConversion conversion) {
         return new ApplicationSpec(
                 components, qos, tolerationSeconds, fencing, minImprovementPercent, cooldownSeconds, conversion);
@@ -60,7 +60,7 @@ public record ApplicationSpec(
     public Set<String> addresses() {
         return components.stream()
                 .flatMap(component -> component.addresses().stream())
-                .map(CalledAddress::address)
+                .map(ExternalEndpoint::address)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 }

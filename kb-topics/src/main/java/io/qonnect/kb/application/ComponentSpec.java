@@ -21,14 +21,15 @@ import org.jspecify.annotations.Nullable;
  * @param requestOnce the part of {@code request} that does not grow with the replicas: the request of Jobs and CronJobs
  *     beside a replicated workload, or the whole request if the workloads have different replicas; null = none
  * @param affinity the clusters in which the component may run
- * @param connectivity the components that this component consumes
+ * @param connectivity the components that this component calls
  * @param manifests the Kubernetes objects, ready to apply: without status, and in the application's namespace
- * @param startDeadlineSeconds how long a copy may take to become Available; at least 1; null = not specified
+ * @param startDeadlineSeconds how long the component may take to become Available in a cluster; at least 1; null = not
+ *     specified
  * @param adopt whether existing objects of the same names, created by others, are taken over
- * @param shared objects that this component uses but other components list, see {@link SharedObjects}
+ * @param shared objects that this component uses but other components list, see {@link SharedObjectFinder}
  * @param foreignServices the Services of other applications that the component calls
  * @param addresses the addresses outside the application that the component should be close to
- * @param entry the settings of a component that is an entry; null = an ordinary component
+ * @param entry the settings of a component that is an entry point for users; null = an ordinary component
  * @param serviceLevel the service level that the component's users must get; null = not specified
  */
 public record ComponentSpec(
@@ -44,9 +45,9 @@ public record ComponentSpec(
         @Nullable Integer startDeadlineSeconds,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean adopt,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> shared,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ForeignService> foreignServices,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CalledAddress> addresses,
-        @Nullable Entry entry,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CrossAppServiceRef> foreignServices,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ExternalEndpoint> addresses,
+        @Nullable EntryPointSpec entry,
         @Nullable ServiceLevel serviceLevel) {
     public ComponentSpec {
         tiers = List.copyOf(tiers);
@@ -90,7 +91,7 @@ public record ComponentSpec(
                 null);
     }
 
-    /** Creates a component without a start deadline that adopts no objects. */
+    /** Creates a component without a start deadline that takes over no existing objects. */
     public ComponentSpec(
             String name,
             List<Tier> tiers,
@@ -149,15 +150,15 @@ public record ComponentSpec(
         return with(manifests, startDeadlineSeconds, others, foreignServices, addresses, entry, serviceLevel);
     }
 
-    public ComponentSpec withForeignServices(List<ForeignService> others) {
+    public ComponentSpec withForeignServices(List<CrossAppServiceRef> others) {
         return with(manifests, startDeadlineSeconds, shared, others, addresses, entry, serviceLevel);
     }
 
-    public ComponentSpec withAddresses(List<CalledAddress> others) {
+    public ComponentSpec withAddresses(List<ExternalEndpoint> others) {
         return with(manifests, startDeadlineSeconds, shared, foreignServices, others, entry, serviceLevel);
     }
 
-    public ComponentSpec withEntry(@Nullable Entry other) {
+    public ComponentSpec withEntry(@Nullable EntryPointSpec other) {
         return with(manifests, startDeadlineSeconds, shared, foreignServices, addresses, other, serviceLevel);
     }
 
@@ -169,9 +170,9 @@ public record ComponentSpec(
             List<JsonNode> objects,
             @Nullable Integer deadline,
             List<String> sharedObjects,
-            List<ForeignService> services,
-            List<CalledAddress> called,
-            @Nullable Entry usersEntry,
+            List<CrossAppServiceRef> services,
+            List<ExternalEndpoint> called,
+            @Nullable EntryPointSpec usersEntry,
             @Nullable ServiceLevel level) {
         return new ComponentSpec(
                 name,
@@ -200,7 +201,7 @@ public record ComponentSpec(
         Resources pod = largestPod == null ? request : largestPod;
         if (replicas == 0) {
             // with zero replicas, only the pods that do not scale with the replicas run
-            return requestOnce == null ? Resources.ZERO : pod.least(requestOnce);
+            return requestOnce == null ? Resources.ZERO : pod.minWith(requestOnce);
         }
         return pod;
     }

@@ -28,12 +28,12 @@ public record Constraint(
     public Constraint(String metric, Op op, double value, String text, boolean preferred) {
         this(metric, op, value, text, preferred, null);
     }
-    /** Creates a Required constraint. */
+    /** Creates a constraint that clusters must meet, as opposed to a preferred one. */
     public Constraint(String metric, Op op, double value, String text) {
         this(metric, op, value, text, false);
     }
 
-    /** Comparison of a fact (left) with the value (right). */
+    /** Comparison of a cluster's metric value (left) with the limit (right). */
     public enum Op {
         lt,
         lte,

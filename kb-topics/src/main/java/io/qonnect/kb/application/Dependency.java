@@ -4,9 +4,9 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection from a consuming component to a provider. The consumer's manifests may contain {@code ${<target>.host}},
- * {@code ${<target>.port}} and {@code ${<target>.address}} (host:port) in any text value; they are replaced by the
- * endpoint of the bound copy.
+ * A connection from a calling component (the consumer) to the one that it calls (the provider). The consumer's
+ * manifests may contain {@code ${<target>.host}}, {@code ${<target>.port}} and {@code ${<target>.address}} (host:port)
+ * in any text value; they are replaced by the provider's current endpoint.
  *
  * @param target the provider: another component of the same application
  * @param service name of the provider's Service object
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Dependency(
         String target, String service, int port, @Nullable Limit maxLatency) {
-    /** Creates a connection without a limit. */
+    /** Creates a connection without a latency limit. */
     public Dependency(String target, String service, int port) {
         this(target, service, port, null);
     }
@@ -32,7 +32,7 @@ public record Dependency(
             String text,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean preferred) {}
 
-    /** Returns the same connection with another limit; null = none. */
+    /** Returns the same connection with another latency limit; null = none. */
     public Dependency withMaxLatency(@Nullable Limit limit) {
         return new Dependency(target, service, port, limit);
     }

@@ -9,8 +9,8 @@ import java.util.TreeSet;
 
 /**
  * Names the objects of an application, independent of the component that lists them and of their API version:
- * {@code Deployment/web}, {@code HTTPRoute.gateway.networking.k8s.io/shop}. The claims that a StatefulSet creates from
- * one template have one name together: {@code PersistentVolumeClaim/data-db-*}.
+ * {@code Deployment/web}, {@code HTTPRoute.gateway.networking.k8s.io/shop}. The volume claims that a StatefulSet
+ * creates from one template have one name together: {@code PersistentVolumeClaim/data-db-*}.
  */
 public final class ObjectIds {
     private static final String CLAIM = "PersistentVolumeClaim/";
@@ -40,7 +40,7 @@ public final class ObjectIds {
         return (custom ? kind + "." + group : kind) + "/" + name;
     }
 
-    /** Returns the objects that a component lists, and the claims that its StatefulSets create. */
+    /** Returns the objects that a component lists, and the volume claims that its StatefulSets create. */
     public static SortedSet<String> listedBy(ComponentSpec component) {
         SortedSet<String> ids = new TreeSet<>();
         for (JsonNode manifest : component.manifests()) {
@@ -50,7 +50,7 @@ public final class ObjectIds {
         return ids;
     }
 
-    /** Returns the claims that an object creates; empty unless the object is a StatefulSet. */
+    /** Returns the volume claims that an object creates; empty unless the object is a StatefulSet. */
     public static List<String> claimsOf(JsonNode manifest) {
         List<String> claims = new ArrayList<>();
         if (kind(of(manifest)).equals("StatefulSet")) {

@@ -27,7 +27,10 @@ public record Objective(@JsonValue String name) implements Comparable<Objective>
     /** The round trip between the cluster and its users. */
     public static final Objective latency = new Objective("latency");
 
-    /** The built-in objectives, in the order in which records list them. The hash of a wish depends on this order. */
+    /**
+     * The built-in objectives, in the order in which records list them. The hash of an application's specification
+     * depends on this order.
+     */
     private static final List<Objective> BUILT_IN = List.of(energy, cost, performance, carbon, latency);
 
     private static final Map<Objective, String> TEXTS = Map.of(
@@ -42,7 +45,7 @@ public record Objective(@JsonValue String name) implements Comparable<Objective>
 
     /**
      * Returns the built-in objectives by their names, in order. {@code pricing} is an alias for cost that the QONNECT
-     * paper uses.
+     * research paper uses.
      */
     public static Map<String, Objective> byName() {
         Map<String, Objective> all = new LinkedHashMap<>();

@@ -9,7 +9,8 @@ import java.util.TreeMap;
 /**
  * The quality of service that an application requests.
  *
- * @param weights at least 0 each, sum above 0; normalised to sum 1 by Intake; an objective that is absent weighs 0
+ * @param weights at least 0 each, sum above 0; normalised to sum 1 when the application is accepted; an objective that
+ *     is absent weighs 0
  * @param algorithm the ranking method
  * @param constraints required or preferred limits for a cluster
  * @param whenUnknown how a missing or stale value is treated

@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * @param windowSeconds for how long a limit must be missed before the component moves
  */
 public record ServiceLevel(Map<String, Double> limits, long windowSeconds) {
-    /** The field of an application document for each metric. */
+    /** For each metric, the name of the field that sets its limit in an application document. */
     public static final Map<String, String> FIELDS =
             Map.of(ServiceReading.LATENCY, "latencyP95", ServiceReading.ERRORS, "errorRate");
 
@@ -46,7 +46,7 @@ public record ServiceLevel(Map<String, Double> limits, long windowSeconds) {
                 : value.stripTrailingZeros().toPlainString() + " ms";
     }
 
-    /** Returns the window as a document writes it: {@code 5m}, {@code 90s}. */
+    /** Returns {@code windowSeconds} as a document writes it: {@code 5m}, {@code 90s}. */
     public String window() {
         return windowSeconds % 60 == 0 ? windowSeconds / 60 + "m" : windowSeconds + "s";
     }

@@ -7,8 +7,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Value of {@code applications}: the accepted specification of an application, or its deletion. For each key, readers
- * keep the record with the highest generation.
+ * Record of the topic {@code applications}: the accepted specification of an application, or its deletion. For each
+ * key, readers keep the record with the highest generation.
  *
  * @param application the application's key
  * @param generation offset in {@code specs} of the accepted record
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param deleted true = the user deleted the application. The record is kept for ever, not replaced by a tombstone
  * @param spec null if and only if the application is deleted
  * @param orphan whether the deletion leaves the objects running
- * @param author who published the wish, according to the record in {@code specs}; null = not stated
+ * @param author who published the wish, according to the record in the topic {@code specs}; null = not stated
  * @param at when Kafka appended the record in {@code specs}; null = not known
  * @param owner the only writer that may replace the wish without an explicit takeover; null = any writer may replace it
  */
@@ -31,7 +31,7 @@ public record Wish(
         @Nullable Instant at,
         @Nullable String owner) {
 
-    /** Creates a wish without author and time. */
+    /** Creates an application version without author and time. */
     public Wish(
             AppKey application,
             long generation,
@@ -42,7 +42,7 @@ public record Wish(
         this(application, generation, hash, deleted, spec, orphan, null, null, null);
     }
 
-    /** Creates a wish, or a deletion that removes the objects. */
+    /** Creates an application version, or a deletion that removes the application's Kubernetes objects. */
     public Wish(AppKey application, long generation, String hash, boolean deleted, @Nullable ApplicationSpec spec) {
         this(application, generation, hash, deleted, spec, false);
     }

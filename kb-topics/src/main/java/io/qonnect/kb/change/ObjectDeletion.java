@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
-import io.qonnect.kb.application.manifest.ResourcePolicy;
+import io.qonnect.kb.application.manifest.HelmResourcePolicy;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An object that a new version, or the deletion of its application, removes from the application. An object that only
- * changes its component is handed over, not deleted.
+ * moves to another component is not deleted.
  *
  * @param object the object, as {@link ObjectIds} names it
  * @param component the component that lists it now
@@ -28,7 +28,7 @@ public record ObjectDeletion(
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean kept) {
 
     /**
-     * Returns what a change removes, claims first.
+     * Returns what a change removes, volume claims first.
      *
      * @param after the new version; null = the application is deleted
      */
@@ -40,13 +40,14 @@ public record ObjectDeletion(
         for (ComponentSpec component : before.components()) {
             boolean ends = remaining.stream().noneMatch(other -> other.name().equals(component.name()));
             for (JsonNode manifest : component.manifests()) {
-                all.add(new ObjectDeletion(ObjectIds.of(manifest), component.name(), ResourcePolicy.keeps(manifest)));
-                // the claims of a StatefulSet are deleted only together with their component
+                all.add(new ObjectDeletion(
+                        ObjectIds.of(manifest), component.name(), HelmResourcePolicy.keeps(manifest)));
+                // the volume claims of a StatefulSet are deleted only together with their component
                 List<String> claims = ends ? ObjectIds.claimsOf(manifest) : List.of();
                 for (int i = 0; i < claims.size(); i++) {
                     JsonNode template =
                             manifest.at("/spec/volumeClaimTemplates").path(i);
-                    all.add(new ObjectDeletion(claims.get(i), component.name(), ResourcePolicy.keeps(template)));
+                    all.add(new ObjectDeletion(claims.get(i), component.name(), HelmResourcePolicy.keeps(template)));
                 }
             }
         }
@@ -69,7 +70,7 @@ public record ObjectDeletion(
         return what + " would be deleted" + (destroysData() ? ", with its data." : ".");
     }
 
-    /** Returns one line that names the claims whose data is destroyed; empty = there are none. */
+    /** Returns one line that names the volume claims whose data is destroyed; empty = there are none. */
     public static Optional<String> dataWarning(List<ObjectDeletion> deletions) {
         List<String> claims = deletions.stream()
                 .filter(ObjectDeletion::destroysData)

@@ -12,9 +12,9 @@ import java.util.Optional;
  * @param fields changed immutable fields, such as {@code selector}
  * @param way how it is replaced
  */
-public record ObjectReplacement(String kind, String name, String fields, Way way) {
+public record ObjectReplacement(String kind, String name, String fields, Strategy way) {
     /** The method of replacement: the least harmful one that the kind allows. */
-    public enum Way {
+    public enum Strategy {
         /** The old pods keep running under another workload until the new ones are available. */
         SideBySide("its old pods serve until the new ones are available"),
         /** The new workload takes over the old pods and replaces them one by one, as in any roll-out. */
@@ -28,7 +28,7 @@ public record ObjectReplacement(String kind, String name, String fields, Way way
 
         private final String meaning;
 
-        Way(String meaning) {
+        Strategy(String meaning) {
             this.meaning = meaning;
         }
     }
@@ -42,7 +42,7 @@ public record ObjectReplacement(String kind, String name, String fields, Way way
      * @return the replacement; empty = the object can be updated in place, as far as known here
      */
     public static Optional<ObjectReplacement> of(JsonNode before, JsonNode after, boolean alone) {
-        String fields = ImmutableFields.changed(before, after);
+        String fields = ImmutableFieldChangeDetector.changed(before, after);
         return fields.isEmpty() ? Optional.empty() : Optional.of(of(before, after, alone, fields));
     }
 
@@ -53,19 +53,19 @@ public record ObjectReplacement(String kind, String name, String fields, Way way
                 kind, after.path("metadata").path("name").asText(), fields, way(before, after, alone));
     }
 
-    private static Way way(JsonNode before, JsonNode after, boolean alone) {
+    private static Strategy way(JsonNode before, JsonNode after, boolean alone) {
         return switch (after.path("kind").asText()) {
-            case "PersistentVolumeClaim" -> Way.Kept;
-            case "Job", "DaemonSet" -> Way.StopFirst;
-            case "StatefulSet" -> !alone && selectsOldPods(before, after) ? Way.Rolling : Way.StopFirst;
+            case "PersistentVolumeClaim" -> Strategy.Kept;
+            case "Job", "DaemonSet" -> Strategy.StopFirst;
+            case "StatefulSet" -> !alone && selectsOldPods(before, after) ? Strategy.Rolling : Strategy.StopFirst;
             case "Deployment" -> {
                 if (!alone && selectsOldPods(before, after)) {
-                    yield Way.Rolling;
+                    yield Strategy.Rolling;
                 }
                 boolean recreate = after.at("/spec/strategy/type").asText().equals("Recreate");
-                yield alone || recreate ? Way.StopFirst : Way.SideBySide;
+                yield alone || recreate ? Strategy.StopFirst : Strategy.SideBySide;
             }
-            default -> Way.AtOnce;
+            default -> Strategy.AtOnce;
         };
     }
 
@@ -79,9 +79,9 @@ public record ObjectReplacement(String kind, String name, String fields, Way way
     }
 
     /**
-     * Whether old and new pods of a workload must not run at the same time. This is true for exclusive components, and
-     * for pods that share a claim. A StatefulSet with claims is exempt, because it already ends each pod before
-     * starting the replacement.
+     * Whether old and new pods of a workload must not run at the same time. This is true for components that must never
+     * run twice, and for pods that share a claim. A StatefulSet with claims is exempt, because it already ends each pod
+     * before starting the replacement.
      *
      * @param exclusive whether the component never runs twice
      * @param claims whether the component uses volume claims
@@ -103,7 +103,7 @@ public record ObjectReplacement(String kind, String name, String fields, Way way
 
     /** Describes the replacement in one sentence. */
     public String sentence() {
-        if (way == Way.Kept) {
+        if (way == Strategy.Kept) {
             return kind + " " + name + " cannot change its " + fields + ": " + way.meaning + ".";
         }
         return kind + " " + name + " is made anew, as its " + fields + " changes; " + way.meaning + ".";

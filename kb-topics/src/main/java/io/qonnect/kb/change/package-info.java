@@ -1,4 +1,6 @@
-/** Effects of a changed specification on existing objects. Used by agents, Intake and dry runs. */
+/**
+ * Effects of a changed specification on existing objects. Used by agents, the validation of applications and dry runs.
+ */
 @NullMarked
 package io.qonnect.kb.change;
 

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * @param allocatable sum of the allocatable resources of these nodes
  * @param requested sum of the requests of all pods on these nodes
  * @param largestNodeFree for each resource, the largest free amount on any one node. These maxima may come from
- *     different nodes, so a pod that seems to fit may stay pending; its copy then moves at its progress deadline
- * @param growth capacity that the autoscaler may still add; null = the cluster is not declared elastic
+ *     different nodes, so a pod that seems to fit may stay pending; its component then moves at its progress deadline
+ * @param growth capacity that the autoscaler may still add; null = the cluster has no declared node autoscaler
  */
 public record Capacity(
         int nodes,
@@ -35,7 +35,7 @@ public record Capacity(
         return free().plus(added().sum());
     }
 
-    /** Returns the capacity that may be added; none for clusters that are not elastic. */
+    /** Returns the capacity that may be added; none for clusters without a declared node autoscaler. */
     public ElasticCapacity added() {
         return growth == null ? ElasticCapacity.NONE : growth;
     }

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Value of {@code cluster-profiles}: the declared values and the smoothed measurements of one cluster.
+ * Record of the topic {@code cluster-profiles}: the declared values and the smoothed measurements of one cluster.
  *
  * @param cluster name of the cluster
  * @param registered whether the cluster is in {@code clusters}; false = the cluster was removed, and nothing may be
@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  * @param cordoned whether new components must not be placed on the cluster
  * @param ready whether heartbeats are fresh, and at least one node is ready or can be added
  * @param notReadyReason one sentence when not ready, else null
- * @param facts by {@link Metric#id()}; a metric that is absent is unknown
+ * @param facts metric values by {@link Metric#id()}; a metric that is absent is unknown
  * @param capacity the capacity as of the report {@link #sequence}
- * @param incarnation incarnation of the agent whose reports the profile includes; empty = none yet
+ * @param incarnation id of the agent process whose reports the profile includes; empty = none yet
  * @param sequence the highest sequence number among that agent's reports that the profile includes
  */
 public record ClusterProfile(
@@ -58,7 +58,7 @@ public record ClusterProfile(
             @JsonProperty("ready") boolean ready,
             @JsonProperty("notReadyReason") @Nullable String notReadyReason,
             @JsonProperty("facts") @Nullable Map<String, Fact> facts,
-            @JsonProperty(ExtendedFacts.FIELD) @Nullable Map<String, Fact> moreFacts,
+            @JsonProperty(FactCompatibilitySplitter.FIELD) @Nullable Map<String, Fact> moreFacts,
             @JsonProperty("capacity") Capacity capacity,
             @JsonProperty("incarnation") String incarnation,
             @JsonProperty("sequence") long sequence) {
@@ -72,7 +72,7 @@ public record ClusterProfile(
                 cordoned,
                 ready,
                 notReadyReason,
-                ExtendedFacts.merged(facts, moreFacts),
+                FactCompatibilitySplitter.merged(facts, moreFacts),
                 capacity,
                 incarnation,
                 sequence);
@@ -80,26 +80,29 @@ public record ClusterProfile(
 
     @JsonProperty("facts")
     Map<String, Fact> factsForAll() {
-        return ExtendedFacts.select(facts, (metric, fact) -> !ExtendedFacts.has(metric, fact));
+        return FactCompatibilitySplitter.select(facts, (metric, fact) -> !FactCompatibilitySplitter.has(metric, fact));
     }
 
-    @JsonProperty(ExtendedFacts.FIELD)
+    @JsonProperty(FactCompatibilitySplitter.FIELD)
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     Map<String, Fact> moreFacts() {
-        return ExtendedFacts.select(facts, ExtendedFacts::has);
+        return FactCompatibilitySplitter.select(facts, FactCompatibilitySplitter::has);
     }
 
-    /** Returns the profile at the given time, with each fact set to the value in its calendar. */
+    /**
+     * Returns the profile at the given time, with each metric set to the value, if any, that its source published in
+     * advance for that time.
+     */
     public ClusterProfile at(Instant time) {
         if (facts.values().stream().allMatch(fact -> fact.course() == null)) {
             return this;
         }
-        Map<String, Fact> then = new TreeMap<>(facts);
-        then.replaceAll((metric, fact) -> fact.at(time));
-        return withFacts(then);
+        Map<String, Fact> factsAtTime = new TreeMap<>(facts);
+        factsAtTime.replaceAll((metric, fact) -> fact.at(time));
+        return withFacts(factsAtTime);
     }
 
-    /** Returns a copy with other facts. */
+    /** Returns a copy with other metric values. */
     public ClusterProfile withFacts(Map<String, Fact> others) {
         return new ClusterProfile(
                 cluster,
@@ -118,10 +121,10 @@ public record ClusterProfile(
     }
 
     /**
-     * Returns a copy of this profile without the fields that change often: facts, capacity, and the incarnation and
-     * sequence of the last report.
+     * Returns a copy of this profile without the fields that change often: metric values, capacity, and the agent id
+     * and sequence number of the last report.
      */
-    public ClusterProfile traits() {
+    public ClusterProfile withoutVolatileFields() {
         return new ClusterProfile(
                 cluster,
                 registered,
@@ -138,12 +141,12 @@ public record ClusterProfile(
                 0);
     }
 
-    /** Returns the fact of a metric; Unknown if no value was ever reported or declared. */
+    /** Returns the cluster's value of a metric; Unknown if no value was ever reported or declared. */
     public Fact fact(Metric metric) {
         return fact(metric.id());
     }
 
-    /** Returns the fact of the built-in or custom metric with this id. */
+    /** Returns the cluster's value of the built-in or custom metric with this id. */
     public Fact fact(String metric) {
         Fact fact = facts.get(metric);
         return fact == null

@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Value of {@code clusters}: a member cluster with the values that operators declare. A declared fact wins over a
- * measured one.
+ * Record of the topic {@code clusters}: a member cluster with the values that operators declare. A declared value wins
+ * over a measured one.
  *
  * @param name the member's name; a DNS label; equals the record's key
  * @param tier its tier
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param facts declared values by {@link Metric#id()}, each with its unit, such as {@code "16.3884 EUR/h"}
  * @param cordoned whether nothing new may be placed on it
  * @param draining whether running components must move to other clusters; nothing new may be placed on it either
- * @param forgotten whether the cluster is gone for good: its copies count as stopped
+ * @param forgotten whether the cluster is gone for good: the components in it count as stopped
  * @param forced whether the drain ends running Jobs instead of waiting for them
  * @param elastic limits up to which its autoscaler adds nodes for pending pods; null = the cluster does not scale
  * @param connectivity how it is connected with other clusters; null = nothing is declared
@@ -44,7 +44,7 @@ public record ClusterRegistration(
         boolean draining,
         boolean forgotten,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean forced,
-        @Nullable NodeLimits elastic,
+        @Nullable NodeAutoscalingLimits elastic,
         @Nullable Connectivity connectivity,
 
         @JsonProperty(access = JsonProperty.Access.READ_WRITE) @JsonAnySetter
@@ -54,22 +54,23 @@ public record ClusterRegistration(
         labels = labels == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(labels));
         extra = extra == null ? new LinkedHashMap<>() : new LinkedHashMap<>(extra);
         Map<String, String> more = new TreeMap<>();
-        Optional.ofNullable(extra.remove(ExtendedFacts.FIELD))
+        Optional.ofNullable(extra.remove(FactCompatibilitySplitter.FIELD))
                 .ifPresent(field -> field.forEachEntry((metric, text) -> more.put(metric, text.asText())));
-        facts = Collections.unmodifiableMap(ExtendedFacts.merged(facts, more));
+        facts = Collections.unmodifiableMap(FactCompatibilitySplitter.merged(facts, more));
     }
 
     @JsonProperty("facts")
     Map<String, String> factsForAll() {
-        return ExtendedFacts.select(facts, (metric, text) -> !ExtendedFacts.hasDeclared(metric, text));
+        return FactCompatibilitySplitter.select(
+                facts, (metric, text) -> !FactCompatibilitySplitter.hasDeclared(metric, text));
     }
 
     @JsonAnyGetter
     Map<String, Object> otherFields() {
         Map<String, Object> fields = new LinkedHashMap<>(extra);
-        Map<String, String> more = ExtendedFacts.select(facts, ExtendedFacts::hasDeclared);
+        Map<String, String> more = FactCompatibilitySplitter.select(facts, FactCompatibilitySplitter::hasDeclared);
         if (!more.isEmpty()) {
-            fields.put(ExtendedFacts.FIELD, more);
+            fields.put(FactCompatibilitySplitter.FIELD, more);
         }
         return fields;
     }
@@ -114,7 +115,7 @@ public record ClusterRegistration(
                 name, tier, region, gatewayAddress, labels, facts, false, false, false, Map.of());
     }
 
-    /** Whether the cluster takes no new copies, for any reason. */
+    /** Whether the cluster takes no new components, for any reason. */
     @JsonIgnore
     public boolean closed() {
         return cordoned || draining || forgotten;
@@ -149,7 +150,7 @@ public record ClusterRegistration(
     }
 
     /** Returns a copy with other node limits; null = the cluster does not scale. */
-    public ClusterRegistration with(@Nullable NodeLimits limits) {
+    public ClusterRegistration with(@Nullable NodeAutoscalingLimits limits) {
         return new ClusterRegistration(
                 name,
                 tier,

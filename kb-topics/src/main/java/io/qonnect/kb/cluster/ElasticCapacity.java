@@ -41,9 +41,9 @@ public record ElasticCapacity(long cpuMillis, long memoryBytes, long nodeCpuMill
      * Returns the capacity that may still be added after subtracting the existing nodes. A node needs both CPU and
      * memory, so the result is empty if either is used up.
      */
-    public ElasticCapacity minus(Resources there) {
-        long cpu = cpuMillis - there.cpuMillis();
-        long memory = memoryBytes - there.memoryBytes();
+    public ElasticCapacity minus(Resources existing) {
+        long cpu = cpuMillis - existing.cpuMillis();
+        long memory = memoryBytes - existing.memoryBytes();
         return cpu <= 0 || memory <= 0 ? NONE : new ElasticCapacity(cpu, memory, nodeCpuMillis, nodeMemoryBytes);
     }
 }

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param value a finite number in {@link #unit}; null when Unknown; the last known value when Stale
  * @param unit the base unit of the metric
  * @param state whether the value is reliable
- * @param source {@code declared}, {@code measured}, {@code label}, or the name of the source of a reading
+ * @param source {@code declared}, {@code measured}, {@code label}, or the name of an external source that publishes
+ *     values (readings)
  * @param observedAt when the value was observed; null when declared or unknown
  * @param problem why the given value is invalid; null = there is no problem
  * @param course the recent and expected values; null = the value does not come from readings
@@ -27,7 +28,7 @@ public record Fact(
         @Nullable String problem,
         @Nullable ValueTrend course,
         @Nullable Fact hidden) {
-    /** The sources of facts that do not come from readings. */
+    /** The values of {@code source} that do not name an external publisher of metric values. */
     public static final Set<String> OTHER_SOURCES = Set.of("declared", "measured", "label", "none");
 
     public Fact {
@@ -39,7 +40,7 @@ public record Fact(
         }
     }
 
-    /** Creates a fact that neither comes from readings nor overrides a reading. */
+    /** Creates a fact that neither comes from an external source nor overrides the value of one. */
     public Fact(
             @Nullable Double value,
             String unit,
@@ -50,16 +51,16 @@ public record Fact(
         this(value, unit, state, source, observedAt, problem, null, null);
     }
 
-    /** Whether the fact comes from readings, even if it has no value yet. */
+    /** Whether the fact comes from an external source, such as a price feed, even if it has no value yet. */
     @JsonIgnore
     public boolean isReading() {
         return !OTHER_SOURCES.contains(source);
     }
 
     /**
-     * Returns the fact with the value that its calendar has for the given time. Prices change at the same moment in all
-     * clusters, but the updated profiles arrive one by one. This method lets callers compare all clusters at the same
-     * point in time.
+     * Returns the fact with the value that its source published in advance for the given time. Prices change at the
+     * same moment in all clusters, but the updated profiles arrive one by one. This method lets callers compare all
+     * clusters at the same point in time.
      */
     public Fact at(Instant time) {
         if (course == null
@@ -69,13 +70,13 @@ public record Fact(
                 || course.steps().get(0).from().isAfter(time)) {
             return this;
         }
-        double then = course.valueAt(time, value);
+        double valueAtTime = course.valueAt(time, value);
         List<ValueTrend.Step> later = course.steps().stream()
                 .filter(step -> step.from().isAfter(time))
                 .toList();
-        ValueTrend.Range exact = ValueTrend.Range.of(then);
+        ValueTrend.Range exact = ValueTrend.Range.of(valueAtTime);
         return new Fact(
-                then,
+                valueAtTime,
                 unit,
                 state,
                 source,
@@ -85,8 +86,8 @@ public record Fact(
                 hidden);
     }
 
-    /** Returns this fact with the reading that it overrides. */
-    public Fact hiding(@Nullable Fact reading) {
+    /** Returns this fact with the externally published value that it overrides. */
+    public Fact withOverriddenReading(@Nullable Fact reading) {
         return new Fact(value, unit, state, source, observedAt, problem, course, reading);
     }
 

@@ -2,7 +2,7 @@ package io.qonnect.kb.cluster;
 
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 
-/** Whether a fact is reliable. Only a Fresh fact can improve a cluster's rank. */
+/** Whether a cluster's metric value is reliable. Only a Fresh value can improve a cluster's rank. */
 public enum FactState {
     Fresh,
     /** The value was known, and has expired. */

@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
  */
 public enum Metric {
     /**
-     * Mean electrical power of one node, in W. The node label of the QONNECT paper's testbed is in kWh per hour, so its
-     * value is multiplied by 1000.
+     * Mean electrical power of one node, in W. The node label of the QONNECT research paper's testbed is in kWh per
+     * hour, so its value is multiplied by 1000.
      */
     POWER("power.node", "W", false, "power energy"),
     /** Mean price of one node, in any currency per hour. */
@@ -82,7 +82,10 @@ public enum Metric {
         return this == COST || this == ENERGY_PRICE || this == EXCHANGE_RATE;
     }
 
-    /** Returns the threshold, in the base unit, below which values of a metric are negligible. */
+    /**
+     * Returns the threshold, in the base unit, below which values of a metric are too small to matter when clusters are
+     * compared.
+     */
     public static double negligible(String id) {
         return byId(id).map(metric -> switch (metric) {
                     case POWER, LATENCY -> 0.1;

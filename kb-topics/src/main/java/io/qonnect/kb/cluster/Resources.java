@@ -25,7 +25,7 @@ public record Resources(long cpuMillis, long memoryBytes, long storageBytes, lon
     }
 
     /** Returns the larger of the two amounts for each resource. */
-    public Resources most(Resources o) {
+    public Resources maxWith(Resources o) {
         return new Resources(
                 Math.max(cpuMillis, o.cpuMillis),
                 Math.max(memoryBytes, o.memoryBytes),
@@ -34,7 +34,7 @@ public record Resources(long cpuMillis, long memoryBytes, long storageBytes, lon
     }
 
     /** Returns the smaller of the two amounts for each resource. */
-    public Resources least(Resources o) {
+    public Resources minWith(Resources o) {
         return new Resources(
                 Math.min(cpuMillis, o.cpuMillis),
                 Math.min(memoryBytes, o.memoryBytes),

@@ -25,7 +25,10 @@ public record ServedApi(
     public static final String CAMEL_K = "Camel K";
     public static final String KEDA = "KEDA";
 
-    /** The item in {@code operators} that shows that the cluster's watchdog can stop integrations. */
+    /**
+     * The item in {@code operators} that shows that the cluster's watchdog process can stop Camel K integrations when
+     * the agent is silent.
+     */
     public static final String CAMEL_K_WATCHDOG = "watchdog for Camel K";
 
     public ServedApi {

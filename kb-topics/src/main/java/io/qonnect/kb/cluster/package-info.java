@@ -1,4 +1,4 @@
-/** Member clusters: what operators declare about them and what the knowledge base knows about them. */
+/** Member clusters: what operators declare about them and what is measured about them. */
 @NullMarked
 package io.qonnect.kb.cluster;
 

@@ -11,18 +11,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Value of {@code commands.<cluster>}: what the cluster must do with one component. A command is derived entirely from
- * one decision and the wish that the decision refers to.
+ * Record of the topic {@code commands.<cluster>}: what the cluster must do with one component. A command is derived
+ * entirely from one decision and the application version that the decision refers to.
  *
  * @param component key of the component
- * @param stamp the stamp of the copy
- * @param generation generation of the wish that the command is rendered from
+ * @param stamp identifies the decision that last changed the component in this cluster
+ * @param generation the application version that the command is rendered from
  * @param action run or stop
  * @param replicas the replicas of each workload in this cluster, or their sum if the workloads have different counts
  * @param heard the newest report of the cluster that the lead had read when it decided; null = the component is not
- *     exclusive. The agent starts an exclusive component only if that report is newer than the last gap in the agent's
- *     acknowledged heartbeats
- * @param objects the objects to apply, in order, with their bindings filled in; empty for a stop
+ *     exclusive (limited to one cluster at a time). The agent starts an exclusive component only if that report is
+ *     newer than the last gap in the agent's acknowledged heartbeats
+ * @param objects the objects to apply, in order, with the addresses of called components filled in; empty for a stop
  * @param forGood true = the component was removed from the application; false = the component moved and may come back
  * @param adopt whether existing objects of the same names, created by others, are taken over
  * @param shared objects that the component uses but other components list. These objects are not in {@code objects},
@@ -71,7 +71,7 @@ public record Command(
                 List.of());
     }
 
-    /** Creates a command that adopts no objects. */
+    /** Creates a command that takes over no existing objects. */
     public Command(
             ComponentKey component,
             Stamp stamp,
@@ -84,15 +84,15 @@ public record Command(
         this(component, stamp, generation, action, replicas, heard, objects, forGood, false);
     }
 
-    /** Creates a command for a component that is not exclusive. */
+    /** Creates a command for a component that may run in two clusters at once. */
     public Command(
             ComponentKey component, Stamp stamp, long generation, Action action, int replicas, List<JsonNode> objects) {
         this(component, stamp, generation, action, replicas, null, objects, false);
     }
 
     /**
-     * Label with value {@code true} on the workloads of exclusive components. The cluster's watchdog stops them when
-     * the agent is silent.
+     * Label with value {@code true} on the workloads of components that must never run in two clusters. The cluster's
+     * watchdog stops them when the agent is silent.
      */
     public static final String EXCLUSIVE = "qonnect.io/exclusive";
 
@@ -100,12 +100,12 @@ public record Command(
      * Annotation of a Job that identifies the requested version of the Job. The value is the hash of the manifest
      * before addresses were filled in.
      */
-    public static final String WISHED = "qonnect.io/wished";
+    public static final String MANIFEST_HASH_ANNOTATION = "qonnect.io/wished";
 
     /** Annotation of an autoscaled workload with its initial replicas, when they differ from those of the command. */
     public static final String REPLICAS = "qonnect.io/replicas";
 
-    /** The reason reported for a copy that should adopt objects, but found none in its cluster. */
+    /** The reason reported for a component that should take over existing objects, but found none in its cluster. */
     public static final String NOTHING_ADOPTED = "NothingAdopted";
 
     /** The action that a command asks for. */

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  *     best rejected cluster with its gap
  * @param done identifies the manifests of a component that consists only of completed Jobs. Such a component is not
  *     started again until its manifests change. Null = the component has work to do
- * @param byDistance whether the distances between components influenced the choice. If so, distances keep counting even
- *     when none is known any more, so that components that were placed together stay together
+ * @param byDistance whether the round-trip times between components influenced the choice. If so, they keep counting
+ *     even when none is known any more, so that components that were placed together stay together
  */
 public record ClusterChoice(
         String component,
@@ -30,12 +30,15 @@ public record ClusterChoice(
         why = List.copyOf(why);
     }
 
-    /** Creates a choice for a component that has work to do. */
+    /** Creates a choice for a component that still has to run, unlike one whose Jobs are all complete. */
     public ClusterChoice(String component, String cluster, @Nullable String previous, double total, List<String> why) {
         this(component, cluster, previous, total, why, null, false);
     }
 
-    /** Returns a copy with the given {@code done}; null = the component has work to do. */
+    /**
+     * Returns this choice with the id of the manifests whose Jobs are all complete; null = the component still has to
+     * run.
+     */
     public ClusterChoice withDone(@Nullable String manifests) {
         return new ClusterChoice(component, cluster, previous, total, why, manifests, byDistance);
     }

@@ -10,7 +10,7 @@ import io.qonnect.kb.cluster.Resources;
  */
 public record ComponentSize(int replicas, Resources request) {
     /** Returns the maximum of each value. */
-    public ComponentSize most(ComponentSize o) {
-        return new ComponentSize(Math.max(replicas, o.replicas), request.most(o.request));
+    public ComponentSize maxWith(ComponentSize o) {
+        return new ComponentSize(Math.max(replicas, o.replicas), request.maxWith(o.request));
     }
 }

@@ -9,31 +9,33 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A copy of a component in a cluster. There is at most one per component and cluster.
+ * One deployment of a component in one cluster; a moving component has two. There is at most one per component and
+ * cluster.
  *
  * @param component name of the component
  * @param cluster name of the cluster
  * @param state state of the copy
  * @param stamp the stamp of the last decision that changed the copy's generation, cluster, replicas or bindings, or
  *     that started or stopped the copy; later decisions keep this stamp
- * @param generation generation of the wish that the copy's command is rendered from
+ * @param generation the application version that the copy's command is rendered from
  * @param replicas replicas in this cluster
  * @param request the total request of all replicas
- * @param bindings endpoints of the providers that the copy consumes, ordered by provider
+ * @param bindings endpoints of the components (providers) that the copy calls, ordered by provider
  * @param wasAvailable whether the copy was Available before it got its current stamp. Only then does a provider's move
  *     wait for this consumer to be Available again
  * @param reason why the copy is in this state, in one sentence
  * @param graceSeconds how long the pods may take to end after the watchdog stops them; null = the copy is not known to
- *     be exclusive, so only the agent stops it
+ *     be exclusive (limited to one cluster at a time), so only the agent stops it
  * @param heard the newest report of the cluster when the copy got its stamp; null = the copy is not exclusive
  * @param forGood true = retired because the component was removed; false = the component moved away and may come back
  * @param had the copy's size before its current stamp, which applies until the cluster has received the new command;
  *     null = unchanged
- * @param claims whether the copy has volume claims, according to the wish of its generation
+ * @param claims whether the copy has volume claims, according to its application version
  * @param stray whether the copy was found running although its component no longer exists. Such a copy is only stopped,
  *     and its data is kept
  * @param schedules what the copy does with its CronJobs; null = the CronJobs run as their manifests specify
- * @param unannounced whether external-dns must ignore this copy of an entry, because another copy holds the DNS name
+ * @param unannounced whether external-dns must ignore this copy of an entry point, because another copy holds the DNS
+ *     name
  * @param images images that other copies had built when the lead decided on this copy
  */
 public record Copy(
@@ -66,7 +68,7 @@ public record Copy(
         return new CopyBuilder(component, cluster, state, stamp);
     }
 
-    /** Returns replicas and request of the copy. */
+    /** Returns the replica count and total resource request of the copy. */
     public ComponentSize extent() {
         return new ComponentSize(replicas, request);
     }

@@ -73,7 +73,7 @@ public final class CopyBuilder {
         return this;
     }
 
-    public CopyBuilder had(@Nullable ComponentSize previousSize) {
+    public CopyBuilder previousSize(@Nullable ComponentSize previousSize) {
         this.previousSize = previousSize;
         return this;
     }

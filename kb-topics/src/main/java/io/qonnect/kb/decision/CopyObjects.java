@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The objects that a component has in a cluster, either in a copy or as claims left behind. A lead knows only the
- * newest wish, so it needs this record to find the objects that a new version hands over to another component. Objects
- * are named as {@code ObjectIds} defines.
+ * The objects that a component has in a cluster, either deployed or as volume claims left behind. A lead knows only the
+ * newest application version, so it needs this record to find the objects that a new version hands over to another
+ * component. Objects are named as {@code ObjectIds} defines.
  *
  * @param component the component
  * @param cluster the cluster
@@ -31,17 +31,20 @@ public record CopyObjects(
         inherited = inherited == null ? List.of() : inherited.stream().sorted().toList();
     }
 
-    /** Creates the record of a copy that has inherited no objects. */
+    /** Creates the record of a component that took over no objects from another component. */
     public CopyObjects(String component, String cluster, List<String> listed, List<String> held, boolean orphaned) {
         this(component, cluster, listed, held, List.of(), orphaned);
     }
 
-    /** Returns this record with other objects. An object counts as inherited only while it is listed. */
+    /**
+     * Returns this record with other objects. An object counts as inherited from another component only while it is in
+     * {@code nowListed}.
+     */
     public CopyObjects with(List<String> nowListed, List<String> nowHeld, Collection<String> moreInherited) {
-        List<String> still = nowListed.stream()
+        List<String> stillInherited = nowListed.stream()
                 .filter(id -> inherited.contains(id) || moreInherited.contains(id))
                 .toList();
-        return new CopyObjects(component, cluster, nowListed, nowHeld, still, false);
+        return new CopyObjects(component, cluster, nowListed, nowHeld, stillInherited, false);
     }
 
     /**
@@ -51,7 +54,9 @@ public record CopyObjects(
         return new CopyObjects(component, cluster, List.of(), List.of(), false);
     }
 
-    /** Returns the listed and the held objects. */
+    /**
+     * Returns the objects that the component lists, and those that it keeps until another component takes them over.
+     */
     public List<String> all() {
         return Stream.concat(listed.stream(), held.stream()).toList();
     }

@@ -11,7 +11,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a copy's CronJobs. A move hands the CronJobs over from one copy to the next.
+ * The state of a component's CronJobs in one cluster (a {@link Copy}). A move passes their schedule on to the next
+ * cluster.
  *
  * @param suspended names of the CronJobs that must start no run in this copy, in alphabetical order
  * @param lastRuns for CronJobs that this copy took over, the time up to which other copies have started the runs; a
@@ -27,8 +28,8 @@ public record CronJobHandover(
     public static final String HELD = "qonnect.io/held";
 
     /**
-     * Annotation of a CronJob that was taken over from another copy. The value is the CronJob's time in
-     * {@code lastRuns}.
+     * Annotation of a CronJob that moved here from another cluster. The value is the time up to which other clusters
+     * have started its runs.
      */
     public static final String LAST_RUN = "qonnect.io/last-run";
 

@@ -13,9 +13,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Value of {@code decisions}: either the barrier that starts or confirms a term, or the complete state of one
- * application. All copies of an application change atomically in one record. Only {@link DecisionFold} determines
- * whether a record is effective.
+ * Record of the topic {@code decisions}: either a marker record (barrier) that starts or confirms a leader's term, or
+ * the complete state of one application. All copies of an application change atomically in one record. Only
+ * {@link DecisionLogReducer} determines whether a record is effective.
  *
  * @param kind kind of the record
  * @param epoch number of the term
@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param at wall clock of the lead; for display only
  * @param lead name of the lead; for display only
  * @param application null if and only if the record is a barrier
- * @param generation the generation of the newest wish that the decision takes into account
- * @param deleted whether that wish is a deletion
+ * @param generation the generation of the newest application version that the decision takes into account
+ * @param deleted whether that version is a deletion
  * @param copies all copies of the application, ordered by component, then cluster; a copy that is no longer listed is
  *     forgotten
  * @param pending components that fit no cluster
@@ -55,27 +55,27 @@ public record Decision(
         long generation,
         boolean deleted,
         List<Copy> copies,
-        List<Pending> pending,
+        List<PendingComponent> pending,
         @Nullable DecisionTrigger trigger,
         @Nullable DecisionInputs cited,
         List<ClusterChoice> choices,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<KeptClaims> kept,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RetainedVolumeClaims> kept,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> homes,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Map<String, String>> failures,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CopyObjects> objects,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, LastMove> moves,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Trial> trials) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, TrialMove> trials) {
     /** Kinds of decision records. */
     public enum Kind {
-        /** The start of a term, or proof that the term can still write. */
+        /** A marker for the start of a leader's term, or proof that the leader can still write. */
         Barrier,
         /** The state of the application has changed. */
         Change,
-        /** Repetition of the last decision, with its trigger and stamps, so that the older log can be trimmed. */
+        /** Repetition of the last decision, with unchanged content, so that the older log can be trimmed. */
         Refresh,
         /**
-         * A kind that only a newer version knows. An effective record of this kind makes {@link DecisionFold#isBehind}
-         * true.
+         * A kind that only a newer version knows. An accepted record of this kind makes
+         * {@link DecisionLogReducer#isBehind} true.
          */
         @JsonEnumDefaultValue
         UNKNOWN
@@ -102,7 +102,7 @@ public record Decision(
         return Collections.unmodifiableMap(all);
     }
 
-    /** Returns the record that starts a term, or proves that the term can still write. */
+    /** Returns the marker record that starts a leader's term, or proves that the leader can still write. */
     public static Decision barrier(Stamp stamp, String term, String systemId, Instant at, String lead) {
         return new DecisionBuilder(Kind.Barrier, stamp, term, systemId, at, lead).build();
     }
@@ -112,7 +112,9 @@ public record Decision(
         return new DecisionBuilder(Kind.Change, stamp, term, systemId, at, lead);
     }
 
-    /** Returns a repetition of this decision as a later record, in this or another term. It changes nothing. */
+    /**
+     * Returns a repetition of this decision as a later record, in this or another leader's term. It changes nothing.
+     */
     public Decision refreshed(Stamp stamp, String ofTerm, Instant when, String by) {
         return new DecisionBuilder(Kind.Refresh, stamp, ofTerm, systemId, when, by)
                 .application(application, generation)
@@ -131,7 +133,7 @@ public record Decision(
                 .build();
     }
 
-    /** Whether the application is deleted, and no copy or claim of it is left. */
+    /** Whether the application is deleted, and no cluster has a component or volume claim of it left. */
     @JsonIgnore
     public boolean isLast() {
         return deleted && copies.isEmpty() && kept.isEmpty();
@@ -182,7 +184,7 @@ public record Decision(
     }
 
     /** Returns why a component is pending; null = it is not. */
-    public @Nullable Pending pending(String component) {
+    public @Nullable PendingComponent pending(String component) {
         return pending.stream()
                 .filter(p -> p.component().equals(component))
                 .findFirst()

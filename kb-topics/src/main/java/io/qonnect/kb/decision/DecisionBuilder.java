@@ -19,16 +19,16 @@ public final class DecisionBuilder {
     private long generation;
     private boolean deleted;
     private List<Copy> copies = List.of();
-    private List<Pending> pending = List.of();
+    private List<PendingComponent> pending = List.of();
     private @Nullable DecisionTrigger trigger;
     private @Nullable DecisionInputs inputs;
     private List<ClusterChoice> choices = List.of();
-    private List<KeptClaims> kept = List.of();
+    private List<RetainedVolumeClaims> kept = List.of();
     private Map<String, String> homes = Map.of();
     private Map<String, Map<String, String>> failures = Map.of();
     private List<CopyObjects> objects = List.of();
     private Map<String, LastMove> moves = Map.of();
-    private Map<String, Trial> trials = Map.of();
+    private Map<String, TrialMove> trials = Map.of();
 
     DecisionBuilder(Decision.Kind kind, Stamp stamp, String term, String systemId, Instant at, String lead) {
         this.kind = kind;
@@ -55,7 +55,7 @@ public final class DecisionBuilder {
         return this;
     }
 
-    public DecisionBuilder pending(List<Pending> pending) {
+    public DecisionBuilder pending(List<PendingComponent> pending) {
         this.pending = pending;
         return this;
     }
@@ -75,7 +75,7 @@ public final class DecisionBuilder {
         return this;
     }
 
-    public DecisionBuilder kept(List<KeptClaims> kept) {
+    public DecisionBuilder kept(List<RetainedVolumeClaims> kept) {
         this.kept = kept;
         return this;
     }
@@ -100,7 +100,7 @@ public final class DecisionBuilder {
         return this;
     }
 
-    public DecisionBuilder trials(Map<String, Trial> trials) {
+    public DecisionBuilder trials(Map<String, TrialMove> trials) {
         this.trials = trials;
         return this;
     }

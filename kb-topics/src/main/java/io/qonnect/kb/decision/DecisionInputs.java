@@ -7,8 +7,9 @@ import java.util.TreeMap;
 /**
  * The inputs that a decision was based on.
  *
- * @param generation the generation of the wish
- * @param profileOffset the profile offset of the score sheet; -1 = no sheet was needed
+ * @param generation the version of the application
+ * @param profileOffset the offset in {@code cluster-profiles} that the cluster scores reflect; -1 = no scores were
+ *     needed
  * @param sequences report sequence by cluster, for the clusters whose reports mattered
  */
 public record DecisionInputs(long generation, long profileOffset, Map<String, Long> sequences) {

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
  * The last change of a component's cluster, and how long its moves take.
  *
  * @param at wall clock of the lead when it chose the cluster. A later lead counts the cooldown from this time
- * @param seconds for how long both copies ran in the last planned move that was measured; null = no move was measured
+ * @param seconds for how long the component ran in both clusters in the last planned move that was measured; null = no
+ *     move was measured
  * @param measuring whether a planned move is under way and is being measured
  */
 public record LastMove(

@@ -1,10 +1,10 @@
 package io.qonnect.kb.decision;
 
 /**
- * A consumer's resolved endpoint of a provider.
+ * The endpoint at which one component (the consumer) calls another (the provider).
  *
- * @param provider the component consumed
- * @param cluster where the bound copy is
+ * @param provider the called component
+ * @param cluster the cluster that receives the calls
  * @param host name or address that the consumer uses
  * @param port 1 to 65535
  */

@@ -5,7 +5,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Value of {@code events}: a message for operators.
+ * Record of the topic {@code events}: a message for operators.
  *
  * @param at wall clock of the writer
  * @param severity Normal, or Warning when somebody may have to act

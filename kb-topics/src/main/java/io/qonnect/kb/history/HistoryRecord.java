@@ -10,8 +10,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Value of {@code history}: a finished move, or the consumption totals of applications for one period. After a restart
- * of Streams, a move may be written twice and totals may overlap earlier ones.
+ * Record of the topic {@code history}: a finished move, or the consumption totals of applications for one period. After
+ * a restart of Streams, a move may be written twice and totals may overlap earlier ones.
  *
  * @param at when the move, or the period that the totals cover, ended
  */
@@ -27,8 +27,8 @@ public record HistoryRecord(
     /**
      * A finished move.
      *
-     * @param seconds for how long both copies existed
-     * @param reason the lead's reason for the new copy; empty = not known
+     * @param seconds for how long the component existed in both clusters
+     * @param reason the lead's reason for the move; empty = not known
      */
     public record Move(ComponentKey component, String from, String to, double seconds, String reason) {}
 

@@ -1,4 +1,4 @@
-/** The records of {@code history}: moves, and what applications used. */
+/** The records of the topic {@code history}: moves, and what applications used. */
 @NullMarked
 package io.qonnect.kb.history;
 

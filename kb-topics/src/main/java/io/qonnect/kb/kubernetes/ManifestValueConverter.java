@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.qonnect.kb.reader.AmbiguousScalar;
 import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.UnquotedWord;
 import java.util.List;
 import java.util.Map;
 
@@ -63,15 +63,17 @@ public final class ManifestValueConverter {
         if (kind.endsWith("List") && object.path("items").isArray()) {
             return with(object, "items", objects(object.path("items")));
         }
-        return value(object, Schema.of(object.path("apiVersion").asText(), kind).orElse(Schema.OTHERS));
+        return value(
+                object,
+                KubernetesSchema.of(object.path("apiVersion").asText(), kind).orElse(KubernetesSchema.OTHERS));
     }
 
     private static JsonNode value(JsonNode node, ValueType type) {
-        if (node instanceof UnquotedWord word) {
-            return word(word, type.form());
+        if (node instanceof AmbiguousScalar scalar) {
+            return convertScalar(scalar, type.form());
         }
         if (node instanceof ObjectNode object) {
-            Map<String, ValueType> fields = Schema.fields(type);
+            Map<String, ValueType> fields = KubernetesSchema.fields(type);
             ObjectNode copy = object.objectNode();
             object.properties()
                     .forEach(field -> copy.set(
@@ -90,17 +92,17 @@ public final class ManifestValueConverter {
         return whole ? number(node.longValue()) : node;
     }
 
-    private static JsonNode word(UnquotedWord word, ValueType.Form wanted) {
+    private static JsonNode convertScalar(AmbiguousScalar scalar, ValueType.Form wanted) {
         boolean text = switch (wanted) {
             case STRING, BYTES, TIME -> true;
-            case INT_OR_STRING -> !word.kubectlValue().isNumber();
+            case INT_OR_STRING -> !scalar.kubectlValue().isNumber();
             default -> false;
         };
         if (!text) {
-            return word.kubectlValue();
+            return scalar.kubectlValue();
         }
         // a number in a string field is not converted; validation rejects it later with a specific message
-        return word.isText() ? TextNode.valueOf(word.textValue()) : word;
+        return scalar.isText() ? TextNode.valueOf(scalar.textValue()) : scalar;
     }
 
     private static JsonNode number(long value) {

@@ -1,7 +1,7 @@
 package io.qonnect.kb.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.kb.quantity.KubernetesQuantity;
+import io.qonnect.kb.quantity.KubernetesQuantityParser;
 import io.qonnect.kb.reader.DidYouMean;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.LocatedValue;
@@ -22,7 +22,7 @@ public final class SchemaCheck {
     public static final String BASE64 = "BASE64";
 
     /** Fields of every object, which are checked or removed elsewhere. */
-    private static final Set<String> OF_ALL = Set.of("apiVersion", "kind", "metadata", "status");
+    private static final Set<String> COMMON_FIELDS = Set.of("apiVersion", "kind", "metadata", "status");
 
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,18}");
 
@@ -32,18 +32,18 @@ public final class SchemaCheck {
     private static final Pattern FIELD = Pattern.compile("[a-z][A-Za-z0-9]*");
 
     private final ValueChecks checks;
-    private final ValueRules rules;
+    private final KubernetesValueCheck rules;
 
     public SchemaCheck(ValueChecks checks) {
         this.checks = checks;
-        this.rules = new ValueRules(checks);
+        this.rules = new KubernetesValueCheck(checks);
     }
 
     /** Checks an object. For a kind that is not Kubernetes' own, only labels and annotations are checked. */
     public void check(LocatedValue object, String apiVersion, String kind) {
         object.field("metadata")
                 .ifPresent(metadata -> metadata.fields().forEach(field -> rules.check("V1ObjectMeta", field)));
-        Schema.of(apiVersion, kind).ifPresent(type -> fields(object, type, OF_ALL));
+        KubernetesSchema.of(apiVersion, kind).ifPresent(type -> fields(object, type, COMMON_FIELDS));
     }
 
     private void check(LocatedValue at, ValueType type) {
@@ -74,23 +74,23 @@ public final class SchemaCheck {
         }
     }
 
-    private void fields(LocatedValue object, ValueType type, Set<String> passedOver) {
-        Map<String, ValueType> known = Schema.fields(type);
-        Set<String> meant = new HashSet<>();
+    private void fields(LocatedValue object, ValueType type, Set<String> ignoredFields) {
+        Map<String, ValueType> known = KubernetesSchema.fields(type);
+        Set<String> suggestedFields = new HashSet<>();
         for (LocatedValue field : object.fields()) {
             if (checks.problems().isFull()) {
                 return;
             }
             ValueType wanted = known.get(field.key());
             if (wanted == null) {
-                unknown(field, known.keySet()).ifPresent(meant::add);
-            } else if (!passedOver.contains(field.key())) {
+                unknown(field, known.keySet()).ifPresent(suggestedFields::add);
+            } else if (!ignoredFields.contains(field.key())) {
                 check(field, wanted);
                 rules.check(type.object(), field);
             }
         }
         known.forEach((name, wanted) -> {
-            if (wanted.required() && !passedOver.contains(name) && !meant.contains(name)) {
+            if (wanted.required() && !ignoredFields.contains(name) && !suggestedFields.contains(name)) {
                 checks.required(object, name, "Write it, as no cluster takes the object without");
             }
         });
@@ -105,7 +105,7 @@ public final class SchemaCheck {
     private Optional<String> unknown(LocatedValue field, Set<String> known) {
         Optional<String> nearest = DidYouMean.nearest(field.key(), known);
         if (nearest.isPresent()
-                || Schema.hasField(field.key())
+                || KubernetesSchema.hasField(field.key())
                 || !FIELD.matcher(field.key()).matches()) {
             String guess = DidYouMean.hint(field.key(), known);
             checks.add(field.problem(
@@ -119,21 +119,23 @@ public final class SchemaCheck {
 
     private void checkBoolean(LocatedValue at) {
         if (!at.value().isBoolean()) {
-            String said = at.value().asText();
-            boolean clear = said.equals("true") || said.equals("false");
+            String rawText = at.value().asText();
+            boolean clear = rawText.equals("true") || rawText.equals("false");
             reportWrongType(
-                    at, "it must be true or false, without quotes", clear ? fixHint(at, said) : "Write one of the two");
+                    at,
+                    "it must be true or false, without quotes",
+                    clear ? fixHint(at, rawText) : "Write one of the two");
         }
     }
 
     private void checkInteger(LocatedValue at, boolean fits, int bits) {
         if (!fits) {
-            String said = at.value().asText();
+            String rawText = at.value().asText();
             reportWrongType(
                     at,
                     "it must be a whole number of " + bits + " bits, without quotes",
-                    at.value().isTextual() && NUMBER.matcher(said).matches()
-                            ? fixHint(at, said)
+                    at.value().isTextual() && NUMBER.matcher(rawText).matches()
+                            ? fixHint(at, rawText)
                             : "Write such a number");
         }
     }
@@ -149,7 +151,7 @@ public final class SchemaCheck {
             reportWrongType(at, "it must be an amount, such as \"1.5Gi\"", "Write one");
             return;
         }
-        var amount = KubernetesQuantity.units(at.value().asText());
+        var amount = KubernetesQuantityParser.units(at.value().asText());
         if (!amount.isOk()) {
             checks.add(at.problem(ErrorCodes.QUANTITY, amount.found(), amount.allowed(), "Correct it"));
         }

@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
  * @param network name of the cluster's pod network: pods of clusters with the same network name reach each other by
  *     their addresses; null = no other cluster reaches its pods directly
  * @param expose how clusters of other networks reach its pods; null = not at all
- * @param distances declared round trips to other clusters, such as {@code "12 ms"}; these take precedence over measured
- *     round trips
+ * @param distances declared round-trip times to other clusters, such as {@code "12 ms"}; these take precedence over
+ *     measured round trips
  * @param loadBalancer the fields of its load balancers; null = none are declared
  */
 public record Connectivity(
         @Nullable Driver driver,
         @Nullable String network,
-        @Nullable Exposure expose,
+        @Nullable ServiceExposureMode expose,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> distances,
         @Nullable LoadBalancerSettings loadBalancer) {
     /** The connectivity of a cluster that declares none. */
@@ -34,7 +34,7 @@ public record Connectivity(
     public Connectivity(
             @Nullable Driver driver,
             @Nullable String network,
-            @Nullable Exposure expose,
+            @Nullable ServiceExposureMode expose,
             Map<String, String> distances) {
         this(driver, network, expose, distances, null);
     }

@@ -6,25 +6,28 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The connectivity drivers, each with the kinds of objects that agents write for it. */
+/**
+ * The connectivity drivers, which route calls between clusters, each with the kinds of objects that agents write for
+ * it.
+ */
 public enum Driver {
     /** Placeholders in manifests are replaced by addresses. No objects are written. */
     VALUES("values"),
-    /** Services with EndpointSlices that point to the serving copy. */
-    SERVICE("service", LinkKind.ENDPOINT_SLICE),
-    /** Services with Istio's WorkloadEntries that point to the serving copy. */
-    ISTIO("istio", LinkKind.WORKLOAD_ENTRY, LinkKind.DESTINATION_RULE, LinkKind.GATEWAY),
+    /** Services with EndpointSlices that point to the cluster where the called component serves. */
+    SERVICE("service", LinkObjectKind.ENDPOINT_SLICE),
+    /** Services with Istio's WorkloadEntries that point to the cluster where the called component serves. */
+    ISTIO("istio", LinkObjectKind.WORKLOAD_ENTRY, LinkObjectKind.DESTINATION_RULE, LinkObjectKind.GATEWAY),
     /** Services whose endpoints istiod reads from the other clusters with its remote secrets. */
-    ISTIO_MULTICLUSTER("istio-multicluster", LinkKind.DESTINATION_RULE, LinkKind.SERVICE_EXPORT),
+    ISTIO_MULTICLUSTER("istio-multicluster", LinkObjectKind.DESTINATION_RULE, LinkObjectKind.SERVICE_EXPORT),
     /** The Multi-Cluster Services API, as Submariner, Cilium and GKE implement it. */
-    MCS("mcs", LinkKind.SERVICE_EXPORT);
+    MCS("mcs", LinkObjectKind.SERVICE_EXPORT);
 
     private final String id;
 
     @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
-    private final List<LinkKind> kinds;
+    private final List<LinkObjectKind> kinds;
 
-    Driver(String id, LinkKind... kinds) {
+    Driver(String id, LinkObjectKind... kinds) {
         this.id = id;
         this.kinds = List.of(kinds);
     }
@@ -36,7 +39,7 @@ public enum Driver {
     }
 
     /** Returns the kinds that the driver writes, apart from Services. */
-    public List<LinkKind> kinds() {
+    public List<LinkObjectKind> kinds() {
         return kinds;
     }
 

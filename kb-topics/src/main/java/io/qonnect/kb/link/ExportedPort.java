@@ -7,17 +7,18 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * A port of a provider's Service. The export of the Service may have another name and another number for the port, so
- * an annotation of the export maps each of its ports to the provider's port.
+ * A port of the Service of a called component (the provider). The export, a second Service that exposes it to other
+ * clusters, may have another name and another number for the port, so an annotation of the export maps each of its
+ * ports to the provider's port.
  *
  * @param name the name in the provider's Service; empty = it has none
  * @param number the number that callers use, with the protocol, such as {@code 80/TCP}
  */
 public record ExportedPort(String name, String number) {
     /**
-     * Annotation that maps the export's ports to the provider's ports. Each list item, such as
-     * {@code port-80-tcp=http=80/TCP}, has the port's name in the export, its name in the provider's Service, and its
-     * number.
+     * Annotation that maps the ports of an export, the Service that other clusters call, to those of the original
+     * Service. Each list item, such as {@code port-80-tcp=http=80/TCP}, has the port's name in the export, its name in
+     * the original Service, and its number.
      */
     private static final String ANNOTATION = "qonnect.io/ports";
 
@@ -28,7 +29,10 @@ public record ExportedPort(String name, String number) {
                 port.path("port").asText() + "/" + port.path("protocol").asText("TCP"));
     }
 
-    /** Returns the provider's ports, keyed by their names in the export; empty = the export has no such annotation. */
+    /**
+     * Returns the original Service's ports, keyed by their names in {@code export}, the Service that other clusters
+     * call; empty = the export has no such annotation.
+     */
     public static Map<String, ExportedPort> read(JsonNode export) {
         Map<String, ExportedPort> ports = new TreeMap<>();
         for (String item :

@@ -1,10 +1,13 @@
 package io.qonnect.kb.link;
 
-/** Labels of link objects that both drivers and agents read. An agent ignores labels that it does not know. */
+/**
+ * Labels of the objects that route calls between clusters, read by both connectivity drivers and agents. An agent
+ * ignores labels that it does not know.
+ */
 public final class LinkLabels {
     /**
-     * The only label in the selector of a stand-in Service; no pod has this label. Without any selector, Kubernetes
-     * would keep the Service's last endpoints.
+     * The only label in the selector of a Service that stands in for one in another cluster; no pod has this label.
+     * Without any selector, Kubernetes would keep the Service's last endpoints.
      */
     public static final String STANDS_IN_FOR = "qonnect.io/stands-in-for";
 

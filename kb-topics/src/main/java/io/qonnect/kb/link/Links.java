@@ -7,16 +7,16 @@ import io.qonnect.kb.name.Stamp;
 import java.util.List;
 
 /**
- * Value of {@code commands.<cluster>} with the key {@code links:<ns>/<name>}: the objects that connect the copies of an
- * application in this cluster with those in others. A tombstone removes all of them.
+ * Record of the topic {@code commands.<cluster>} with the key {@code links:<ns>/<name>}: the objects that connect the
+ * components of an application in this cluster with those in others. A tombstone removes all of them.
  *
  * @param application key of the application
- * @param stamp stamp of the decision that the objects follow. Endpoints change without a decision, so several records
+ * @param stamp identifies the decision that the objects follow. Endpoints change without a decision, so several records
  *     may have the same stamp, and the last one counts
  * @param routes the routes that the objects set up for Services
  * @param objects what to apply, in order. A Service here replaces a component's Service of the same name
- * @param guests the other applications that call these Services from this cluster. The links exist while a guest or the
- *     application itself runs in this cluster
+ * @param guests the other applications that call these Services from this cluster. The links exist while one of them or
+ *     the application itself runs in this cluster
  */
 public record Links(
         AppKey application,
@@ -30,7 +30,10 @@ public record Links(
     /** Label of the Services whose endpoints the agent reports. Its value is the name of the original Service. */
     public static final String EXPORT = "qonnect.io/export";
 
-    /** Label that every link object has. Its value is the component that owns the linked Service. */
+    /**
+     * Label of every object that routes calls between clusters. Its value is the component that owns the called
+     * Service.
+     */
     public static final String LINK = "qonnect.io/link";
 
     /** Label of an exported Service that makes the agent report the mesh identities of its pods. */
@@ -42,12 +45,12 @@ public record Links(
         guests = guests == null ? List.of() : List.copyOf(guests);
     }
 
-    /** Creates links that no other application uses. */
+    /** Creates cross-cluster links that no other application uses. */
     public Links(AppKey application, Stamp stamp, List<Route> routes, List<JsonNode> objects) {
         this(application, stamp, routes, objects, List.of());
     }
 
-    /** Returns the links of an application that needs none. */
+    /** Returns the empty value, for an application that needs no routing between clusters. */
     public static Links none(AppKey application) {
         return new Links(application, Stamp.NONE, List.of(), List.of());
     }

@@ -5,10 +5,10 @@ import io.qonnect.kb.name.HostAndPort;
 import java.util.List;
 
 /**
- * Value of {@code commands.<cluster>} with the key {@code peers}: the targets to which this cluster's agent measures
- * the connection time. A target is another agent, or an address that an application names.
+ * Record of the topic {@code commands.<cluster>} with the key {@code peers}: the targets to which this cluster's agent
+ * measures the connection time. A target is another agent, or an address that an application names.
  *
- * @param withoutDriver whether the cluster has no links, so that its agent only measures addresses
+ * @param withoutDriver whether the cluster routes no calls to other clusters, so that its agent only measures addresses
  */
 public record ProbePeers(
         List<Peer> peers,

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
  *
  * @param service name of the Service
  * @param component the component that has the pods
- * @param cluster cluster of the copy that answers
+ * @param cluster the cluster that answers
  * @param way how the calls get there, such as {@code node ports}
  * @param empty whether the route is known to have no endpoint
  * @param foreign whether another application calls by this route
@@ -19,7 +19,7 @@ public record Route(
         String way,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean empty,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean foreign) {
-    /** The value of {@code way} for a copy in the caller's own cluster. */
+    /** The network path ({@code way}) of calls that stay in the caller's own cluster. */
     public static final String LOCAL = "same cluster";
 
     /** Creates a route with endpoints for callers of the same application. */

@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a linked Service in one cluster. A provider reports the addresses of its ready pods, and a caller
- * reports whether other clusters are reachable.
+ * The state of a cross-cluster Service in one cluster. The cluster that runs it reports the addresses of its ready
+ * pods, and a calling cluster reports whether other clusters are reachable.
  *
  * @param pods the addresses of the ready pods
  * @param exposed the nodes of these pods with the node ports, or the load balancer; empty when no pod is ready

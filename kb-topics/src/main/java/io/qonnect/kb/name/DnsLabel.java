@@ -2,14 +2,14 @@ package io.qonnect.kb.name;
 
 /** Checks names. Every name must be an RFC 1123 label: 1 to 63 of a-z, 0-9 and '-', no '-' at either end. */
 public final class DnsLabel {
-    private static final int LONGEST = 63;
+    private static final int MAX_LENGTH = 63;
 
     private DnsLabel() {}
 
     /** Whether a text is a valid label. Called for each name in each record, hence without a regular expression. */
     public static boolean is(String text) {
         int length = text.length();
-        if (length == 0 || length > LONGEST || text.charAt(0) == '-' || text.charAt(length - 1) == '-') {
+        if (length == 0 || length > MAX_LENGTH || text.charAt(0) == '-' || text.charAt(length - 1) == '-') {
             return false;
         }
         for (int i = 0; i < length; i++) {

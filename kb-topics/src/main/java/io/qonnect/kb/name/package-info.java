@@ -1,4 +1,4 @@
-/** Names and keys of applications and components, and stamps of decisions. */
+/** Names and keys of applications and components, and the positions of decisions in their log. */
 @NullMarked
 package io.qonnect.kb.name;
 

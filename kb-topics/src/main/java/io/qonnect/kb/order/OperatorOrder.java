@@ -7,8 +7,8 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Value of {@code orders}: a one-time request of an operator to the lead. An order applies only to the state that the
- * operator has seen, so reading the order again after a restart changes nothing.
+ * Record of the topic {@code orders}: a one-time request of an operator to the lead. An order applies only to the state
+ * that the operator has seen, so reading the order again after a restart changes nothing.
  *
  * @param kind kind of the request
  * @param application the application that the order is for; null = the whole federation

@@ -9,17 +9,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Value of {@code placements}: where each copy of a component is, and in which state. The topic is only an output, for
- * other programs to read.
+ * Record of the topic {@code placements}: the clusters that have a component, and its state in each. The topic is only
+ * an output, for other programs to read.
  *
  * @param component key of the component
  * @param stamp stamp of the decision that the placement is derived from; readers keep the highest
- * @param generation generation of the wish that the decision took into account
+ * @param generation the application version that the decision took into account
  * @param deleted whether the component is not wanted any more
  * @param copies its copies, ordered by cluster
  * @param pending why it fits nowhere; null when it is placed
  * @param at wall clock of the decision; for display only
- * @param moveSeconds for how long both copies ran in its last planned move; null = none was measured
+ * @param moveSeconds for how long it ran in both clusters in its last planned move; null = none was measured
  */
 public record Placement(
         ComponentKey component,
@@ -47,12 +47,12 @@ public record Placement(
     }
 
     /**
-     * A copy of the component.
+     * The component's deployment in one cluster.
      *
      * @param cluster its cluster
      * @param state state of the copy
-     * @param stamp its own stamp
-     * @param generation the wish it runs
+     * @param stamp identifies the decision that last changed what it runs
+     * @param generation the application version it runs
      * @param replicas replicas in this cluster
      * @param reason why it is in this state, one sentence
      */

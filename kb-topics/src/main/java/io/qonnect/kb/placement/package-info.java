@@ -1,4 +1,4 @@
-/** Placements: the cluster and state of each copy, for other programs to read. */
+/** Placements: the clusters of each component and its state there, for other programs to read. */
 @NullMarked
 package io.qonnect.kb.placement;
 

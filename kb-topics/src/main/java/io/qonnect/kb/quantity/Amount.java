@@ -9,7 +9,7 @@ import java.math.BigDecimal;
  */
 public record Amount(double value, String unit) {
 
-    /** Returns the amount as text that {@link MetricText} reads. */
+    /** Returns the amount as text that {@link LenientMetricValueParser} reads. */
     public String text() {
         return (BigDecimal.valueOf(value).stripTrailingZeros().toPlainString() + " " + unit).strip();
     }

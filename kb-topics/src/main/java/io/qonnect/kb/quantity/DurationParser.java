@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 public final class DurationParser {
     private static final Pattern FORM = Pattern.compile("(?:[0-9]{1,9} ?(?:ms|s|m|h|d) ?)+");
     private static final Pattern PART = Pattern.compile("([0-9]{1,9}) ?(ms|s|m|h|d)");
-    private static final Duration LONGEST = Duration.ofDays(3650);
+    private static final Duration MAX_DURATION = Duration.ofDays(3650);
     private static final String ALLOWED =
             "it must be a span of time of at least 0 and at most ten years, a whole number"
                     + " with its unit (ms, s, m, h, d), such as \"10s\" or \"1h30m\"";
@@ -25,7 +25,7 @@ public final class DurationParser {
             return ParsedQuantity.wrong(text, "a number without a unit", ALLOWED);
         }
         Duration duration = text.length() > 64 ? null : text.startsWith("P") ? iso(text) : parts(text.strip());
-        boolean fits = duration != null && !duration.isNegative() && duration.compareTo(LONGEST) <= 0;
+        boolean fits = duration != null && !duration.isNegative() && duration.compareTo(MAX_DURATION) <= 0;
         return fits && duration != null ? ParsedQuantity.ok(duration) : ParsedQuantity.wrong(text, "", ALLOWED);
     }
 

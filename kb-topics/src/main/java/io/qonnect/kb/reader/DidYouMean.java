@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /** Suggests known words for misspelt ones. */
 public final class DidYouMean {
-    private static final int MOST_LETTERS = 40;
+    private static final int MAX_LETTERS = 40;
 
     private DidYouMean() {}
 
@@ -23,7 +23,7 @@ public final class DidYouMean {
      * third of the known word's length, but at least one and at most two.
      */
     public static Optional<String> nearest(String written, Collection<String> known) {
-        if (written.length() > MOST_LETTERS) {
+        if (written.length() > MAX_LETTERS) {
             return Optional.empty();
         }
         return known.stream()

@@ -10,7 +10,7 @@ import java.lang.annotation.Target;
  * docs/bad-input.md is generated from this class.
  */
 public final class ErrorCodes {
-    /** The entry of a code in the manual. */
+    /** The description of an error code in docs/bad-input.md. */
     @Retention(RetentionPolicy.RUNTIME)
     @Target(ElementType.FIELD)
     public @interface Doc {

@@ -28,18 +28,18 @@ final class JsonDocumentParser {
      * Returns the parsed documents, or an empty list if a limit was exceeded. If the text is not JSON, returns an empty
      * Optional and records no problem.
      */
-    static Optional<List<LocatedValue>> read(String text, int mostDocuments, Problems problems) {
+    static Optional<List<LocatedValue>> read(String text, int maxDocuments, Problems problems) {
         Problems found = new Problems();
         List<LocatedValue> documents = new ArrayList<>();
         boolean secret = SecretDetector.mayBeIn(text);
-        TreeBuilder tree = new TreeBuilder(found, ManifestRegion.NOWHERE, secret);
+        DocumentTreeBuilder tree = new DocumentTreeBuilder(found, ManifestSection.NOWHERE, secret);
         try (JsonParser parser = FACTORY.createParser(withoutSeparators(text))) {
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
                 if (tree.complete()) {
                     documents.add(tree.document());
-                    tree = new TreeBuilder(found, ManifestRegion.NOWHERE, secret);
+                    tree = new DocumentTreeBuilder(found, ManifestSection.NOWHERE, secret);
                 }
-                if (documents.size() == mostDocuments) {
+                if (documents.size() == maxDocuments) {
                     return Optional.empty();
                 }
                 handleToken(parser, token, tree);
@@ -65,7 +65,7 @@ final class JsonDocumentParser {
         return text.contains("\n---") ? SEPARATOR.matcher(text).replaceAll("   ") : text;
     }
 
-    private static void handleToken(JsonParser parser, JsonToken token, TreeBuilder tree) throws IOException {
+    private static void handleToken(JsonParser parser, JsonToken token, DocumentTreeBuilder tree) throws IOException {
         int line = parser.currentTokenLocation().getLineNr();
         int column = parser.currentTokenLocation().getColumnNr();
         switch (token) {
@@ -81,12 +81,12 @@ final class JsonDocumentParser {
         }
     }
 
-    private static void number(String text, JsonToken token, TreeBuilder tree, int line, int column) {
+    private static void number(String text, JsonToken token, DocumentTreeBuilder tree, int line, int column) {
         Optional<JsonNode> value =
                 token == JsonToken.VALUE_NUMBER_INT ? YamlCoreSchema.integer(text, 10) : YamlCoreSchema.decimal(text);
         tree.scalar(value.orElse(NullNode.getInstance()), line, column, null);
         if (value.isEmpty()) {
-            NumberProblems.refuse(tree, text, line, column);
+            InvalidNumberReporter.refuse(tree, text, line, column);
         }
     }
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** A parsed value with its path, line and column. */
 public final class LocatedValue {
     /** Codes of the problems that a single character, such as a non-breaking space, can cause. */
-    private static final Set<String> OF_VALUES =
+    private static final Set<String> VALUE_ERROR_CODES =
             Set.of(ErrorCodes.TYPE, ErrorCodes.VALUE, ErrorCodes.NAME, "UNIT", "QUANTITY");
 
     private static final Pattern PLAIN_KEY = Pattern.compile("[A-Za-z0-9_-]+");
@@ -23,21 +23,22 @@ public final class LocatedValue {
     private static final Set<String> DESCRIBE_SECRET = Set.of("apiVersion", "kind", "metadata", "type", "immutable");
 
     private final JsonNode value;
-    private final SourcePosition place;
+    private final SourcePosition position;
     private final @Nullable LocatedValue parent;
     private final String key;
     private final int index;
 
-    private LocatedValue(JsonNode value, SourcePosition place, @Nullable LocatedValue parent, String key, int index) {
+    private LocatedValue(
+            JsonNode value, SourcePosition position, @Nullable LocatedValue parent, String key, int index) {
         this.value = value;
-        this.place = place;
+        this.position = position;
         this.parent = parent;
         this.key = key;
         this.index = index;
     }
 
-    static LocatedValue root(JsonNode value, SourcePosition place) {
-        return new LocatedValue(value, place, null, "", -1);
+    static LocatedValue root(JsonNode value, SourcePosition position) {
+        return new LocatedValue(value, position, null, "", -1);
     }
 
     public JsonNode value() {
@@ -45,15 +46,15 @@ public final class LocatedValue {
     }
 
     public int line() {
-        return place.line();
+        return position.line();
     }
 
     public int column() {
-        return place.column();
+        return position.column();
     }
 
     private @Nullable String file() {
-        return place.file() != null || parent == null ? place.file() : parent.file();
+        return position.file() != null || parent == null ? position.file() : parent.file();
     }
 
     /** Returns the key of this value in its parent object; empty for the root and for list items. */
@@ -112,32 +113,32 @@ public final class LocatedValue {
             return this;
         }
         ObjectNode rest = fieldsExcept(name);
-        return new LocatedValue(rest, place, parent, key, index);
+        return new LocatedValue(rest, position, parent, key, index);
     }
 
     /** Returns a copy of this object with one field set. The field's value keeps its source position. */
     public LocatedValue with(String name, LocatedValue child) {
         ObjectNode all = fieldsExcept(name);
         all.set(name, child.value);
-        SourcePosition wider = place.withFile(place.file());
-        wider.fields().put(name, child.place);
+        SourcePosition wider = position.withFile(position.file());
+        wider.fields().put(name, child.position);
         return new LocatedValue(all, wider, parent, key, index);
     }
 
     /** Returns a list at the source position of this value. The items keep their own positions. */
     public LocatedValue list(List<LocatedValue> items) {
         ArrayNode list = JsonNodeFactory.instance.arrayNode();
-        SourcePosition at = new SourcePosition(place.line(), place.column());
+        SourcePosition at = new SourcePosition(position.line(), position.column());
         items.forEach(item -> {
             list.add(item.value);
-            at.items().add(item.place);
+            at.items().add(item.position);
         });
         return new LocatedValue(list, at, parent, key, index);
     }
 
     /** Returns a copy of this value that names the file it came from. */
     public LocatedValue withFile(String file) {
-        return new LocatedValue(value, place.withFile(file), parent, key, index);
+        return new LocatedValue(value, position.withFile(file), parent, key, index);
     }
 
     /**
@@ -145,20 +146,20 @@ public final class LocatedValue {
      * items need positions of their own.
      */
     public LocatedValue withValue(JsonNode other) {
-        SourcePosition at = new SourcePosition(place.line(), place.column());
-        return new LocatedValue(other, at.withFile(place.file()), parent, key, index);
+        SourcePosition at = new SourcePosition(position.line(), position.column());
+        return new LocatedValue(other, at.withFile(position.file()), parent, key, index);
     }
 
     /**
      * Returns another value with the same structure as this one, reusing the source positions of all fields and items.
      */
     public LocatedValue withSameStructure(JsonNode other) {
-        return new LocatedValue(other, place, parent, key, index);
+        return new LocatedValue(other, position, parent, key, index);
     }
 
     /** Returns this value with every text replaced, except for the names of fields. */
     public LocatedValue mapTexts(UnaryOperator<String> replacement) {
-        return new LocatedValue(map(value, replacement), place, parent, key, index);
+        return new LocatedValue(map(value, replacement), position, parent, key, index);
     }
 
     private static JsonNode map(JsonNode node, UnaryOperator<String> replacement) {
@@ -192,7 +193,7 @@ public final class LocatedValue {
         List<LocatedValue> all = new ArrayList<>();
         if (value.isArray()) {
             for (int i = 0; i < value.size(); i++) {
-                all.add(new LocatedValue(value.get(i), place.items().get(i), this, "", i));
+                all.add(new LocatedValue(value.get(i), position.items().get(i), this, "", i));
             }
         }
         return all;
@@ -206,7 +207,7 @@ public final class LocatedValue {
 
     /** Creates a problem at the position of this value. */
     public Problem problem(String code, String found, String allowed, String fix) {
-        String remedy = OF_VALUES.contains(code) && value.isTextual()
+        String remedy = VALUE_ERROR_CODES.contains(code) && value.isTextual()
                 ? SafeText.lookalikeSpaceFix(value.textValue()).orElse(fix)
                 : fix;
         return new Problem(code, path(), line(), column(), found, allowed, remedy, file());
@@ -223,11 +224,12 @@ public final class LocatedValue {
      */
     public String displayValue() {
         if (value.isValueNode() && !value.isNull() && (isSecret() || SecretDetector.mayBeIn(value.asText()))) {
-            JsonNode typed = value instanceof UnquotedWord word && !word.isText() ? word.kubectlValue() : value;
+            JsonNode typed =
+                    value instanceof AmbiguousScalar scalar && !scalar.isText() ? scalar.kubectlValue() : value;
             return typed.isTextual() ? "a text" : typed.isBoolean() ? "a truth value" : "a number";
         }
-        if (value instanceof UnquotedWord word && !word.isText()) {
-            return SafeText.plain(word.textValue());
+        if (value instanceof AmbiguousScalar scalar && !scalar.isText()) {
+            return SafeText.plain(scalar.textValue());
         }
         if (value.isTextual()) {
             return SafeText.quoted(value.textValue());
@@ -239,8 +241,8 @@ public final class LocatedValue {
     }
 
     private LocatedValue child(String name, JsonNode child) {
-        SourcePosition at = place.fields().get(name);
-        return new LocatedValue(child, at == null ? place : at, this, name, -1);
+        SourcePosition at = position.fields().get(name);
+        return new LocatedValue(child, at == null ? position : at, this, name, -1);
     }
 
     static String child(String path, String key) {

@@ -3,16 +3,16 @@ package io.qonnect.kb.reader;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Collects the problems of one input, the first {@value #MOST} of them. */
+/** Collects the problems of one input, the first {@value #MAX_PROBLEMS} of them. */
 public final class Problems {
     /** Maximum number of problems that are reported. */
-    public static final int MOST = 50;
+    public static final int MAX_PROBLEMS = 50;
 
     private final List<Problem> list = new ArrayList<>();
 
     /** Adds a problem, unless one with the same code and location is already recorded. */
     public void add(Problem problem) {
-        if (list.size() < MOST && list.stream().noneMatch(problem::isDuplicateOf)) {
+        if (list.size() < MAX_PROBLEMS && list.stream().noneMatch(problem::isDuplicateOf)) {
             list.add(problem);
         }
     }
@@ -23,7 +23,7 @@ public final class Problems {
 
     /** Whether the limit is reached, so that callers can stop validating. */
     public boolean isFull() {
-        return list.size() >= MOST;
+        return list.size() >= MAX_PROBLEMS;
     }
 
     public int size() {

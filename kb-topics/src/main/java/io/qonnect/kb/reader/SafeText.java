@@ -6,8 +6,8 @@ import java.util.Optional;
  * Makes untrusted text safe for messages: cuts it to 80 characters, and escapes control characters and unusual spaces.
  */
 public final class SafeText {
-    private static final int MOST = 80;
-    private static final int LONGEST_FILE = 160;
+    private static final int MAX_LENGTH = 80;
+    private static final int MAX_FILE_NAME_LENGTH = 160;
 
     private SafeText() {}
 
@@ -18,17 +18,17 @@ public final class SafeText {
 
     /** Returns the text truncated and escaped. */
     public static String plain(String text) {
-        return plain(text, MOST);
+        return plain(text, MAX_LENGTH);
     }
 
-    /** Returns the text truncated to {@code most} characters and escaped. */
-    public static String plain(String text, int most) {
+    /** Returns the text truncated to {@code maxLength} characters and escaped. */
+    public static String plain(String text, int maxLength) {
         StringBuilder shown = new StringBuilder();
-        int[] points = text.codePoints().limit(most + 1L).toArray();
-        for (int i = 0; i < Math.min(points.length, most); i++) {
+        int[] points = text.codePoints().limit(maxLength + 1L).toArray();
+        for (int i = 0; i < Math.min(points.length, maxLength); i++) {
             append(shown, points[i]);
         }
-        return points.length > most ? shown.append("...").toString() : shown.toString();
+        return points.length > maxLength ? shown.append("...").toString() : shown.toString();
     }
 
     /**
@@ -36,10 +36,10 @@ public final class SafeText {
      * files.
      */
     public static String file(String name) {
-        int over = name.codePointCount(0, name.length()) - LONGEST_FILE;
+        int over = name.codePointCount(0, name.length()) - MAX_FILE_NAME_LENGTH;
         return over <= 0
-                ? plain(name, LONGEST_FILE)
-                : "..." + plain(name.substring(name.offsetByCodePoints(0, over)), LONGEST_FILE);
+                ? plain(name, MAX_FILE_NAME_LENGTH)
+                : "..." + plain(name.substring(name.offsetByCodePoints(0, over)), MAX_FILE_NAME_LENGTH);
     }
 
     /**

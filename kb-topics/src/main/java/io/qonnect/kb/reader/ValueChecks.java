@@ -78,7 +78,7 @@ public final class ValueChecks {
     }
 
     public Optional<String> text(LocatedValue at) {
-        boolean isNumber = at.value() instanceof UnquotedWord word && !word.isText();
+        boolean isNumber = at.value() instanceof AmbiguousScalar scalar && !scalar.isText();
         String fix =
                 at.value().isContainerNode() ? "Write one text in its place, or quote it if it is one" : "Quote it";
         return is(at.value().isTextual() && !isNumber, at, "it must be text", fix)
@@ -100,15 +100,14 @@ public final class ValueChecks {
     }
 
     /** Returns the value if it is an integer within the bounds; otherwise records a problem. */
-    public OptionalInt wholeNumber(LocatedValue at, int least, int most) {
-        boolean fits = at.value().isInt()
-                && at.value().intValue() >= least
-                && at.value().intValue() <= most;
+    public OptionalInt wholeNumber(LocatedValue at, int min, int max) {
+        boolean fits =
+                at.value().isInt() && at.value().intValue() >= min && at.value().intValue() <= max;
         if (!fits) {
             add(at.wrong(
                     at.value().isNumber() ? ErrorCodes.VALUE : ErrorCodes.TYPE,
-                    "it must be a whole number from " + least + " to " + most,
-                    suggestNumber(at, least, most, true)));
+                    "it must be a whole number from " + min + " to " + max,
+                    suggestNumber(at, min, max, true)));
         }
         return fits ? OptionalInt.of(at.value().intValue()) : OptionalInt.empty();
     }
@@ -116,29 +115,29 @@ public final class ValueChecks {
     /**
      * Returns the value if it is a number within the bounds; otherwise records a problem. Quoted numbers are rejected.
      */
-    public OptionalDouble number(LocatedValue at, double least, double most) {
+    public OptionalDouble number(LocatedValue at, double min, double max) {
         double value = at.value().doubleValue();
-        boolean fits = at.value().isNumber() && value >= least && value <= most;
+        boolean fits = at.value().isNumber() && value >= min && value <= max;
         if (!fits) {
-            String bounds = most == Double.MAX_VALUE
-                    ? "of at least " + formatBound(least)
-                    : "from " + formatBound(least) + " to " + formatBound(most);
+            String bounds = max == Double.MAX_VALUE
+                    ? "of at least " + formatBound(min)
+                    : "from " + formatBound(min) + " to " + formatBound(max);
             add(at.wrong(
                     at.value().isNumber() ? ErrorCodes.VALUE : ErrorCodes.TYPE,
                     "it must be a number " + bounds,
-                    suggestNumber(at, least, most, false)));
+                    suggestNumber(at, min, max, false)));
         }
         // + 0.0 turns -0 into 0
         return fits ? OptionalDouble.of(value + 0.0) : OptionalDouble.empty();
     }
 
     /** Suggests the corrected number for input such as {@code "3"}, {@code 10%} or {@code 0,5}. */
-    public static String suggestNumber(LocatedValue at, double least, double most, boolean whole) {
-        Matcher said = NUMBER.matcher(at.value().asText());
-        if (said.matches() && (!whole || said.group(2) == null)) {
-            String number = said.group(1) + (said.group(2) == null ? "" : "." + said.group(2));
+    public static String suggestNumber(LocatedValue at, double min, double max, boolean whole) {
+        Matcher input = NUMBER.matcher(at.value().asText());
+        if (input.matches() && (!whole || input.group(2) == null)) {
+            String number = input.group(1) + (input.group(2) == null ? "" : "." + input.group(2));
             double value = Double.parseDouble(number);
-            if (value >= least && value <= most) {
+            if (value >= min && value <= max) {
                 return "Write " + at.key() + ": " + number;
             }
         }
@@ -153,15 +152,15 @@ public final class ValueChecks {
     /**
      * Reads one of the named choices.
      *
-     * @param meant maps common alternative spellings to the correct name, for hints
+     * @param suggestions maps common alternative spellings to the correct name, for hints
      */
-    public <T> Optional<T> oneOf(LocatedValue at, Map<String, T> choices, Map<String, String> meant) {
-        String said = at.value().asText();
-        T choice = at.value().isTextual() ? choices.get(said) : null;
+    public <T> Optional<T> oneOf(LocatedValue at, Map<String, T> choices, Map<String, String> suggestions) {
+        String input = at.value().asText();
+        T choice = at.value().isTextual() ? choices.get(input) : null;
         if (choice == null) {
-            String guess = meant.containsKey(said)
-                    ? "Write " + at.key() + ": " + meant.get(said)
-                    : DidYouMean.hint(said, choices.keySet());
+            String guess = suggestions.containsKey(input)
+                    ? "Write " + at.key() + ": " + suggestions.get(input)
+                    : DidYouMean.hint(input, choices.keySet());
             add(at.wrong(
                     at.value().isTextual() ? ErrorCodes.VALUE : ErrorCodes.TYPE,
                     "it must be " + DidYouMean.joinWithOr(choices.keySet()),

@@ -8,17 +8,17 @@ import org.jspecify.annotations.Nullable;
 
 /** Holds the anchored values of a YAML document for later aliases. */
 final class YamlAnchors {
-    private final Map<String, Anchored> byName = new HashMap<>();
+    private final Map<String, AnchoredValue> byName = new HashMap<>();
 
     /** A value with an anchor. */
-    static final class Anchored {
+    static final class AnchoredValue {
         private final JsonNode node;
-        private final SourcePosition place;
+        private final SourcePosition position;
         private @Nullable Size size;
 
-        Anchored(JsonNode node, SourcePosition place) {
+        AnchoredValue(JsonNode node, SourcePosition position) {
             this.node = node;
-            this.place = place;
+            this.position = position;
         }
 
         JsonNode node() {
@@ -26,7 +26,7 @@ final class YamlAnchors {
         }
 
         SourcePosition place() {
-            return place;
+            return position;
         }
 
         /** Returns the size that each alias of this value adds to the document. */
@@ -65,13 +65,13 @@ final class YamlAnchors {
     }
 
     /** Registers a fully parsed value under its anchor, replacing any earlier value with the same anchor. */
-    void add(@Nullable String anchor, JsonNode node, SourcePosition place) {
+    void add(@Nullable String anchor, JsonNode node, SourcePosition position) {
         if (anchor != null) {
-            byName.put(anchor, new Anchored(node, place));
+            byName.put(anchor, new AnchoredValue(node, position));
         }
     }
 
-    Optional<Anchored> find(String anchor) {
+    Optional<AnchoredValue> find(String anchor) {
         return Optional.ofNullable(byName.get(anchor));
     }
 }

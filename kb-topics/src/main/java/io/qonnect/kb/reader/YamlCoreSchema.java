@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 final class YamlCoreSchema {
     private static final Pattern INT = Pattern.compile("[-+]?[0-9]+");
     private static final Pattern LEADING_ZERO = Pattern.compile("[-+]?0[0-9]+");
-    private static final Pattern BASED = Pattern.compile("0o[0-7]+|0x[0-9a-fA-F]+");
+    private static final Pattern OCTAL_OR_HEX = Pattern.compile("0o[0-7]+|0x[0-9a-fA-F]+");
     private static final Pattern FLOAT = Pattern.compile("[-+]?(\\.[0-9]+|[0-9]+(\\.[0-9]*)?)([eE][-+]?[0-9]+)?");
     private static final Pattern NOT_FINITE = Pattern.compile("[-+]?\\.(inf|Inf|INF)|\\.(nan|NaN|NAN)");
 
@@ -50,7 +50,7 @@ final class YamlCoreSchema {
         if (INT.matcher(text).matches()) {
             return integer(text, 10);
         }
-        if (BASED.matcher(text).matches()) {
+        if (OCTAL_OR_HEX.matcher(text).matches()) {
             return integer(text.substring(2), text.charAt(1) == 'x' ? 16 : 8);
         }
         return FLOAT.matcher(text).matches() ? decimal(text) : Optional.of(TextNode.valueOf(text));

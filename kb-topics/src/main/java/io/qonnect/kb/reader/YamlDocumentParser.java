@@ -25,27 +25,27 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 /** Reads YAML from parser events, so that all rules are checked before any object is built. */
 final class YamlDocumentParser {
     private final Problems problems;
-    private final int mostDocuments;
-    private final ManifestRegion manifests;
+    private final int maxDocuments;
+    private final ManifestSection manifests;
     private final boolean secret;
     private final List<LocatedValue> documents = new ArrayList<>();
-    private TreeBuilder tree;
+    private DocumentTreeBuilder tree;
     private int startLine;
     private int startColumn;
     private boolean stopped;
 
-    private YamlDocumentParser(Problems problems, int mostDocuments, ManifestRegion manifests, boolean secret) {
+    private YamlDocumentParser(Problems problems, int maxDocuments, ManifestSection manifests, boolean secret) {
         this.secret = secret;
         this.problems = problems;
-        this.mostDocuments = mostDocuments;
+        this.maxDocuments = maxDocuments;
         this.manifests = manifests;
-        this.tree = new TreeBuilder(problems, manifests, secret);
+        this.tree = new DocumentTreeBuilder(problems, manifests, secret);
     }
 
     /** Parses the documents of a text, skipping null documents. */
-    static List<LocatedValue> read(String text, int mostDocuments, ManifestRegion manifests, Problems problems) {
+    static List<LocatedValue> read(String text, int maxDocuments, ManifestSection manifests, Problems problems) {
         YamlDocumentParser reader =
-                new YamlDocumentParser(problems, mostDocuments, manifests, SecretDetector.mayBeIn(text));
+                new YamlDocumentParser(problems, maxDocuments, manifests, SecretDetector.mayBeIn(text));
         try {
             for (Event event : events(text)) {
                 reader.handleEvent(event);
@@ -56,14 +56,14 @@ final class YamlDocumentParser {
         } catch (MarkedYamlEngineException e) {
             int line = e.getProblemMark().map(m -> m.getLine() + 1).orElse(0);
             int column = e.getProblemMark().map(m -> m.getColumn() + 1).orElse(0);
-            problems.add(SyntaxErrors.at(text, line, column, String.valueOf(e.getProblem())));
+            problems.add(YamlSyntaxErrorExplainer.at(text, line, column, String.valueOf(e.getProblem())));
         } catch (ReaderException e) {
-            problems.add(SyntaxErrors.ofCharacter(text, e.getCodePoint()));
+            problems.add(YamlSyntaxErrorExplainer.ofCharacter(text, e.getCodePoint()));
         } catch (YamlEngineException e) {
-            problems.add(SyntaxErrors.at(text, 0, 0, String.valueOf(e.getMessage())));
+            problems.add(YamlSyntaxErrorExplainer.at(text, 0, 0, String.valueOf(e.getMessage())));
         } catch (IndexOutOfBoundsException | IllegalArgumentException | NullPointerException e) {
             // a bug in the parser, triggered by the input: reject the input and keep the process running
-            problems.add(SyntaxErrors.at(text, 0, 0, "the parser gave up"));
+            problems.add(YamlSyntaxErrorExplainer.at(text, 0, 0, "the parser gave up"));
         }
         return reader.documents;
     }
@@ -92,7 +92,7 @@ final class YamlDocumentParser {
     }
 
     private void startDocument(DocumentStartEvent event) {
-        tree = new TreeBuilder(problems, manifests, secret);
+        tree = new DocumentTreeBuilder(problems, manifests, secret);
         event.getSpecVersion()
                 .filter(v -> v.getMajor() != 1 || v.getMinor() != 2)
                 .ifPresent(v -> tree.add(
@@ -112,7 +112,7 @@ final class YamlDocumentParser {
         if (document.value().isNull()) {
             return;
         }
-        if (documents.size() < mostDocuments) {
+        if (documents.size() < maxDocuments) {
             documents.add(document);
             return;
         }
@@ -120,8 +120,8 @@ final class YamlDocumentParser {
                 ErrorCodes.YAML_DOCUMENTS,
                 startLine,
                 startColumn,
-                "is document number " + (mostDocuments + 1) + " of the text",
-                "at most " + mostDocuments + " may be given",
+                "is document number " + (maxDocuments + 1) + " of the text",
+                "at most " + maxDocuments + " may be given",
                 "Give each its own record or file");
         stopped = true;
     }
@@ -146,7 +146,7 @@ final class YamlDocumentParser {
 
     private void scalar(ScalarEvent event) {
         checkAnchor(event);
-        KubectlDifferences.checkScalar(tree, event, line(event), column(event));
+        KubectlCompatibilityCheck.checkScalar(tree, event, line(event), column(event));
         if (tree.expectsKey()) {
             event.getTag().ifPresent(tag -> refuseTag(event, tag));
             key(event);
@@ -156,7 +156,7 @@ final class YamlDocumentParser {
         Optional<JsonNode> value = value(event);
         tree.scalar(value.orElse(NullNode.getInstance()), line(event), column(event), anchor(event));
         if (value.isEmpty()) {
-            NumberProblems.refuse(tree, event.getValue(), line(event), column(event));
+            InvalidNumberReporter.refuse(tree, event.getValue(), line(event), column(event));
         }
     }
 
@@ -174,7 +174,7 @@ final class YamlDocumentParser {
         }
         return YamlCoreSchema.isPlainText(text) || !tree.isInManifest()
                 ? YamlCoreSchema.resolve(text)
-                : KubectlScalars.inManifest(text);
+                : KubectlScalarResolver.inManifest(text);
     }
 
     private void key(ScalarEvent event) {
@@ -198,7 +198,7 @@ final class YamlDocumentParser {
                     "merge keys are read in manifests only",
                     "Write the fields out");
         } else if (event.isPlain() && tree.isInManifest()) {
-            KubectlDifferences.checkKey(tree, key, line, column);
+            KubectlCompatibilityCheck.checkKey(tree, key, line, column);
         }
     }
 
@@ -213,13 +213,13 @@ final class YamlDocumentParser {
                     ErrorCodes.YAML_ALIAS,
                     line,
                     column,
-                    tree.wording(
+                    tree.safeMessage(
                             "holds the alias " + SafeText.quoted("*" + name), "holds an alias, as it begins with *"),
                     isInManifest
                             ? "it must name an anchor of a value that is complete before it"
                             : "aliases are read in manifests only",
                     isInManifest
-                            ? tree.wording(
+                            ? tree.safeMessage(
                                     "Correct the name, or write the value out",
                                     "Correct the name, or quote the value if it is text")
                             : "Write the value out");
@@ -229,7 +229,7 @@ final class YamlDocumentParser {
         } else if (value.filter(JsonNode::isTextual).isPresent()) {
             tree.key(value.get().textValue(), line, column);
         } else {
-            tree.key(tree.wording(name, "*"), line, column);
+            tree.key(tree.safeMessage(name, "*"), line, column);
             if (value.isPresent()) {
                 refuseKey(line, column, "is an alias of no text");
             }
@@ -243,7 +243,7 @@ final class YamlDocumentParser {
                         ErrorCodes.YAML_ALIAS,
                         line(event),
                         column(event),
-                        tree.wording(
+                        tree.safeMessage(
                                 "holds the anchor " + SafeText.quoted("&" + anchor.getValue()),
                                 "holds an anchor, as it begins with &"),
                         "anchors and aliases are read in manifests only",
@@ -259,7 +259,7 @@ final class YamlDocumentParser {
                 ErrorCodes.YAML_TAG,
                 line(event),
                 column(event),
-                tree.wording("holds the tag " + SafeText.quoted(tag), "holds a tag, as it begins with !"),
+                tree.safeMessage("holds the tag " + SafeText.quoted(tag), "holds a tag, as it begins with !"),
                 "tags are not allowed",
                 "Remove the tag; quote the value if it is text");
     }

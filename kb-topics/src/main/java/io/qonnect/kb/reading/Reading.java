@@ -5,7 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record of {@code readings} after validation by {@link ReadingReader}, in the base unit of its metric.
+ * Values of a metric that an external source published to the topic {@code readings}, after validation by
+ * {@link ReadingParser}, in the base unit of its metric.
  *
  * @param source the name that the producer gives itself
  * @param intervals in order, without overlaps; empty = the source has a problem, or withdraws its values

@@ -8,7 +8,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a reading is about: a cluster, all clusters that match a selector, or a component.
+ * What a published metric value (a {@link Reading}) is about: a cluster, all clusters that match a selector, or a
+ * component.
  *
  * @param cluster name of the cluster; null = no cluster is named
  * @param selector labels that a cluster must have, where {@code region} and {@code tier} count as labels; empty = all
@@ -28,7 +29,7 @@ public record ReadingSubject(
         return new ReadingSubject(name, null, null);
     }
 
-    /** Whether the reading holds for a cluster. */
+    /** Whether this subject includes a cluster. */
     public boolean matches(ClusterProfile profile) {
         if (selector == null) {
             return component == null && profile.cluster().equals(cluster);
@@ -46,7 +47,7 @@ public record ReadingSubject(
         return profile.labels().getOrDefault(label, own);
     }
 
-    /** Returns how specific the subject is. Of two readings for a cluster, the more specific one wins. */
+    /** Returns how specific the subject is. Of two published values for a cluster, the more specific one wins. */
     public int specificity() {
         return selector == null ? Integer.MAX_VALUE : selector.size();
     }

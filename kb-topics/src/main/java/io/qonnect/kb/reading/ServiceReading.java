@@ -4,8 +4,8 @@ import io.qonnect.kb.name.ComponentKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Value of {@code service-levels}: the latency or error rate that a component's users saw, as Assess forwards it to the
- * lead.
+ * Record of the topic {@code service-levels}: the latency or error rate that a component's users saw, as forwarded to
+ * the lead.
  *
  * @param cluster where it was measured; null = wherever the component runs
  * @param metric {@link #LATENCY} or {@link #ERRORS}

@@ -8,14 +8,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Author {
     /** Upper limit for an author, in characters. */
-    public static final int LONGEST = 128;
+    public static final int MAX_LENGTH = 128;
 
     private static final String CUT = "...";
 
     private Author() {}
 
     /**
-     * Sanitizes untrusted text into an author name: one line of printable characters, cut to {@link #LONGEST}. A name
+     * Sanitizes untrusted text into an author name: one line of printable characters, cut to {@link #MAX_LENGTH}. A name
      * that is already sanitized is returned unchanged.
      *
      * @return null = the text is null or blank
@@ -24,10 +24,10 @@ public final class Author {
         if (text == null || text.isBlank()) {
             return null;
         }
-        String printable = SafeText.plain(text.strip(), LONGEST);
-        return printable.codePointCount(0, printable.length()) <= LONGEST
+        String printable = SafeText.plain(text.strip(), MAX_LENGTH);
+        return printable.codePointCount(0, printable.length()) <= MAX_LENGTH
                 ? printable
-                : printable.substring(0, printable.offsetByCodePoints(0, LONGEST - CUT.length())) + CUT;
+                : printable.substring(0, printable.offsetByCodePoints(0, MAX_LENGTH - CUT.length())) + CUT;
     }
 
     /** Returns {@code " by AUTHOR"} for use in a sentence; empty without an author. */

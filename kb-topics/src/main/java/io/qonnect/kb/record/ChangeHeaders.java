@@ -9,8 +9,10 @@ import org.jspecify.annotations.Nullable;
  * because older readers ignore unknown headers.
  *
  * @param author who makes the change, as {@link Author#of} returns it; null = unknown
- * @param expected the generation that a record of {@code specs} replaces; null = whichever is current
- * @param owner the only writer of the application from now on, such as a hub; null = anybody may write it
+ * @param expected the application version that a record of the topic {@code specs} replaces; null = whichever is
+ *     current
+ * @param owner the only writer of the application from now on, such as a cluster that holds it as a Kubernetes
+ *     resource; null = anybody may write it
  * @param takeOver whether the record may replace a version that has another owner
  */
 public record ChangeHeaders(
@@ -34,12 +36,14 @@ public record ChangeHeaders(
         this(author, expected, null, false);
     }
 
-    /** Returns headers that name the author of a change and expect no particular generation. */
+    /** Returns headers that name the author of a change and expect no particular version of the application. */
     public static ChangeHeaders by(@Nullable String author) {
         return new ChangeHeaders(author, null);
     }
 
-    /** Returns a copy that expects another generation; null = the change replaces whichever generation is current. */
+    /**
+     * Returns a copy that expects another application version; null = the change replaces whichever version is current.
+     */
     public ChangeHeaders expecting(@Nullable ExpectedGeneration generation) {
         return new ChangeHeaders(author, generation, owner, takeOver);
     }

@@ -27,7 +27,7 @@ public record DeadLetter(
         String sha256,
         String value) {
     /** Upper limit for the bytes of the value that a dead letter includes. */
-    public static final int CARRIED_BYTES = 64 * 1024;
+    public static final int MAX_VALUE_BYTES = 64 * 1024;
 
     public DeadLetter {
         problems = List.copyOf(problems);

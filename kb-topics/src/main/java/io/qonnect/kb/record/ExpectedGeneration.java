@@ -5,7 +5,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The generation of an application that a record of {@code specs} is meant to replace, like HTTP's {@code If-Match}.
+ * The version (generation) of an application that a record of the topic {@code specs} is meant to replace, like HTTP's
+ * {@code If-Match}.
  *
  * @param text a generation, {@code none} or {@code any}; any other text comes from an invalid header, and no
  *     application matches it
@@ -31,8 +32,8 @@ public record ExpectedGeneration(String text) {
     /**
      * Returns whether the state of an application meets this expectation.
      *
-     * @param generation generation of the application's accepted wish, which may be a deletion; null = it has no wish
-     * @param exists whether the application has a wish that is not a deletion
+     * @param generation number of the application's accepted version, which may be a deletion; null = it has none
+     * @param exists whether the application has an accepted version that is not a deletion
      */
     public boolean isMetBy(@Nullable Long generation, boolean exists) {
         return equals(exists ? ANY : NONE) || (generation != null && equals(of(generation)));

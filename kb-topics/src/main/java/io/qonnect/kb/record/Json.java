@@ -43,7 +43,7 @@ public final class Json {
                         .build());
     }
 
-    private static final int LONGEST_REASON = 200;
+    private static final int MAX_REASON_LENGTH = 200;
 
     private Json() {}
 
@@ -70,22 +70,22 @@ public final class Json {
     /**
      * Decodes a record.
      *
-     * @throws UnreadableRecord when the bytes are not a valid record of that type
+     * @throws UnreadableRecordException when the bytes are not a valid record of that type
      */
-    public static <T> T read(byte[] bytes, Class<T> type) throws UnreadableRecord {
+    public static <T> T read(byte[] bytes, Class<T> type) throws UnreadableRecordException {
         try {
             T value = MAPPER.readValue(bytes, type);
             if (value == null) {
-                throw new UnreadableRecord("a " + type.getSimpleName() + " is null", null);
+                throw new UnreadableRecordException("a " + type.getSimpleName() + " is null", null);
             }
             Optional<String> missing = RequiredFieldCheck.missing(value);
             if (missing.isPresent()) {
-                throw new UnreadableRecord(
+                throw new UnreadableRecordException(
                         "not a " + type.getSimpleName() + ": " + missing.get() + " is missing", null);
             }
             return value;
         } catch (IOException | IllegalArgumentException e) {
-            throw new UnreadableRecord("not a " + type.getSimpleName() + ": " + firstLine(e), e);
+            throw new UnreadableRecordException("not a " + type.getSimpleName() + ": " + firstLine(e), e);
         }
     }
 
@@ -95,7 +95,7 @@ public final class Json {
     public static <T> Optional<T> tryRead(byte[] bytes, Class<T> type) {
         try {
             return Optional.of(read(bytes, type));
-        } catch (UnreadableRecord e) {
+        } catch (UnreadableRecordException e) {
             return Optional.empty();
         }
     }
@@ -122,6 +122,6 @@ public final class Json {
     private static String firstLine(Exception e) {
         String message = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
         String line = message.lines().findFirst().orElse("");
-        return SafeText.plain(line, LONGEST_REASON);
+        return SafeText.plain(line, MAX_REASON_LENGTH);
     }
 }

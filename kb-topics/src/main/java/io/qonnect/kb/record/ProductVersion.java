@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
- * The version of QONNECT, which every process puts into its records so that {@code doctor} can report outdated
+ * The version of QONNECT, which every process puts into its records so that {@code qonnect doctor} can report outdated
  * processes.
  */
 public final class ProductVersion {

@@ -17,15 +17,15 @@ import org.jspecify.annotations.Nullable;
  * already have set a default.
  */
 final class RequiredFieldCheck {
-    private static final ClassValue<List<Part>> PARTS = new ClassValue<>() {
+    private static final ClassValue<List<RecordField>> PARTS = new ClassValue<>() {
         @Override
-        protected List<Part> computeValue(Class<?> type) {
+        protected List<RecordField> computeValue(Class<?> type) {
             return parts(type);
         }
     };
 
     /** A record component of a reference type, whose value may therefore be missing. */
-    private record Part(String name, Method accessor, boolean mayBeNull) {}
+    private record RecordField(String name, Method accessor, boolean mayBeNull) {}
 
     private RequiredFieldCheck() {}
 
@@ -41,7 +41,7 @@ final class RequiredFieldCheck {
     }
 
     private static Optional<String> missingIn(Record record) {
-        for (Part part : PARTS.get(record.getClass())) {
+        for (RecordField part : PARTS.get(record.getClass())) {
             Object value = read(part, record);
             if (value == null) {
                 if (!part.mayBeNull()) {
@@ -73,7 +73,7 @@ final class RequiredFieldCheck {
         return Optional.empty();
     }
 
-    private static @Nullable Object read(Part part, Record record) {
+    private static @Nullable Object read(RecordField part, Record record) {
         try {
             return part.accessor().invoke(record);
         } catch (IllegalAccessException | InvocationTargetException bug) {
@@ -82,15 +82,15 @@ final class RequiredFieldCheck {
         }
     }
 
-    private static List<Part> parts(Class<?> type) {
-        List<Part> parts = new ArrayList<>();
+    private static List<RecordField> parts(Class<?> type) {
+        List<RecordField> parts = new ArrayList<>();
         RecordComponent[] components = type.getRecordComponents();
         for (RecordComponent component : components == null ? new RecordComponent[0] : components) {
             if (!component.getType().isPrimitive()) {
                 AnnotatedType declared = component.getAnnotatedType();
                 Method accessor = component.getAccessor();
                 accessor.setAccessible(true);
-                parts.add(new Part(component.getName(), accessor, declared.isAnnotationPresent(Nullable.class)));
+                parts.add(new RecordField(component.getName(), accessor, declared.isAnnotationPresent(Nullable.class)));
             }
         }
         return List.copyOf(parts);

@@ -10,11 +10,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Observed state of the copy of a component in this cluster.
+ * Observed state of a component's deployment (copy) in this cluster.
  *
  * @param component key of the component
- * @param stamp highest stamp that the agent has acted on; all other fields refer to it
- * @param generation generation of the command at that stamp
+ * @param stamp identifies the newest decision that the agent has acted on; all other fields refer to it
+ * @param generation application version of the command at that stamp
  * @param condition condition of the copy
  * @param podsScheduled whether all pods of the copy are bound to nodes (later node reports include them)
  * @param readyReplicas ready pods of the copy's workloads
@@ -45,17 +45,17 @@ public record ComponentReport(
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean completed,
         @Nullable String kept,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean deadlinePaused,
-        @Nullable BatchWork work,
+        @Nullable BatchJobStatus work,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<String>> entries,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean idle,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<BuiltImage> images) {
     /**
-     * Reason code of a copy that is starting normally. Nothing is wrong, but the time counts towards the copy's start
+     * Reason code of a component that is starting normally. Nothing is wrong, but the time counts towards its start
      * deadline.
      */
     public static final String STARTING = "Starting";
 
-    /** Reason code of a copy whose source code cannot be parsed, so that it would fail in every cluster. */
+    /** Reason code of a component whose source code cannot be parsed, so that it would fail in every cluster. */
     public static final String INVALID_SOURCE = "InvalidSource";
 
     public ComponentReport {
@@ -114,7 +114,7 @@ public record ComponentReport(
                 images);
     }
 
-    /** Returns this report with the claims that the component left behind. */
+    /** Returns this report with the volume claims that the component left behind. */
     public ComponentReport withKeptClaims(String claims) {
         return new ComponentReport(
                 component,
@@ -157,7 +157,7 @@ public record ComponentReport(
     }
 
     /** Returns this report with these CronJobs and unfinished Jobs. */
-    public ComponentReport withWork(BatchWork seen) {
+    public ComponentReport withWork(BatchJobStatus seen) {
         return new ComponentReport(
                 component,
                 stamp,
@@ -171,18 +171,18 @@ public record ComponentReport(
                 completed,
                 kept,
                 deadlinePaused,
-                seen.equals(BatchWork.NONE) ? null : seen,
+                seen.equals(BatchJobStatus.NONE) ? null : seen,
                 entries,
                 idle,
                 images);
     }
 
-    /** Returns the CronJobs and unfinished Jobs, or {@link BatchWork#NONE}. */
-    public BatchWork workOrNone() {
-        return work == null ? BatchWork.NONE : work;
+    /** Returns the CronJobs and unfinished Jobs, or {@link BatchJobStatus#NONE}. */
+    public BatchJobStatus workOrNone() {
+        return work == null ? BatchJobStatus.NONE : work;
     }
 
-    /** Returns this report with these addresses of the component's entries. */
+    /** Returns this report with the addresses at which users reach the component, by object. */
     public ComponentReport withEntries(Map<String, List<String>> addresses) {
         return new ComponentReport(
                 component,

@@ -16,7 +16,7 @@ public final class DepartedNodeDetector {
      * Number of recent agents to remember. More than one is needed, because an agent's last reports may arrive after
      * the first reports of its successor.
      */
-    private static final int REMEMBERED = 8;
+    private static final int HISTORY_SIZE = 8;
 
     private final Set<String> agents = new LinkedHashSet<>();
 
@@ -24,9 +24,9 @@ public final class DepartedNodeDetector {
      * Returns the nodes that a heartbeat shows to be gone. An agent's heartbeats are ignored until the agent has
      * reported a node. After that, only its first heartbeat can return nodes.
      *
-     * @param incarnation the agent that sent the heartbeat
+     * @param incarnation id of the agent process that sent the heartbeat
      * @param nodes the known nodes, by name
-     * @param reporter returns the incarnation that reported a node
+     * @param reporter returns the id of the agent process that reported a node
      */
     public <T> List<String> onHeartbeat(String incarnation, Map<String, T> nodes, Function<T, String> reporter) {
         if (agents.contains(incarnation)
@@ -34,7 +34,7 @@ public final class DepartedNodeDetector {
             return List.of();
         }
         agents.add(incarnation);
-        if (agents.size() > REMEMBERED) {
+        if (agents.size() > HISTORY_SIZE) {
             agents.remove(agents.iterator().next());
         }
         return nodes.entrySet().stream()

@@ -12,11 +12,12 @@ import org.jspecify.annotations.Nullable;
  * @param apiServerReachable whether the member's API server answered since the last heartbeat
  * @param stopping true in the last heartbeat of a clean shutdown: the cluster keeps running, and another agent is
  *     expected soon
- * @param fenceMillis time after the last acknowledged heartbeat at which the cluster's watchdog stops exclusive
- *     components; null = the agent sees no watchdog
+ * @param fenceMillis time after the last acknowledged heartbeat at which the cluster's watchdog stops components that
+ *     must never run twice; null = the agent sees no watchdog
  * @param missingKinds kinds that this agent was asked to apply and that the API server does not serve, as {@code Widget
  *     of example.org/v1}; null = not reported
- * @param takesLinks whether the agent reads links and peers from its command topic; older agents are sent none
+ * @param takesLinks whether the agent reads cross-cluster routes and probe targets from its command topic; older agents
+ *     are sent none
  * @param version version of the agent; null = too old to report it
  */
 public record Heartbeat(
@@ -27,7 +28,7 @@ public record Heartbeat(
         @Nullable List<String> missingKinds,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean takesLinks,
         @Nullable String version) {
-    /** Creates a heartbeat of an agent that does not support links. */
+    /** Creates a heartbeat of an agent that does not support routing calls between clusters. */
     public Heartbeat(
             long intervalMillis,
             boolean apiServerReachable,
@@ -42,7 +43,9 @@ public record Heartbeat(
         this(intervalMillis, apiServerReachable, stopping, fenceMillis, null);
     }
 
-    /** Creates a heartbeat of a cluster without a watchdog. */
+    /**
+     * Creates a heartbeat of a cluster without a watchdog, the process that stops components when the agent is silent.
+     */
     public Heartbeat(long intervalMillis, boolean apiServerReachable, boolean stopping) {
         this(intervalMillis, apiServerReachable, stopping, null);
     }

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * State of the links of one application in this cluster.
+ * State of the cross-cluster routes ({@link Links}) of one application in this cluster.
  *
  * @param application key of the application
  * @param routes the routes of the last {@link Links} that were applied completely

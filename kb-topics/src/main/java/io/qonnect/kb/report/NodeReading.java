@@ -3,9 +3,9 @@ package io.qonnect.kb.report;
 import java.time.Instant;
 
 /**
- * A value as read from a node, not validated.
+ * A metric value as read from a node, not validated.
  *
- * @param value the raw text; if it is invalid or empty, the fact is Unknown
+ * @param value the raw text; if it is invalid or empty, the metric is Unknown
  * @param unit unit of the value as read, such as {@code kWh/h} or {@code EUR/h}
  * @param observedAt when the value was read, by the agent's clock; for display only
  * @param source {@code label} or {@code measured}

@@ -14,8 +14,8 @@ import java.util.TreeMap;
  * @param schedulable whether the node is not cordoned and has no NoSchedule or NoExecute taint
  * @param allocatable resources that pods may request
  * @param requested resources that the pods bound to the node request
- * @param labels the labels that placement or facts depend on (region, zone, and the node labels that the QONNECT paper
- *     defines)
+ * @param labels the labels that placement or metric values depend on (region, zone, and the node labels that the
+ *     QONNECT research paper defines)
  * @param readings values read from the node, by {@link io.qonnect.kb.cluster.Metric#id()}
  */
 public record NodeReport(

@@ -4,8 +4,8 @@ import io.qonnect.kb.cluster.ServedApi;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Value of {@code reports.<cluster>}. Exactly one of its bodies is set. The cluster is identified by the topic's name,
- * never by the record's content.
+ * Record of the topic {@code reports.<cluster>}. Exactly one of its bodies is set. The cluster is identified by the
+ * topic's name, never by the record's content.
  *
  * @param incarnation random id of the agent process that wrote the report
  * @param sequence increasing position among all records of that incarnation, across all keys; records that could not be
@@ -40,8 +40,8 @@ public record Report(
     public static final String NODE_KEY = "node/";
 
     /**
-     * Prefix of the keys of link reports, followed by the application. A tombstone means that the application has no
-     * links in the cluster any more.
+     * Prefix of the keys of {@link LinkReport}s, followed by the application. A tombstone means that the application
+     * has no cross-cluster routes in the cluster any more.
      */
     public static final String LINKS_KEY = "links/";
 

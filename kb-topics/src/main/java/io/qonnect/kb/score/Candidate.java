@@ -36,7 +36,7 @@ public record Candidate(
         this(cluster, total, tierRank, terms, 0);
     }
 
-    /** Returns a copy with other terms. */
+    /** Returns a copy with another breakdown of the score by objective. */
     public Candidate with(List<ScoreTerm> others) {
         return new Candidate(cluster, total, tierRank, others, broken);
     }

@@ -26,7 +26,7 @@ public record ComponentScores(
         List<ClusterRejection> rejections,
         @Nullable Offers offers) {
 
-    /** Creates scores without offers, so that the lead evaluates moves itself. */
+    /** Creates scores without proposed moves to better-scoring clusters, so that the lead evaluates moves itself. */
     public ComponentScores(
             String component,
             List<Candidate> candidates,
@@ -36,9 +36,9 @@ public record ComponentScores(
         this(component, candidates, feasible, reasons, rejections, null);
     }
 
-    /** Returns a copy with the moves that Score has found worthwhile. */
-    public ComponentScores with(@Nullable Offers judged) {
-        return new ComponentScores(component, candidates, feasible, reasons, rejections, judged);
+    /** Returns a copy with the moves to better-scoring clusters that were found worthwhile. */
+    public ComponentScores with(@Nullable Offers evaluatedOffers) {
+        return new ComponentScores(component, candidates, feasible, reasons, rejections, evaluatedOffers);
     }
 
     public ComponentScores {

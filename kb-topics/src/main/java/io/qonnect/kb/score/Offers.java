@@ -4,12 +4,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The moves of a component that are worth making. Score evaluates these moves when the lead lacks the data to do so:
- * only Score knows past and forecast readings, and whether the values of equally scored clusters have changed.
+ * The moves of a component to better-scoring clusters that are worth making. The scoring stage evaluates these moves
+ * when the lead lacks the data to do so: only that stage knows past and forecast metric values, and whether the values
+ * of equally scored clusters have changed.
  *
  * @param from the component's current cluster; empty = it has none or several
- * @param worthwhile the offers, best first
- * @param heldBack why the best cluster is not offered although its values are better; null = there is no such reason
+ * @param worthwhile the moves, best first
+ * @param heldBack why the best cluster is not proposed although its values are better; null = there is no such reason
  */
 public record Offers(
         String from, List<Offer> worthwhile, @Nullable String heldBack) {
@@ -24,8 +25,8 @@ public record Offers(
     }
 
     /**
-     * Returns the offers for a component that runs in the given cluster. Returns none if the offers were computed while
-     * the component was in another cluster.
+     * Returns the worthwhile moves for a component that runs in the given cluster. Returns none if they were computed
+     * while the component was in another cluster.
      */
     public List<Offer> of(String present) {
         return from.equals(present) ? worthwhile : List.of();

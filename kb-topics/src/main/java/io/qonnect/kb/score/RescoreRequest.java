@@ -7,10 +7,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Value of {@code rescore}: asks Score for the next candidates, because no listed candidate can take a component.
+ * Record of the topic {@code rescore}: asks the scoring stage for the next candidate clusters, because no listed
+ * candidate can take a component.
  *
  * @param application key of the application
- * @param generation generation of the wish to score
+ * @param generation the application version to score
  * @param full all clusters to leave out from now on, by component
  */
 public record RescoreRequest(AppKey application, long generation, Map<String, List<String>> full) {

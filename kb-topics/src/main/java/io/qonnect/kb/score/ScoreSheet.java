@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Value of {@code score-sheets}: the scores of every cluster for one generation of an application, computed from one
- * state of the cluster profiles. Readers drop a sheet whose (generation, profileOffset) is below that of their current
- * sheet.
+ * Record of the topic {@code score-sheets}: the scores of every cluster for one version of an application, computed
+ * from one state of the cluster profiles. Readers drop a sheet whose (generation, profileOffset) is below that of their
+ * current sheet.
  *
  * @param application key of the application
- * @param generation generation of the wish that was scored
+ * @param generation the application version that was scored
  * @param profileOffset highest offset of {@code cluster-profiles} (of the task's partition) that the sheet reflects
  * @param algorithm the scoring method
  * @param deleted true for a deleted application, whose sheet has no components
- * @param components in the order of the wish
+ * @param components in the order of the application's specification
  */
 public record ScoreSheet(
         AppKey application,
@@ -32,7 +32,7 @@ public record ScoreSheet(
         return components.stream().filter(c -> c.component().equals(name)).findFirst();
     }
 
-    /** Whether this sheet must be dropped in favour of the other. */
+    /** Whether these scores were computed from older inputs than the other's, and must be dropped. */
     public boolean isOlderThan(ScoreSheet other) {
         return generation != other.generation ? generation < other.generation : profileOffset < other.profileOffset;
     }

@@ -38,7 +38,7 @@ public record ScoreTerm(
         Map<String, Double> parts,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) double negligible) {
 
-    /** Creates a term whose value is not negligible. */
+    /** Creates a score term whose value is large enough to matter in comparisons. */
     public ScoreTerm(
             Objective objective,
             @Nullable Double raw,

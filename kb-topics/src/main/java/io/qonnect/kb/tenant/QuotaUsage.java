@@ -9,13 +9,14 @@ import java.util.stream.Stream;
 
 /**
  * The share of a tenant's quota that applications request. A component with an autoscaler counts with its maximum
- * replicas. The second copy during a move does not count, because the tenant does not decide on moves.
+ * replicas. A component that runs in two clusters during a move counts once, because the tenant does not decide on
+ * moves.
  */
 public record QuotaUsage(int components, long cpuMillis, long memoryBytes) {
     public static final QuotaUsage NONE = new QuotaUsage(0, 0, 0);
 
     /** The default of KEDA for {@code maxReplicaCount}. */
-    private static final int KEDA_MOST = 100;
+    private static final int KEDA_DEFAULT_MAX_REPLICAS = 100;
 
     private static final long MIB = 1024 * 1024;
 
@@ -23,7 +24,7 @@ public record QuotaUsage(int components, long cpuMillis, long memoryBytes) {
         return spec.components().stream().map(QuotaUsage::of).reduce(NONE, QuotaUsage::plus);
     }
 
-    /** Returns the sum over wishes. Deletions count as nothing. */
+    /** Returns the total usage of these applications. Deleted ones count as nothing. */
     public static QuotaUsage of(Stream<Wish> wishes) {
         return wishes.flatMap(wish -> wish.wanted().stream())
                 .map(QuotaUsage::of)
@@ -31,19 +32,19 @@ public record QuotaUsage(int components, long cpuMillis, long memoryBytes) {
     }
 
     private static QuotaUsage of(ComponentSpec component) {
-        long most = component.manifests().stream()
+        long maxReplicas = component.manifests().stream()
                 .mapToLong(QuotaUsage::maxReplicasOf)
                 .max()
                 .orElse(0);
         Resources each = component.hasOwnReplicas() ? component.request() : component.perReplica();
-        Resources request = component.totalRequest().plus(each.times(Math.max(0, most - component.replicas())));
+        Resources request = component.totalRequest().plus(each.times(Math.max(0, maxReplicas - component.replicas())));
         return new QuotaUsage(1, request.cpuMillis(), request.memoryBytes());
     }
 
     private static long maxReplicasOf(JsonNode manifest) {
         return switch (manifest.path("kind").asText()) {
             case "HorizontalPodAutoscaler" -> manifest.at("/spec/maxReplicas").asInt();
-            case "ScaledObject" -> manifest.at("/spec/maxReplicaCount").asInt(KEDA_MOST);
+            case "ScaledObject" -> manifest.at("/spec/maxReplicaCount").asInt(KEDA_DEFAULT_MAX_REPLICAS);
             default -> 0;
         };
     }

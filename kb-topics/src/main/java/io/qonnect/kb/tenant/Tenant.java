@@ -9,8 +9,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Value of {@code tenants}: the limits of a namespace. For each key, readers keep the record with the highest
- * generation.
+ * Record of the topic {@code tenants}: the limits of a namespace. For each key, readers keep the record with the
+ * highest generation.
  *
  * @param generation offset in {@code specs} of the accepted record
  * @param deleted true = the namespace has no limits any more. Such a record is kept, so that it overrides older records
@@ -62,20 +62,21 @@ public record Tenant(
     }
 
     /**
-     * Returns an application as it is accepted, with every component limited to the tenant's clusters. Score, the lead and
-     * dry runs therefore need not know of tenants.
+     * Returns an application as it is accepted, with every component limited to the tenant's clusters. Scoring, the
+     * lead and dry runs therefore need not know of tenants.
      */
-    public Application confine(Application application) {
+    public Application restrictToClusters(Application application) {
         ApplicationSpec spec = application.spec();
         return clusters.isEmpty()
                 ? application
                 : new Application(
                         application.key(),
-                        spec.withComponents(
-                                spec.components().stream().map(this::confine).toList()));
+                        spec.withComponents(spec.components().stream()
+                                .map(this::restrictToClusters)
+                                .toList()));
     }
 
-    private ComponentSpec confine(ComponentSpec component) {
+    private ComponentSpec restrictToClusters(ComponentSpec component) {
         ClusterAffinity own = component.affinity();
         List<String> allowed = clustersFor(own);
         // keep the affinity if no cluster is allowed, because an empty list would mean any cluster; TenantCheck refuses

@@ -32,7 +32,7 @@ public final class TenantCheck {
         TenantCheck check = new TenantCheck(tenant);
         spec.components().forEach(check::component);
         check.quota(others.plus(QuotaUsage.of(spec)), others.plus(before));
-        return check.problems.stream().distinct().limit(Problems.MOST).toList();
+        return check.problems.stream().distinct().limit(Problems.MAX_PROBLEMS).toList();
     }
 
     private void component(ComponentSpec component) {

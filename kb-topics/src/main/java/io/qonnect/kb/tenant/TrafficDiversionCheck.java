@@ -205,9 +205,9 @@ final class TrafficDiversionCheck {
         }
     }
 
-    private void refuseIf(boolean present, String found, String harm) {
+    private void refuseIf(boolean present, String found, String impact) {
         if (present) {
-            add(ErrorCodes.TENANT_OBJECT, found, "a tenant may not use that, because " + harm, "Remove it");
+            add(ErrorCodes.TENANT_OBJECT, found, "a tenant may not use that, because " + impact, "Remove it");
         }
     }
 

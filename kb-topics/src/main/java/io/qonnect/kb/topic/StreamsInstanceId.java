@@ -6,9 +6,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The {@code group.instance.id} of a Streams instance, from which {@code doctor} learns the version of every running
- * instance. The client id cannot serve this purpose: Kafka keeps the old client id when an instance restarts without
- * changing its name.
+ * The {@code group.instance.id} of a Streams instance, from which {@code qonnect doctor} learns the version of every
+ * running instance. The client id cannot serve this purpose: Kafka keeps the old client id when an instance restarts
+ * without changing its name.
  *
  * @param version empty if the instance is too old to state it
  */

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Compares the actual configuration of topics and brokers with the catalogue. */
+/** Compares the actual configuration of topics and brokers with the definitions in {@link Topics}. */
 public final class TopicCheck {
     /** Prefix of a finding's location when it concerns a broker. Not all broker settings can be changed at run time. */
     public static final String BROKER = "broker ";

@@ -1,7 +1,7 @@
 package io.qonnect.kb.topic;
 
 import io.qonnect.kb.name.DnsLabel;
-import io.qonnect.kb.reading.ReadingReader;
+import io.qonnect.kb.reading.ReadingParser;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -33,21 +33,26 @@ public final class Topics {
 
     public static final String READINGS = "qonnect.readings.v1";
 
-    /** Readings of components, validated and downsampled for the lead. */
+    /** Latencies and error rates of components, validated and downsampled for the lead. */
     public static final String SERVICE_LEVELS = "qonnect.service-levels.v1";
 
     public static final String HISTORY = "qonnect.history.v1";
 
-    /** The last accepted wishes of each application; see {@link VersionSlots}. */
+    /** The last accepted versions of each application; see {@link VersionTopicKeys}. */
     public static final String VERSIONS = "qonnect.versions.v1";
 
-    /** The limits of namespaces, as Intake has accepted them. */
+    /** The limits of namespaces, after validation. */
     public static final String TENANTS = "qonnect.tenants.v1";
 
-    /** Consumer group of Assess, and the prefix of its own topics. */
+    /**
+     * Consumer group of Assess, the Kafka Streams stage that builds cluster profiles, and the prefix of its own topics.
+     */
     public static final String ASSESS_GROUP = "qonnect-assess";
 
-    /** Consumer group of Intake and Score, and the prefix of their own topics. */
+    /**
+     * Consumer group of the Kafka Streams stages that validate applications and score clusters, and the prefix of their
+     * own topics.
+     */
     public static final String SCORE_GROUP = "qonnect-score";
 
     /** Matches the report topic of every cluster, and nothing else; anchored. */
@@ -98,9 +103,9 @@ public final class Topics {
         return clusters;
     }
 
-    /** Returns {@link #shared()} for a federation with the given number of {@link ApplicationPartitions}. */
+    /** Returns {@link #shared()} for a federation with the given number of {@link ApplicationTopicPartitionCount}. */
     public static List<TopicSpec> shared(int applicationPartitions) {
-        return ApplicationPartitions.applyTo(shared(), applicationPartitions);
+        return ApplicationTopicPartitionCount.applyTo(shared(), applicationPartitions);
     }
 
     /** Topics that exist once per installation, in order of creation. */
@@ -114,17 +119,27 @@ public final class Topics {
                 1,
                 withRetention(Duration.ofDays(14), MIB)));
         all.add(new TopicSpec(
-                APPLICATIONS, "<ns>/<name>", "Wish", "Intake", ApplicationPartitions.DEFAULT, compacted(4 * MIB)));
+                APPLICATIONS,
+                "<ns>/<name>",
+                "Wish",
+                "Intake",
+                ApplicationTopicPartitionCount.DEFAULT,
+                compacted(4 * MIB)));
         all.add(new TopicSpec(CLUSTERS, "cluster", "ClusterRegistration", "operators' tools", 1, compacted(MIB)));
         all.add(new TopicSpec(
                 CLUSTER_PROFILES,
                 "cluster",
                 "ClusterProfile",
                 "Assess",
-                ApplicationPartitions.DEFAULT,
+                ApplicationTopicPartitionCount.DEFAULT,
                 compacted(MIB)));
         all.add(new TopicSpec(
-                SCORE_SHEETS, "<ns>/<name>", "ScoreSheet", "Score", ApplicationPartitions.DEFAULT, compacted(4 * MIB)));
+                SCORE_SHEETS,
+                "<ns>/<name>",
+                "ScoreSheet",
+                "Score",
+                ApplicationTopicPartitionCount.DEFAULT,
+                compacted(4 * MIB)));
         all.add(new TopicSpec(
                 DECISIONS, "<ns>/<name>, or empty for a barrier", "Decision", "lead", 1, retainedForever(4 * MIB)));
         all.add(new TopicSpec(
@@ -132,14 +147,14 @@ public final class Topics {
                 "<ns>/<name>/<component>, partitioned by application",
                 "Placement",
                 "Camel routes",
-                ApplicationPartitions.DEFAULT,
+                ApplicationTopicPartitionCount.DEFAULT,
                 compacted(MIB)));
         all.add(new TopicSpec(
                 RESCORE,
                 "<ns>/<name>",
                 "Rescore",
                 "lead",
-                ApplicationPartitions.DEFAULT,
+                ApplicationTopicPartitionCount.DEFAULT,
                 withRetention(Duration.ofHours(1), MIB)));
         all.add(new TopicSpec(
                 EVENTS,
@@ -224,11 +239,11 @@ public final class Topics {
     }
 
     /**
-     * Returns the settings of the readings topic. Assess keeps processed readings in its own state, so a size limit may
-     * safely delete records during a flood.
+     * Returns the settings of the topic of published metric values. Its consumer keeps processed values in its own
+     * state, so a size limit may safely delete records during a flood.
      */
     private static Map<String, String> readings() {
-        Map<String, String> config = withRetention(Duration.ofDays(8), ReadingReader.MAX_BYTES);
+        Map<String, String> config = withRetention(Duration.ofDays(8), ReadingParser.MAX_BYTES);
         config.put("retention.bytes", Integer.toString(1024 * MIB));
         return config;
     }

@@ -3,8 +3,8 @@ package io.qonnect.kb.change;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.kb.change.ObjectReplacement.Way;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.change.ObjectReplacement.Strategy;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +26,7 @@ class ObjectReplacementTest {
             Service     | clusterIP: 10.0.0.7 | clusterIP: None | AtOnce | clusterIP
             PersistentVolumeClaim | storageClassName: slow | storageClassName: fast | Kept | storageClassName
             """)
-    void namesChangedFieldsAndReplacement(String kind, String before, String after, Way way, String fields) {
+    void namesChangedFieldsAndReplacement(String kind, String before, String after, Strategy way, String fields) {
         ObjectReplacement replacement = ObjectReplacement.of(object(kind, before), object(kind, after), false)
                 .orElseThrow();
 
@@ -54,7 +54,7 @@ class ObjectReplacementTest {
         assertThat(ObjectReplacement.of(before, object("Deployment", "selector: {matchLabels: {tier: front}}"), true)
                         .orElseThrow()
                         .way())
-                .isEqualTo(Way.StopFirst);
+                .isEqualTo(Strategy.StopFirst);
     }
 
     @Test
@@ -92,7 +92,7 @@ class ObjectReplacementTest {
     }
 
     private static JsonNode yaml(String text) {
-        return StrictReader.read(text.getBytes(StandardCharsets.UTF_8))
+        return StrictDocumentParser.read(text.getBytes(StandardCharsets.UTF_8))
                 .orElseThrow()
                 .value();
     }

@@ -11,10 +11,10 @@ import io.qonnect.kb.event.Event;
 import io.qonnect.kb.placement.Placement;
 import io.qonnect.kb.reader.Problems;
 import io.qonnect.kb.reader.ReadResult;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.record.Json;
-import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.score.RescoreRequest;
 import io.qonnect.kb.score.ScoreSheet;
@@ -30,7 +30,7 @@ public enum Decoder {
     text {
         @Override
         void decode(byte[] bytes) {
-            answered(StrictReader.readAll(bytes));
+            answered(StrictDocumentParser.readAll(bytes));
         }
     },
     /** Decodes an application from untrusted input. */
@@ -76,7 +76,7 @@ public enum Decoder {
 
     private static void answered(ReadResult<?> read) {
         require(read.isOk() == read.problems().isEmpty(), "a value and problems, or neither");
-        require(read.problems().size() <= Problems.MOST, "too many problems");
+        require(read.problems().size() <= Problems.MAX_PROBLEMS, "too many problems");
         for (String sentence : read.sentences()) {
             fit(sentence);
             require(sentence.endsWith("."), sentence);
@@ -88,14 +88,14 @@ public enum Decoder {
         Object value;
         try {
             value = Json.read(bytes, type);
-        } catch (UnreadableRecord unreadable) {
+        } catch (UnreadableRecordException unreadable) {
             fit(String.valueOf(unreadable.getMessage()));
             return;
         }
         try {
             Object copy = Json.read(Json.bytes(value), type);
             require(copy.equals(value), "another " + type.getSimpleName() + " after writing: " + value);
-        } catch (UnreadableRecord unreadable) {
+        } catch (UnreadableRecordException unreadable) {
             throw new AssertionError("what was written cannot be read: " + value, unreadable);
         }
     }

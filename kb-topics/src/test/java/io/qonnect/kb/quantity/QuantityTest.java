@@ -34,7 +34,7 @@ class QuantityTest {
         "storage.allocatable, 4114046976 B, 4114046976"
     })
     void readsAValueInTheUnitOfTheMetric(String metric, String text, double value) {
-        assertThat(MetricValue.parse(Metric.byId(metric).orElseThrow(), text)
+        assertThat(BuiltInMetricParser.parse(Metric.byId(metric).orElseThrow(), text)
                         .value()
                         .orElseThrow())
                 .isCloseTo(value, within(value * 1e-12));
@@ -53,7 +53,8 @@ class QuantityTest {
         "cpu.allocatable, -1, negative"
     })
     void explainsInvalidValue(String metric, String text, String why) {
-        ParsedQuantity<Double> parsed = MetricValue.parse(Metric.byId(metric).orElseThrow(), text);
+        ParsedQuantity<Double> parsed =
+                BuiltInMetricParser.parse(Metric.byId(metric).orElseThrow(), text);
         assertThat(parsed.isOk()).isFalse();
         assertThat(parsed.problem()).startsWith("is \"" + text + "\", " + why + "; it must be a ");
     }
@@ -61,7 +62,7 @@ class QuantityTest {
     @ParameterizedTest
     @ValueSource(strings = {"abc", "", "NaN", "Infinity W", "1,5 W", "0x10 W", "1 W W", "1e99999999 W", "- W"})
     void refusesNonsense(String text) {
-        assertThat(MetricValue.parse(Metric.POWER, text).problem())
+        assertThat(BuiltInMetricParser.parse(Metric.POWER, text).problem())
                 .isEqualTo("is \"" + text + "\"; it must be a number of at least 0 with its unit (W, mW, kW, MW, Wh/h,"
                         + " kWh/h), such as \"2.4 W\"");
     }
@@ -92,7 +93,7 @@ class QuantityTest {
         "100u, 1"
     })
     void readsCpuAsKubernetesDoes(String text, long millis) {
-        assertThat(KubernetesQuantity.millis(text).orNull()).isEqualTo(millis);
+        assertThat(KubernetesQuantityParser.millis(text).orNull()).isEqualTo(millis);
     }
 
     @ParameterizedTest
@@ -108,14 +109,14 @@ class QuantityTest {
         "1500m, 2"
     })
     void readsBytesAsKubernetesDoes(String text, long bytes) {
-        assertThat(KubernetesQuantity.units(text).orNull()).isEqualTo(bytes);
+        assertThat(KubernetesQuantityParser.units(text).orNull()).isEqualTo(bytes);
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"", "1Pi1", "1 Gi", "1GiB", "Gi", ".", "1e", "--1", "1K", "1mi", "abc", "-100m", "8Ei", "1e30"})
     void refusesInvalidAndNegativeQuantities(String text) {
-        assertThat(KubernetesQuantity.units(text).problem())
+        assertThat(KubernetesQuantityParser.units(text).problem())
                 .startsWith("is \"" + text + "\"")
                 .contains("; it must be a Kubernetes quantity of at least 0");
     }
@@ -138,6 +139,6 @@ class QuantityTest {
     }
 
     private static ParsedQuantity<Double> reading(String value, String unit) {
-        return MetricValue.reading(Metric.POWER, new NodeReading(value, unit, Instant.EPOCH, "label"));
+        return BuiltInMetricParser.reading(Metric.POWER, new NodeReading(value, unit, Instant.EPOCH, "label"));
     }
 }

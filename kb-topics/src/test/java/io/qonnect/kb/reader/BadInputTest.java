@@ -40,7 +40,7 @@ class BadInputTest {
                 .as(() -> problems.stream().map(Problem::sentence).toList().toString())
                 .isEqualTo(input.code());
         assertThat(allocated).as("bytes allocated").isLessThanOrEqualTo(MOST_BYTES);
-        assertThat(problems).hasSizeLessThanOrEqualTo(Problems.MOST).allSatisfy(p -> {
+        assertThat(problems).hasSizeLessThanOrEqualTo(Problems.MAX_PROBLEMS).allSatisfy(p -> {
             assertThat(p.code()).matches("[A-Z][A-Z_0-9]+");
             assertThat(p.sentence())
                     .endsWith(".")

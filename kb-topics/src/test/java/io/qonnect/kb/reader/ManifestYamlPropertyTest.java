@@ -143,7 +143,7 @@ class ManifestYamlPropertyTest {
     }
 
     private static List<JsonNode> read(String manifests) {
-        return whole(StrictReader.readAll(manifests.getBytes(StandardCharsets.UTF_8)).orElseThrow().stream()
+        return whole(StrictDocumentParser.readAll(manifests.getBytes(StandardCharsets.UTF_8)).orElseThrow().stream()
                 .map(LocatedValue::value)
                 .toList());
     }
@@ -164,7 +164,7 @@ class ManifestYamlPropertyTest {
             list.forEach(item -> copy.add(whole(item)));
             return copy;
         }
-        JsonNode value = node instanceof UnquotedWord word ? word.kubectlValue() : node;
+        JsonNode value = node instanceof AmbiguousScalar word ? word.kubectlValue() : node;
         return value.isNumber() ? Json.mapper().getNodeFactory().numberNode(value.doubleValue()) : value;
     }
 }

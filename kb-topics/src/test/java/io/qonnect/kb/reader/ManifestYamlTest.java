@@ -67,7 +67,7 @@ class ManifestYamlTest {
     })
     void keepsBothMeaningsOfAWord(String word, String older, boolean isText) {
         JsonNode value = all("a: " + word).get(0).value().get("a");
-        assertThat(value).isInstanceOfSatisfying(UnquotedWord.class, unquoted -> {
+        assertThat(value).isInstanceOfSatisfying(AmbiguousScalar.class, unquoted -> {
             assertThat(unquoted.kubectlValue()).hasToString(older);
             assertThat(unquoted.isText()).isEqualTo(isText);
             assertThat(unquoted.textValue()).isEqualTo(word);
@@ -130,7 +130,7 @@ class ManifestYamlTest {
     void readsWhatPowerShellWrites() {
         String text = "a: é\r\n---\r\nb: 🎉\r\n";
         for (var charset : List.of(StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE, StandardCharsets.UTF_8)) {
-            assertThat(read(StrictReader.readAll(("\uFEFF" + text).getBytes(charset))
+            assertThat(read(StrictDocumentParser.readAll(("\uFEFF" + text).getBytes(charset))
                             .orElseThrow()))
                     .isEqualTo("{\"a\":\"é\"} {\"b\":\"🎉\"}");
         }
@@ -139,7 +139,8 @@ class ManifestYamlTest {
     @ParameterizedTest
     @ValueSource(strings = {"a:\n\t- b", "a: b\n\tc: d", "-\tb", "a: |\n\tx"})
     void refusesTabsThatIndentAsKubectlDoes(String text) {
-        assertThat(StrictReader.readAll(text.getBytes(StandardCharsets.UTF_8)).problems())
+        assertThat(StrictDocumentParser.readAll(text.getBytes(StandardCharsets.UTF_8))
+                        .problems())
                 .extracting(Problem::code)
                 .containsExactly(ErrorCodes.YAML_SYNTAX);
     }
@@ -163,7 +164,7 @@ class ManifestYamlTest {
 
     @Test
     void keepsTheEndOfALongFileName() {
-        Problem problem = StrictReader.readAll(bytes("[")).problems().get(0);
+        Problem problem = StrictDocumentParser.readAll(bytes("[")).problems().get(0);
         assertThat(problem.withFile("folder/".repeat(50) + "web.yaml").sentence())
                 .contains("folder/web.yaml, line ");
     }
@@ -171,15 +172,16 @@ class ManifestYamlTest {
     @Test
     void readsFilesOfManyDocuments() {
         byte[] powerShell = ("\uFEFF" + "---\r\na: 1\r\n".repeat(300)).getBytes(StandardCharsets.UTF_16LE);
-        assertThat(StrictReader.readFile(powerShell).orElseThrow()).hasSize(300);
-        assertThat(StrictReader.readFile(bytes("{\"a\": 1}\n".repeat(300))).orElseThrow())
+        assertThat(StrictDocumentParser.readFile(powerShell).orElseThrow()).hasSize(300);
+        assertThat(StrictDocumentParser.readFile(bytes("{\"a\": 1}\n".repeat(300)))
+                        .orElseThrow())
                 .hasSize(300);
     }
 
     @Test
     void limitsAliasesOfAllDocumentsTogether() {
         String document = "---\na: &a " + "x".repeat(1_000) + "\nb: [" + "*a,".repeat(300) + "]\n";
-        assertThat(StrictReader.readFile(bytes(document.repeat(400))).sentences())
+        assertThat(StrictDocumentParser.readFile(bytes(document.repeat(400))).sentences())
                 .singleElement()
                 .asString()
                 .contains("is more than ", " bytes long as JSON");
@@ -194,11 +196,11 @@ class ManifestYamlTest {
     }
 
     private static List<LocatedValue> all(String text) {
-        return StrictReader.readAll(bytes(text)).orElseThrow();
+        return StrictDocumentParser.readAll(bytes(text)).orElseThrow();
     }
 
     private static String problem(String text) {
-        List<Problem> problems = StrictReader.readAll(bytes(text)).problems();
+        List<Problem> problems = StrictDocumentParser.readAll(bytes(text)).problems();
         assertThat(problems).hasSize(1);
         return problems.get(0).sentence();
     }

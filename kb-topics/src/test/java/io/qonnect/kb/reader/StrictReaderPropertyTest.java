@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.fixture.Seeds;
 import io.qonnect.kb.record.Json;
-import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.record.UnreadableRecordException;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
 
@@ -68,10 +68,10 @@ class StrictReaderPropertyTest {
         if (random.nextInt(4) == 0) {
             bytes[random.nextInt(bytes.length)] = (byte) random.nextInt(256);
         }
-        ReadResult<LocatedValue> read = StrictReader.read(bytes);
+        ReadResult<LocatedValue> read = StrictDocumentParser.read(bytes);
         assertThat(read.isOk()).isEqualTo(read.problems().isEmpty());
         assertThat(read.problems())
-                .hasSizeLessThanOrEqualTo(Problems.MOST)
+                .hasSizeLessThanOrEqualTo(Problems.MAX_PROBLEMS)
                 .allSatisfy(p -> assertThat(p.sentence())
                         .endsWith(".")
                         .doesNotContain("java.", "Exception")
@@ -80,9 +80,9 @@ class StrictReaderPropertyTest {
 
     /** Any JSON that QONNECT writes must be read back with the same values. */
     @Seeds(300)
-    void readsEveryJsonAsJacksonDoes(long seed) throws UnreadableRecord {
+    void readsEveryJsonAsJacksonDoes(long seed) throws UnreadableRecordException {
         byte[] json = Json.bytes(value(new Random(seed), 0));
-        JsonNode read = StrictReader.read(
+        JsonNode read = StrictDocumentParser.read(
                         ("[" + new String(json, StandardCharsets.UTF_8) + "]").getBytes(StandardCharsets.UTF_8))
                 .orElseThrow()
                 .value()

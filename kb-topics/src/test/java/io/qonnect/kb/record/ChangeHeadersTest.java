@@ -30,7 +30,7 @@ class ChangeHeadersTest {
         for (String unit : List.of("x", "x\0", "\ud83d\ude00")) {
             headers.add(ChangeHeaders.AUTHOR, unit.repeat(100_000).getBytes(UTF_8));
             String author = Objects.requireNonNull(RecordHeaders.change(headers).author());
-            assertThat(author.codePoints().count()).isEqualTo(Author.LONGEST);
+            assertThat(author.codePoints().count()).isEqualTo(Author.MAX_LENGTH);
             assertThat(author).endsWith("...").isEqualTo(Author.of(author));
         }
     }

@@ -15,7 +15,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionInputs;
 import io.qonnect.kb.decision.DecisionTrigger;
-import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.decision.ProviderBinding;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.fixture.Bookinfo;
@@ -24,11 +24,11 @@ import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.link.Driver;
 import io.qonnect.kb.link.Endpoint;
-import io.qonnect.kb.link.Exposure;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.link.ProbePeers;
 import io.qonnect.kb.link.Route;
 import io.qonnect.kb.link.ServiceEndpoints;
+import io.qonnect.kb.link.ServiceExposureMode;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.order.OperatorOrder;
@@ -108,7 +108,7 @@ final class GoldenRecords {
                         .withConnectivity(new Connectivity(
                                 Driver.ISTIO_MULTICLUSTER,
                                 "berlin",
-                                Exposure.LOAD_BALANCER,
+                                ServiceExposureMode.LOAD_BALANCER,
                                 Map.of("edge-cost", "12 ms"))));
         all.put(
                 "links",
@@ -171,7 +171,7 @@ final class GoldenRecords {
         return Decision.change(new Stamp(7, 12), "c2a9", "qonnect", AT, "lead-1")
                 .application(Bookinfo.KEY, 42)
                 .copies(List.of(copy()))
-                .pending(List.of(new Pending("ratings", Map.of("NotReady", 3), "No edge cluster is ready.")))
+                .pending(List.of(new PendingComponent("ratings", Map.of("NotReady", 3), "No edge cluster is ready.")))
                 .trigger(new DecisionTrigger("WishChanged", "Generation 42 was accepted."))
                 .cited(new DecisionInputs(42, 99, Map.of("fog-energy", 17L)))
                 .choices(List.of(new ClusterChoice(
@@ -205,7 +205,7 @@ final class GoldenRecords {
                 .wasAvailable(true)
                 .reason("It is available.")
                 .exclusive(30, new ReportPosition("f00d", 17))
-                .had(new ComponentSize(2, Bookinfo.REQUEST.times(2)))
+                .previousSize(new ComponentSize(2, Bookinfo.REQUEST.times(2)))
                 .claims(true)
                 .build();
         return Decision.change(new Stamp(7, 12), "c2a9", "qonnect", AT, "lead-1")
@@ -250,7 +250,7 @@ final class GoldenRecords {
 
     private static DeadLetter deadLetter() {
         byte[] garbage = "garbage".getBytes(StandardCharsets.UTF_8);
-        return DeadLetters.of(
+        return DeadLetterFactory.of(
                 "qonnect.specs.v1",
                 0,
                 41,

@@ -39,7 +39,7 @@ class RecordGoldenTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("records")
-    void standsAsWrittenDown(String name, Object record) throws UnreadableRecord {
+    void standsAsWrittenDown(String name, Object record) throws UnreadableRecordException {
         Path file = FOLDER.resolve(name + ".json");
         if ("write".equals(System.getProperty("qonnect.golden"))) {
             write(file, pretty(Json.bytes(record)));
@@ -52,7 +52,7 @@ class RecordGoldenTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("records")
-    void passesOverFieldsOfANewerVersion(String name, Object record) throws UnreadableRecord {
+    void passesOverFieldsOfANewerVersion(String name, Object record) throws UnreadableRecordException {
         ObjectNode newer = (ObjectNode) tree(name);
         newer.putObject("fieldOfANewerVersion").put("a", 1);
         Object read = Json.read(Json.bytes(newer), record.getClass());
@@ -64,7 +64,7 @@ class RecordGoldenTest {
     }
 
     @Test
-    void readsAnUnknownValueOfAnEnumAsUnknown() throws UnreadableRecord {
+    void readsAnUnknownValueOfAnEnumAsUnknown() throws UnreadableRecordException {
         assertThat(changed("decision", "/kind", Decision.class).kind()).isEqualTo(Decision.Kind.UNKNOWN);
         assertThat(changed("placement", "/copies/0/state", Placement.class)
                         .copies()
@@ -81,18 +81,18 @@ class RecordGoldenTest {
                 .isEqualTo(CopyCondition.UNKNOWN);
     }
 
-    private static <T> T changed(String name, String pointer, Class<T> type) throws UnreadableRecord {
+    private static <T> T changed(String name, String pointer, Class<T> type) throws UnreadableRecordException {
         JsonNode tree = tree(name);
         int slash = pointer.lastIndexOf('/');
         ((ObjectNode) tree.at(pointer.substring(0, slash))).put(pointer.substring(slash + 1), "OfANewerVersion");
         return Json.read(Json.bytes(tree), type);
     }
 
-    private static JsonNode tree(String name) throws UnreadableRecord {
+    private static JsonNode tree(String name) throws UnreadableRecordException {
         return Json.read(read(FOLDER.resolve(name + ".json")).getBytes(StandardCharsets.UTF_8), JsonNode.class);
     }
 
-    private static String pretty(byte[] json) throws UnreadableRecord {
+    private static String pretty(byte[] json) throws UnreadableRecordException {
         return Json.read(json, JsonNode.class).toPrettyString() + "\n";
     }
 

@@ -35,7 +35,7 @@ class RequiredFieldCheckTest {
                 DeadLetter.class
             })
     void refusesEmptyRecordOfEveryType(Class<?> type) {
-        assertThatThrownBy(() -> read("{\"kind\":42}", type)).isInstanceOf(UnreadableRecord.class);
+        assertThatThrownBy(() -> read("{\"kind\":42}", type)).isInstanceOf(UnreadableRecordException.class);
     }
 
     @Test
@@ -63,14 +63,14 @@ class RequiredFieldCheckTest {
     }
 
     @Test
-    void acceptsMissingOptionalValues() throws UnreadableRecord {
+    void acceptsMissingOptionalValues() throws UnreadableRecordException {
         Report report =
                 read("{\"incarnation\":\"a\",\"sequence\":1,\"heartbeat\":{\"intervalMillis\":250}}", Report.class);
 
         assertThat(report.component()).isNull();
     }
 
-    private static <T> T read(String json, Class<T> type) throws UnreadableRecord {
+    private static <T> T read(String json, Class<T> type) throws UnreadableRecordException {
         return Json.read(json.getBytes(StandardCharsets.UTF_8), type);
     }
 }

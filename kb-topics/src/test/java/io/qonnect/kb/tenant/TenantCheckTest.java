@@ -7,7 +7,7 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.ReadResult;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -31,8 +31,8 @@ class TenantCheckTest {
              template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: web, resources: {requests: {%s}}}]}}}}""";
 
     private static ReadResult<Tenant> read(String spec) {
-        return TenantDocument.read(
-                StrictReader.inspect(
+        return TenantDocumentCodec.read(
+                StrictDocumentParser.inspect(
                         ("{apiVersion: qonnect.io/v1alpha1, kind: Tenant, metadata: {name: shop}, spec: " + spec + "}")
                                 .getBytes(StandardCharsets.UTF_8)),
                 1);
@@ -156,7 +156,7 @@ class TenantCheckTest {
     @Test
     void confinesComponentsToTheClustersOfTheTenant() {
         String web = WEB.formatted("cpu: 1, memory: 1Mi");
-        Function<String, List<String>> clusters = fields -> SHOP.confine(application(fields, web))
+        Function<String, List<String>> clusters = fields -> SHOP.restrictToClusters(application(fields, web))
                 .spec()
                 .components()
                 .get(0)
@@ -170,7 +170,7 @@ class TenantCheckTest {
 
     @Test
     void readsWhatItWritesAndNamesEveryMistake() {
-        assertThat(TenantDocument.read(StrictReader.inspect(Json.bytes(TenantDocument.of(SHOP))), 1)
+        assertThat(TenantDocumentCodec.read(StrictDocumentParser.inspect(Json.bytes(TenantDocumentCodec.of(SHOP))), 1)
                         .orElseThrow())
                 .isEqualTo(SHOP);
         assertThat(read("{cluster: [a], hosts: ['*'], kinds: [Cluster], quota: {cpu: much, components: -1}}")

@@ -2,7 +2,7 @@ package io.qonnect.planner.capacity;
 
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Resources;
-import io.qonnect.kb.cluster.reading.NodeLimitsReader;
+import io.qonnect.kb.cluster.reading.NodeAutoscalingLimitsReader;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.ComponentReport;
@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * elastic cluster, the nodes that it may still add count as well. Reservations also apply to those nodes, so that a
  * burst cannot exceed the cluster's maximum size.
  *
- * <p>A reservation starts with the decision that creates a copy. Ending it takes two reports: first, a report at or
- * above the copy's stamp shows the copy's pods scheduled; then a node report with a higher sequence arrives. A copy
+ * <p>A reservation starts with the decision that creates a copy. Ending it takes two reports: first, a report on the
+ * copy's latest command shows the copy's pods scheduled; then a node report with a higher sequence arrives. A copy
  * whose pods lost their nodes gets its reservation back. No I/O; not thread safe.
  */
 public final class CapacityLedger {
@@ -25,10 +25,10 @@ public final class CapacityLedger {
 
     /** Applies a node report. Returns whether the cluster has more of any resource than before. */
     public boolean node(String cluster, String incarnation, long sequence, NodeReport report) {
-        ClusterCapacity room = room(cluster);
-        FreeCapacity before = room.free();
-        room.node(incarnation, sequence, report);
-        return room.free().isMoreThan(before);
+        ClusterCapacity clusterCapacity = capacityOf(cluster);
+        FreeCapacity before = clusterCapacity.free();
+        clusterCapacity.node(incarnation, sequence, report);
+        return clusterCapacity.free().isMoreThan(before);
     }
 
     /**
@@ -38,10 +38,11 @@ public final class CapacityLedger {
      * @param registration null = the cluster is not registered any more
      */
     public boolean applyRegistration(String cluster, @Nullable ClusterRegistration registration) {
-        ClusterCapacity room = room(cluster);
-        FreeCapacity before = room.free();
-        room.setMaxCapacity(NodeLimitsReader.maxCapacity(registration).orElse(null));
-        return room.free().isMoreThan(before);
+        ClusterCapacity clusterCapacity = capacityOf(cluster);
+        FreeCapacity before = clusterCapacity.free();
+        clusterCapacity.setMaxCapacity(
+                NodeAutoscalingLimitsReader.maxCapacity(registration).orElse(null));
+        return clusterCapacity.free().isMoreThan(before);
     }
 
     /**
@@ -50,32 +51,32 @@ public final class CapacityLedger {
      * node report has ended the reservation earlier.
      */
     public boolean heartbeat(String cluster, String incarnation) {
-        return room(cluster).heartbeat(incarnation);
+        return capacityOf(cluster).heartbeat(incarnation);
     }
 
     /** Applies the report of a copy. */
     public void component(String cluster, String incarnation, long sequence, ComponentReport report) {
-        room(cluster).component(incarnation, sequence, report);
+        capacityOf(cluster).component(incarnation, sequence, report);
     }
 
     /** Opens a reservation, replacing an earlier one for the same copy. */
     public void reserve(String cluster, ComponentKey component, Stamp stamp, Resources amount) {
-        room(cluster).reservations().reserve(component, stamp, amount);
+        capacityOf(cluster).reservations().reserve(component, stamp, amount);
     }
 
     /** Adds to the reservation of a copy. */
     public void reserveMore(String cluster, ComponentKey component, Stamp stamp, Resources more) {
-        room(cluster).reservations().reserveMore(component, stamp, more);
+        capacityOf(cluster).reservations().reserveMore(component, stamp, more);
     }
 
     /** Sets the total request of a running copy. This amount is reserved whenever the copy's pods lose their nodes. */
     public void request(String cluster, ComponentKey component, Resources all) {
-        room(cluster).reservations().request(component, all);
+        capacityOf(cluster).reservations().request(component, all);
     }
 
     /** Ends the reservation of a copy. Returns whether one was open. */
     public boolean release(String cluster, ComponentKey component) {
-        return room(cluster).reservations().release(component);
+        return capacityOf(cluster).reservations().release(component);
     }
 
     /**
@@ -83,7 +84,7 @@ public final class CapacityLedger {
      * effective. Returns whether anything was released.
      */
     public boolean releaseAbove(String cluster, ComponentKey component, Stamp stamp) {
-        return room(cluster).reservations().releaseAbove(component, stamp);
+        return capacityOf(cluster).reservations().releaseAbove(component, stamp);
     }
 
     /**
@@ -92,12 +93,12 @@ public final class CapacityLedger {
      * a reservation ended.
      */
     public boolean giveUp(String cluster, ComponentKey component) {
-        return room(cluster).reservations().giveUp(component);
+        return capacityOf(cluster).reservations().giveUp(component);
     }
 
     /** Reserves the whole request again for a copy that was given up, because a new version or an operator retries it. */
     public void retry(String cluster, ComponentKey component, Stamp stamp, Resources all) {
-        room(cluster).reservations().retry(component, stamp, all);
+        capacityOf(cluster).reservations().retry(component, stamp, all);
     }
 
     /**
@@ -107,7 +108,7 @@ public final class CapacityLedger {
      * compacted topic may never see that order, because the copy's last report may be newer than all node reports.
      */
     public void markCounted(String cluster, ComponentKey component) {
-        room(cluster).reservations().counted(component);
+        capacityOf(cluster).reservations().counted(component);
     }
 
     /**
@@ -115,12 +116,12 @@ public final class CapacityLedger {
      * stopped.
      */
     public void expect(String cluster, ComponentKey component, Resources all) {
-        room(cluster).reservations().expect(component, all);
+        capacityOf(cluster).reservations().expect(component, all);
     }
 
     /** Ends a reservation made by {@link #expect}. Returns whether there was one. */
     public boolean cancelExpected(String cluster, ComponentKey component) {
-        return room(cluster).reservations().cancelExpected(component);
+        return capacityOf(cluster).reservations().cancelExpected(component);
     }
 
     /**
@@ -129,23 +130,23 @@ public final class CapacityLedger {
      * may just be joining or leaving.
      */
     public boolean isDown(String cluster) {
-        ClusterCapacity room = clusters.get(cluster);
-        return room != null && room.isDown();
+        ClusterCapacity clusterCapacity = clusters.get(cluster);
+        return clusterCapacity != null && clusterCapacity.isDown();
     }
 
     /** Returns the number of nodes that take pods now. */
     public int readyNodes(String cluster) {
-        ClusterCapacity room = clusters.get(cluster);
-        return room == null ? 0 : room.readyNodes();
+        ClusterCapacity clusterCapacity = clusters.get(cluster);
+        return clusterCapacity == null ? 0 : clusterCapacity.readyNodes();
     }
 
     /** Returns the capacity available to a component, including what is reserved for it. */
     public FreeCapacity freeFor(String cluster, ComponentKey component) {
-        ClusterCapacity room = clusters.get(cluster);
-        return room == null ? FreeCapacity.NOTHING : room.freeFor(component);
+        ClusterCapacity clusterCapacity = clusters.get(cluster);
+        return clusterCapacity == null ? FreeCapacity.NOTHING : clusterCapacity.freeFor(component);
     }
 
-    private ClusterCapacity room(String cluster) {
+    private ClusterCapacity capacityOf(String cluster) {
         return clusters.computeIfAbsent(cluster, c -> new ClusterCapacity());
     }
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The last reported nodes of one cluster, and its open reservations. */
 final class ClusterCapacity {
-    private final Map<String, Reported> nodes = new TreeMap<>();
+    private final Map<String, ReportedNode> nodes = new TreeMap<>();
     private final DepartedNodeDetector departed = new DepartedNodeDetector();
     private final OpenReservations reservations = new OpenReservations();
 
@@ -25,11 +25,11 @@ final class ClusterCapacity {
     /** Maximum capacity of all nodes together; null = the cluster does not add nodes. */
     private @Nullable ElasticCapacity maxCapacity;
 
-    private record Reported(String incarnation, NodeReport node) {}
+    private record ReportedNode(String incarnation, NodeReport node) {}
 
     void node(String incarnation, long sequence, NodeReport report) {
         if (report.present()) {
-            nodes.put(report.name(), new Reported(incarnation, report));
+            nodes.put(report.name(), new ReportedNode(incarnation, report));
         } else {
             nodes.remove(report.name());
         }
@@ -66,7 +66,7 @@ final class ClusterCapacity {
 
     /** Applies a heartbeat. Nodes reported only by earlier agents are removed. Returns whether a reservation ended. */
     boolean heartbeat(String incarnation) {
-        nodes.keySet().removeAll(departed.onHeartbeat(incarnation, nodes, Reported::incarnation));
+        nodes.keySet().removeAll(departed.onHeartbeat(incarnation, nodes, ReportedNode::incarnation));
         return reservations.heartbeat();
     }
 
@@ -90,7 +90,7 @@ final class ClusterCapacity {
         Resources largest = Resources.ZERO;
         Resources allocatable = Resources.ZERO;
         int ready = 0;
-        for (Reported reported : nodes.values()) {
+        for (ReportedNode reported : nodes.values()) {
             NodeReport node = reported.node;
             if (!node.ready() || !node.schedulable()) {
                 continue;
@@ -100,7 +100,7 @@ final class ClusterCapacity {
             allocatable = allocatable.plus(node.allocatable());
             // the maximum is taken per resource and may combine different nodes; if a pod then fits on no node, its
             // component is moved after the progress deadline
-            largest = ready == 0 ? free : largest.most(free);
+            largest = ready == 0 ? free : largest.maxWith(free);
             ready++;
         }
         if (maxCapacity == null) {

@@ -34,7 +34,7 @@ public record FreeCapacity(Resources sum, Resources largestNode, int nodes, Elas
             return growth.equals(ElasticCapacity.NONE) ? this : new FreeCapacity(left, largestNode, nodes, growth);
         }
         Resources alone = largestNode.minus(taken);
-        return new FreeCapacity(left, alone.most(mean(left)), nodes, growth);
+        return new FreeCapacity(left, alone.maxWith(mean(left)), nodes, growth);
     }
 
     private Resources mean(Resources left) {
@@ -64,12 +64,12 @@ public record FreeCapacity(Resources sum, Resources largestNode, int nodes, Elas
     public boolean canFit(Resources more, Resources onItsNode, Resources pod) {
         return canFitNow(more, onItsNode)
                 || (more.fitsIn(totalWithGrowth())
-                        && (onItsNode.fitsIn(largestNode.most(Resources.ZERO)) || pod.fitsIn(largestAdded())));
+                        && (onItsNode.fitsIn(largestNode.maxWith(Resources.ZERO)) || pod.fitsIn(largestAdded())));
     }
 
     /** Whether a component fits on the existing nodes. */
     public boolean canFitNow(Resources all, Resources pod) {
-        return all.fitsIn(sum.most(Resources.ZERO)) && pod.fitsIn(largestNode.most(Resources.ZERO));
+        return all.fitsIn(sum.maxWith(Resources.ZERO)) && pod.fitsIn(largestNode.maxWith(Resources.ZERO));
     }
 
     /** Whether anything fits now that did not fit before. */
@@ -81,11 +81,11 @@ public record FreeCapacity(Resources sum, Resources largestNode, int nodes, Elas
     }
 
     private Resources totalWithGrowth() {
-        return sum.plus(growth.sum()).most(Resources.ZERO);
+        return sum.plus(growth.sum()).maxWith(Resources.ZERO);
     }
 
     /** Returns the largest node that the cluster can still add after it has added nodes for the open reservations. */
     private Resources largestAdded() {
-        return growth.minus(sum.times(-1).most(Resources.ZERO)).largestNode();
+        return growth.minus(sum.times(-1).maxWith(Resources.ZERO)).largestNode();
     }
 }

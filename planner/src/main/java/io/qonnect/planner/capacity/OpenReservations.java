@@ -32,14 +32,14 @@ final class OpenReservations {
     private final Map<ComponentKey, TreeMap<Stamp, Resources>> open = new HashMap<>();
 
     /**
-     * For each copy, the first report that shows its pods scheduled at its stamp. Kept until the node reports include
-     * the pods.
+     * For each copy, the first report that shows its pods scheduled at its decision stamp. Kept until the node reports
+     * include the pods.
      */
     private final Map<ComponentKey, LastReport> scheduledReports = new HashMap<>();
 
     /**
-     * For each copy, the stamp up to which the node reports include its pods. The stamp is kept when the pods are later
-     * replaced or deleted.
+     * For each copy, the decision stamp up to which the node reports include its pods. The stamp is kept when the pods
+     * are later replaced or deleted.
      */
     private final Map<ComponentKey, Stamp> counted = new HashMap<>();
 
@@ -99,7 +99,7 @@ final class OpenReservations {
     private Resources unreserved(ComponentKey component) {
         Resources reserved =
                 open.getOrDefault(component, new TreeMap<>()).values().stream().reduce(Resources.ZERO, Resources::plus);
-        return requests.getOrDefault(component, Resources.ZERO).minus(reserved).most(Resources.ZERO);
+        return requests.getOrDefault(component, Resources.ZERO).minus(reserved).maxWith(Resources.ZERO);
     }
 
     /** Sets the total request of a running copy. */
@@ -132,7 +132,7 @@ final class OpenReservations {
         return old != null || wasToReturn;
     }
 
-    /** Ends the reservations of decisions above a stamp. Returns whether there was one. */
+    /** Ends the reservations of decisions newer than the given decision stamp. Returns whether there was one. */
     boolean releaseAbove(ComponentKey component, Stamp stamp) {
         return end(component, reservations -> reservations.tailMap(stamp, false));
     }
@@ -141,15 +141,15 @@ final class OpenReservations {
      * Ends those reservations of a copy that the function {@code part} selects. Returns whether any reservation ended.
      */
     private boolean end(ComponentKey component, Function<NavigableMap<Stamp, Resources>, Map<Stamp, Resources>> part) {
-        TreeMap<Stamp, Resources> of = open.get(component);
-        if (of == null) {
+        TreeMap<Stamp, Resources> byStamp = open.get(component);
+        if (byStamp == null) {
             return false;
         }
-        Map<Stamp, Resources> ended = part.apply(of);
+        Map<Stamp, Resources> ended = part.apply(byStamp);
         boolean any = !ended.isEmpty();
         ended.values().forEach(amount -> sum = sum.minus(amount));
         ended.clear();
-        if (of.isEmpty()) {
+        if (byStamp.isEmpty()) {
             open.remove(component);
         }
         return any;

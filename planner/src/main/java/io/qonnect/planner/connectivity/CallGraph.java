@@ -3,14 +3,14 @@ package io.qonnect.planner.connectivity;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.CrossAppServiceRef;
 import io.qonnect.kb.application.Dependency;
-import io.qonnect.kb.application.ForeignService;
-import io.qonnect.kb.application.MentionedHosts;
+import io.qonnect.kb.application.EndpointPlaceholderResolver;
+import io.qonnect.kb.application.HostReferenceScanner;
 import io.qonnect.kb.application.ObjectIds;
-import io.qonnect.kb.application.Placeholders;
-import io.qonnect.kb.application.manifest.EntryObjects;
+import io.qonnect.kb.application.manifest.EntryPointObjectFinder;
 import io.qonnect.kb.application.manifest.ServiceSelectorMatcher;
-import io.qonnect.kb.link.LinkKind;
+import io.qonnect.kb.link.LinkObjectKind;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.planner.connectivity.driver.ProvidedService;
 import java.util.ArrayList;
@@ -27,10 +27,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Determines which components of one wish have the pods of a Service, and which components call the Service by name. If
- * no component declares {@code connectivity}, every component may call every Service of the other components. Otherwise
- * a component calls only the Services that it declares, except those whose address it reads from a placeholder. In both
- * cases, an Ingress or route calls its backends, and a Service routes to its pods. Not thread safe.
+ * Determines which components of one application version have the pods of a Service, and which components call the
+ * Service by name. If no component declares {@code connectivity}, every component may call every Service of the other
+ * components. Otherwise a component calls only the Services that it declares, except those whose address it reads from
+ * a placeholder. In both cases, an Ingress or route calls its backends, and a Service routes to its pods. Not thread
+ * safe.
  */
 public final class CallGraph {
     /**
@@ -39,33 +40,33 @@ public final class CallGraph {
      */
     public static final String CALLERS = "qonnect.io/callers";
 
-    private final Map<String, Part> parts = new LinkedHashMap<>();
+    private final Map<String, ComponentNode> parts = new LinkedHashMap<>();
     /**
      * Services by name. A name can have several Services, because components that never share a cluster may each define
      * a Service with that name.
      */
-    private final Map<String, List<Provision>> provisions = new TreeMap<>();
+    private final Map<String, List<ServiceProviders>> servicesByName = new TreeMap<>();
 
-    private final Map<String, MentionedHosts> mentions = new HashMap<>();
+    private final Map<String, HostReferenceScanner> mentions = new HashMap<>();
     private final boolean onlyNamed;
 
     /** A component, with the Services that it names under {@code connectivity} or as backends. */
-    private record Part(ComponentSpec spec, Set<String> named) {}
+    private record ComponentNode(ComponentSpec spec, Set<String> named) {}
 
     /** A Service, with the components that have its pods. */
-    private record Provision(ProvidedService service, Set<String> providers) {}
+    private record ServiceProviders(ProvidedService service, Set<String> providers) {}
 
     public CallGraph(ApplicationSpec spec) {
         onlyNamed = spec.components().stream().anyMatch(c -> !c.connectivity().isEmpty());
         for (ComponentSpec component : spec.components()) {
-            parts.put(component.name(), new Part(component, calledByName(component)));
+            parts.put(component.name(), new ComponentNode(component, calledByName(component)));
             component.manifests().stream()
-                    .filter(LinkKind.SERVICE::isKindOf)
+                    .filter(LinkObjectKind.SERVICE::isKindOf)
                     .map(manifest -> new ProvidedService(component, manifest))
                     .filter(service -> whyNeverLinked(service).isEmpty())
-                    .forEach(service -> provisions
+                    .forEach(service -> servicesByName
                             .computeIfAbsent(service.name(), name -> new ArrayList<>())
-                            .add(new Provision(service, componentsWithPods(service, spec))));
+                            .add(new ServiceProviders(service, componentsWithPods(service, spec))));
         }
     }
 
@@ -117,18 +118,18 @@ public final class CallGraph {
 
     private static boolean listsName(ComponentSpec component, String service) {
         return component.manifests().stream()
-                .anyMatch(object -> LinkKind.SERVICE.isKindOf(object)
+                .anyMatch(object -> LinkObjectKind.SERVICE.isKindOf(object)
                         && object.at("/metadata/name").asText().equals(service));
     }
 
     private static Set<String> calledByName(ComponentSpec consumer) {
         Set<String> byPlaceholder = new TreeSet<>();
         for (JsonNode manifest : consumer.connectivity().isEmpty() ? List.<JsonNode>of() : consumer.manifests()) {
-            Placeholders.in(manifest.toString()).stream()
+            EndpointPlaceholderResolver.in(manifest.toString()).stream()
                     .filter(placeholder -> !placeholder.attribute().equals("port"))
                     .forEach(placeholder -> byPlaceholder.add(placeholder.component()));
         }
-        Set<String> named = new TreeSet<>(EntryObjects.backends(consumer.manifests()));
+        Set<String> named = new TreeSet<>(EntryPointObjectFinder.backends(consumer.manifests()));
         consumer.connectivity().stream()
                 .filter(dependency -> !byPlaceholder.contains(dependency.target()))
                 .map(Dependency::service)
@@ -138,16 +139,16 @@ public final class CallGraph {
 
     /** Returns all Services that can be called from other clusters, ordered by name. */
     public List<ProvidedService> services() {
-        return provisions.values().stream()
+        return servicesByName.values().stream()
                 .flatMap(List::stream)
-                .map(Provision::service)
+                .map(ServiceProviders::service)
                 .toList();
     }
 
     /** Returns a Service that can be called from other clusters. */
     public Optional<ProvidedService> service(String name) {
-        return provisions.getOrDefault(name, List.of()).stream()
-                .map(Provision::service)
+        return servicesByName.getOrDefault(name, List.of()).stream()
+                .map(ServiceProviders::service)
                 .findFirst();
     }
 
@@ -160,15 +161,16 @@ public final class CallGraph {
     }
 
     /**
-     * Returns the components that have the pods of a Service. The Service may come from another version of the wish.
+     * Returns the components that have the pods of a Service. The Service may come from another version of the
+     * application.
      */
     public Set<String> providers(ProvidedService service) {
-        Provision own = provision(service);
+        ServiceProviders own = provision(service);
         return own == null ? Set.of() : own.providers();
     }
 
     public boolean lists(String component, ProvidedService service) {
-        Provision own = provision(service);
+        ServiceProviders own = provision(service);
         return own != null && own.service().component().name().equals(component);
     }
 
@@ -184,9 +186,9 @@ public final class CallGraph {
                 .collect(Collectors.toSet());
     }
 
-    private @Nullable Provision provision(ProvidedService service) {
-        List<Provision> named = provisions.getOrDefault(service.name(), List.of());
-        for (Provision one : named) {
+    private @Nullable ServiceProviders provision(ProvidedService service) {
+        List<ServiceProviders> named = servicesByName.getOrDefault(service.name(), List.of());
+        for (ServiceProviders one : named) {
             if (one.service().component().name().equals(service.component().name())) {
                 return one;
             }
@@ -196,7 +198,7 @@ public final class CallGraph {
 
     /** Whether a component may call a Service by name to reach the pods of other components. */
     public boolean calls(String component, ProvidedService service) {
-        Part part = parts.get(component);
+        ComponentNode part = parts.get(component);
         if (providers(service).equals(Set.of(component))) {
             return false;
         }
@@ -211,12 +213,12 @@ public final class CallGraph {
     }
 
     /**
-     * Whether the wish shows that a component calls a Service. That is so if the component declares or mentions the
-     * Service, or if its manifests contain the Service while other components have the Service's pods. Such a call is
-     * not necessarily linked.
+     * Whether the application spec shows that a component calls a Service. That is so if the component declares or
+     * mentions the Service, or if its manifests contain the Service while other components have the Service's pods.
+     * Such a call is not necessarily linked.
      */
     public boolean isKnownToCall(String component, ProvidedService service) {
-        Part part = parts.get(component);
+        ComponentNode part = parts.get(component);
         if (part == null || providers(service).equals(Set.of(component))) {
             return false;
         }
@@ -228,7 +230,7 @@ public final class CallGraph {
 
     /** Whether a component names a Service under {@code connectivity} and reads its address from a placeholder. */
     public boolean usesPlaceholderFor(String component, ProvidedService service) {
-        Part part = parts.get(component);
+        ComponentNode part = parts.get(component);
         return part != null
                 && !part.named().contains(service.name())
                 && part.spec().connectivity().stream()
@@ -236,17 +238,17 @@ public final class CallGraph {
     }
 
     /** Returns the hosts that the manifests of a component mention. */
-    public MentionedHosts mentions(String component) {
-        Part part = parts.get(component);
+    public HostReferenceScanner mentions(String component) {
+        ComponentNode part = parts.get(component);
         return mentions.computeIfAbsent(
                 component,
-                name -> new MentionedHosts(
+                name -> new HostReferenceScanner(
                         part == null ? List.of() : part.spec().manifests()));
     }
 
     /** Returns the Services of other applications that a component names. */
-    public List<ForeignService> foreignServices(String component) {
-        Part part = parts.get(component);
+    public List<CrossAppServiceRef> foreignServices(String component) {
+        ComponentNode part = parts.get(component);
         return part == null ? List.of() : part.spec().foreignServices();
     }
 }

@@ -13,8 +13,8 @@ final class CallTargetRanking {
     /**
      * Returns the copies that may receive calls, best first: the Serving copy in the chosen cluster, another Serving
      * copy, a Draining copy. A Preparing copy receives calls only while no copy serves. A Stranded copy comes last: its
-     * agent is silent, but its pods may be healthy. For a component with claims, only the first copy is returned,
-     * because any other has different data.
+     * agent is silent, but its pods may be healthy. For a component with volume claims, only the first copy is
+     * returned, because any other has different data.
      */
     static List<Copy> of(Decision decision, List<Copy> copies) {
         boolean served = copies.stream().anyMatch(copy -> copy.state() == CopyState.Serving);

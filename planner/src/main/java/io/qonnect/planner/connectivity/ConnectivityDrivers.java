@@ -4,9 +4,9 @@ import io.qonnect.kb.link.Driver;
 import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
 import io.qonnect.planner.connectivity.driver.ConnectivityDriver;
+import io.qonnect.planner.connectivity.driver.NetworkPath;
 import io.qonnect.planner.connectivity.driver.ProvidedService;
 import io.qonnect.planner.connectivity.driver.ServiceLink;
-import io.qonnect.planner.connectivity.driver.Way;
 import io.qonnect.planner.connectivity.istio.IstioDriver;
 import io.qonnect.planner.connectivity.istio.IstioMulticlusterDriver;
 import io.qonnect.planner.connectivity.mcs.McsDriver;
@@ -14,7 +14,7 @@ import io.qonnect.planner.connectivity.service.ServiceDriver;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the driver of a cluster. */
+/** Selects a cluster's {@link ConnectivityDriver}, and finds the network paths between clusters. */
 public final class ConnectivityDrivers {
     private ConnectivityDrivers() {}
 
@@ -30,22 +30,24 @@ public final class ConnectivityDrivers {
     }
 
     /** Returns the network path for calls from one cluster to another; empty = there is none. */
-    public static Optional<Way> way(ClusterNetwork from, ClusterNetwork to) {
+    public static Optional<NetworkPath> pathBetween(ClusterNetwork from, ClusterNetwork to) {
         if (from.cluster().equals(to.cluster())) {
-            return Optional.of(Way.LOCAL);
+            return Optional.of(NetworkPath.LOCAL);
         }
-        return from.driver() == to.driver() ? of(from).flatMap(driver -> driver.way(from, to)) : Optional.empty();
+        return from.driver() == to.driver()
+                ? of(from).flatMap(driver -> driver.pathBetween(from, to))
+                : Optional.empty();
     }
 
     /** Returns the network path for calls to a Service; empty = there is none. */
-    public static Optional<Way> way(ClusterNetwork from, ClusterNetwork to, ProvidedService service) {
-        return way(from, to)
+    public static Optional<NetworkPath> pathBetween(ClusterNetwork from, ClusterNetwork to, ProvidedService service) {
+        return pathBetween(from, to)
                 .filter(way -> !service.isHeadless() || whyNotHeadless(from, to).isEmpty());
     }
 
     private static Optional<String> whyNotHeadless(ClusterNetwork from, ClusterNetwork to) {
-        return way(from, to)
-                .filter(way -> way != Way.LOCAL)
+        return pathBetween(from, to)
+                .filter(way -> way != NetworkPath.LOCAL)
                 .flatMap(way -> of(from).flatMap(driver -> driver.whyNotHeadless(from, to, way)));
     }
 
@@ -71,12 +73,12 @@ public final class ConnectivityDrivers {
     }
 
     /** Returns why there is no network path to a Service, as a sentence without a full stop. */
-    public static String whyNoWay(ClusterNetwork from, ClusterNetwork to, ProvidedService service) {
-        return whyNotHeadless(from, to).filter(why -> service.isHeadless()).orElseGet(() -> whyNoWay(from, to));
+    public static String whyNoPath(ClusterNetwork from, ClusterNetwork to, ProvidedService service) {
+        return whyNotHeadless(from, to).filter(why -> service.isHeadless()).orElseGet(() -> whyNoPath(from, to));
     }
 
     /** Returns why there is no network path from one cluster to another, as a sentence without a full stop. */
-    public static String whyNoWay(ClusterNetwork from, ClusterNetwork to) {
+    public static String whyNoPath(ClusterNetwork from, ClusterNetwork to) {
         for (ClusterNetwork one : List.of(from, to)) {
             if (one.driver() == Driver.VALUES) {
                 return one.cluster() + " declares neither network nor expose";

@@ -21,54 +21,57 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Plans the links of one application in one cluster. A Service that is called in this cluster and runs elsewhere gets a
- * stand-in with endpoints. A Service that runs in this cluster and is called from elsewhere gets an export. The result
- * depends only on the newest decisions and the reported endpoints, so endpoints follow their pods without a new
- * decision.
+ * Plans the cross-cluster links of one application in one cluster. A Service that is called in this cluster and runs
+ * elsewhere gets a local stand-in Service whose endpoints lead to the other cluster. A Service that runs in this
+ * cluster and is called from elsewhere gets an export. The result depends only on the newest decisions and the reported
+ * endpoints, so endpoints follow their pods without a new decision.
  */
 public final class LinkPlanner {
     private LinkPlanner() {}
 
-    /** Returns the links of a cluster; empty = it needs none. */
-    public static Optional<Links> plan(Decision decision, String cluster, LinkFacts facts) {
-        Optional<ConnectivityDriver> driver = ConnectivityDrivers.of(facts.network(cluster));
+    /** Returns the cross-cluster links of a cluster; empty = it needs none. */
+    public static Optional<Links> plan(Decision decision, String cluster, LinkPlanningContext context) {
+        Optional<ConnectivityDriver> driver = ConnectivityDrivers.of(context.network(cluster));
         if (driver.isEmpty()) {
             return Optional.empty();
         }
         List<Route> routes = new ArrayList<>();
         List<JsonNode> objects = new ArrayList<>();
-        Set<AppKey> guests = new TreeSet<>();
-        for (ProvidedService service : services(decision, cluster, facts)) {
-            ServicePlanner planner = new ServicePlanner(decision, service, cluster, facts, driver.get());
+        Set<AppKey> callerApplications = new TreeSet<>();
+        for (ProvidedService service : services(decision, cluster, context)) {
+            ServiceLinkPlanner planner = new ServiceLinkPlanner(decision, service, cluster, context, driver.get());
             objects.addAll(planner.objects());
             routes.addAll(planner.routes());
-            guests.addAll(planner.guests());
+            callerApplications.addAll(planner.callerApplications());
         }
         AppKey application = Objects.requireNonNull(decision.application());
         return objects.isEmpty() && routes.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Links(application, decision.stamp(), routes, objects, List.copyOf(guests)));
+                : Optional.of(
+                        new Links(application, decision.stamp(), routes, objects, List.copyOf(callerApplications)));
     }
 
     /**
      * Returns the Services of all running copies. If their manifests differ, a copy in this cluster takes precedence,
      * then a serving copy.
      */
-    private static Collection<ProvidedService> services(Decision decision, String cluster, LinkFacts facts) {
+    private static Collection<ProvidedService> services(
+            Decision decision, String cluster, LinkPlanningContext context) {
         Map<String, ProvidedService> services = new TreeMap<>();
         decision.copies().stream()
                 .filter(copy -> copy.state().runs())
                 .sorted(Comparator.comparing((Copy copy) -> !copy.cluster().equals(cluster))
                         .thenComparing(copy -> copy.state() != CopyState.Serving)
                         .thenComparing(copy -> -copy.generation()))
-                .flatMap(copy -> facts.calls(copy.generation()).servicesOf(copy.component()).stream())
+                .flatMap(copy -> context.calls(copy.generation()).servicesOf(copy.component()).stream())
                 .forEach(service -> services.putIfAbsent(service.name(), service));
         // A new version may give a Service to a component that has no copy yet. Keep that Service linked while an old
         // copy still runs its pods.
-        facts.calls(decision.generation()).services().stream()
+        context.calls(decision.generation()).services().stream()
                 .filter(service -> !services.containsKey(service.name()))
-                .filter(service ->
-                        !ServiceCopies.of(decision, service, facts).providers().isEmpty())
+                .filter(service -> !ServiceBackends.of(decision, service, context)
+                        .providers()
+                        .isEmpty())
                 .forEach(service -> services.put(service.name(), service));
         return services.values();
     }

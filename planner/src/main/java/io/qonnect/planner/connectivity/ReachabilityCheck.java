@@ -5,9 +5,9 @@ import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.kb.report.LinkReport;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
 import io.qonnect.planner.connectivity.driver.ConnectivityDriver;
+import io.qonnect.planner.connectivity.driver.NetworkPath;
 import io.qonnect.planner.connectivity.driver.ProvidedService;
 import io.qonnect.planner.connectivity.driver.ServiceLink;
-import io.qonnect.planner.connectivity.driver.Way;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * Determines from the agents' reports whether the calls to one application's Services arrive. Reasons are sentences
  * without a full stop. Both the lead and the command line use this check.
  *
- * @param reports the reports on the application's links, by cluster
+ * @param reports the reports on the application's cross-cluster links, by cluster
  * @param networks returns the network of a cluster
  */
 public record ReachabilityCheck(Map<String, LinkReport> reports, Function<String, ClusterNetwork> networks) {
@@ -32,12 +32,12 @@ public record ReachabilityCheck(Map<String, LinkReport> reports, Function<String
     }
 
     /** Returns why the clusters' declared networks provide no path to a Service; empty = there is a path. */
-    public Optional<String> whyNoWay(ProvidedService service, String from, String to) {
+    public Optional<String> whyNoPath(ProvidedService service, String from, String to) {
         ClusterNetwork caller = networks.apply(from);
         ClusterNetwork provider = networks.apply(to);
-        return ConnectivityDrivers.way(caller, provider, service).isPresent()
+        return ConnectivityDrivers.pathBetween(caller, provider, service).isPresent()
                 ? Optional.empty()
-                : Optional.of(ConnectivityDrivers.whyNoWay(caller, provider, service));
+                : Optional.of(ConnectivityDrivers.whyNoPath(caller, provider, service));
     }
 
     /**
@@ -47,9 +47,9 @@ public record ReachabilityCheck(Map<String, LinkReport> reports, Function<String
      */
     public Optional<String> whyUnreachable(ProvidedService service, String from, String to, int serving) {
         ClusterNetwork provider = networks.apply(to);
-        Optional<Way> way = ConnectivityDrivers.way(networks.apply(from), provider, service);
+        Optional<NetworkPath> way = ConnectivityDrivers.pathBetween(networks.apply(from), provider, service);
         if (way.isEmpty()) {
-            return whyNoWay(service, from, to);
+            return whyNoPath(service, from, to);
         }
         ServiceEndpoints offered = endpoints(to, service.name());
         ServiceLink link =
@@ -84,12 +84,12 @@ public record ReachabilityCheck(Map<String, LinkReport> reports, Function<String
                 .isPresent();
     }
 
-    /** Returns why a cluster has not applied its newest links. */
+    /** Returns why a cluster has not applied its newest cross-cluster links. */
     public String notApplied(String cluster) {
         return problem(cluster).orElse(cluster + " has not applied its newest links");
     }
 
-    /** Returns the error that keeps a cluster's agent from applying links; empty = there is no error. */
+    /** Returns the error that keeps a cluster's agent from applying cross-cluster links; empty = there is no error. */
     public Optional<String> problem(String cluster) {
         return Optional.ofNullable(reports.get(cluster))
                 .map(LinkReport::problem)

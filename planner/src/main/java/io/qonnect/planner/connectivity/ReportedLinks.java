@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The newest reports on links, by application and cluster. Not thread safe. */
+/** The newest reports on cross-cluster links, by application and cluster. Not thread safe. */
 public final class ReportedLinks {
     private final Map<AppKey, Map<String, LinkReport>> reports = new HashMap<>();
-    /** Clusters whose last heartbeat shows that their agent is too old to support links. */
+    /** Clusters whose last heartbeat shows that their agent is too old to support cross-cluster links. */
     private final Set<String> withoutLinkSupport = new HashSet<>();
 
     /** Stores a report. Returns whether it differs from the last one. */
@@ -31,8 +31,8 @@ public final class ReportedLinks {
     }
 
     /**
-     * Handles a heartbeat. If the agent does not support links, drops the link reports of the cluster's previous agent,
-     * because the current agent would never delete them.
+     * Handles a heartbeat. If the agent does not support cross-cluster links, drops the link reports of the cluster's
+     * previous agent, because the current agent would never delete them.
      */
     public void heartbeat(String cluster, boolean takesLinks) {
         if (takesLinks) {

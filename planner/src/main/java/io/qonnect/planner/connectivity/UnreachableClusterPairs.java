@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The pairs of clusters between which the calls of an application would not arrive. A pair is checked only if both
  * clusters have a driver: other clusters may be connected by means that QONNECT does not know. Only calls by name that
- * the wish lists under {@code connectivity} count, because other calls may never be made.
+ * the spec lists under {@code connectivity} count, because other calls may never be made.
  */
 public final class UnreachableClusterPairs {
     private static final UnreachableClusterPairs NONE = new UnreachableClusterPairs(Map.of(), Set.of());
@@ -40,8 +40,8 @@ public final class UnreachableClusterPairs {
         Map<Pair, String> reasons = new HashMap<>();
         for (ClusterNetwork from : linked) {
             for (ClusterNetwork to : linked) {
-                if (ConnectivityDrivers.way(from, to).isEmpty()) {
-                    reasons.put(new Pair(from.cluster(), to.cluster()), ConnectivityDrivers.whyNoWay(from, to));
+                if (ConnectivityDrivers.pathBetween(from, to).isEmpty()) {
+                    reasons.put(new Pair(from.cluster(), to.cluster()), ConnectivityDrivers.whyNoPath(from, to));
                 }
             }
         }
@@ -67,7 +67,7 @@ public final class UnreachableClusterPairs {
     }
 
     /** Returns whether missing network paths restrict the placement of the two ends of a connection. */
-    public boolean concerns(String consumer, Dependency dependency) {
+    public boolean affects(String consumer, Dependency dependency) {
         return calls.contains(new Pair(consumer, dependency.service()));
     }
 

@@ -6,33 +6,33 @@ import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionInputs;
 import io.qonnect.kb.decision.DecisionTrigger;
-import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.score.ScoreSheet;
-import io.qonnect.planner.copies.choice.PlaceRule;
-import io.qonnect.planner.copies.choice.RunningCopyRule;
+import io.qonnect.planner.copies.choice.ClusterChoiceRule;
+import io.qonnect.planner.copies.choice.RunningCopyAdoptionRule;
 import io.qonnect.planner.copies.choice.ServiceLevelRule;
-import io.qonnect.planner.copies.data.ClaimRule;
-import io.qonnect.planner.copies.data.HandoverRule;
-import io.qonnect.planner.copies.data.InheritanceRule;
+import io.qonnect.planner.copies.data.HandoverPlacementRule;
+import io.qonnect.planner.copies.data.ObjectHandoverRule;
+import io.qonnect.planner.copies.data.VolumePinningRule;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.draft.PlanningInput;
-import io.qonnect.planner.copies.entry.EntryOverlapRule;
-import io.qonnect.planner.copies.entry.EntryRule;
-import io.qonnect.planner.copies.exclusive.ExclusiveRule;
+import io.qonnect.planner.copies.entry.EntryPointOverlapRule;
+import io.qonnect.planner.copies.entry.EntryPointPlacementRule;
+import io.qonnect.planner.copies.exclusive.ExclusiveComponentRule;
 import io.qonnect.planner.copies.failure.BrokenCopyRule;
-import io.qonnect.planner.copies.failure.DeadlineRule;
+import io.qonnect.planner.copies.failure.CopyDeadlineRule;
 import io.qonnect.planner.copies.jobs.CompletedJobRule;
-import io.qonnect.planner.copies.lifecycle.BindingRule;
-import io.qonnect.planner.copies.lifecycle.BuiltImageRule;
 import io.qonnect.planner.copies.lifecycle.CopyStartRule;
-import io.qonnect.planner.copies.lifecycle.GraceRule;
+import io.qonnect.planner.copies.lifecycle.CopyStateUpdateRule;
+import io.qonnect.planner.copies.lifecycle.DrainGracePeriodRule;
+import io.qonnect.planner.copies.lifecycle.ImageReuseRule;
 import io.qonnect.planner.copies.lifecycle.MoveRollbackRule;
-import io.qonnect.planner.copies.lifecycle.ObservationRule;
-import io.qonnect.planner.copies.lifecycle.RetirementRule;
+import io.qonnect.planner.copies.lifecycle.ProviderBindingRule;
+import io.qonnect.planner.copies.lifecycle.RemovedComponentRule;
+import io.qonnect.planner.copies.lifecycle.ReplacedCopyDrainRule;
 import io.qonnect.planner.copies.lifecycle.StrayCopyRule;
-import io.qonnect.planner.copies.lifecycle.SuccessionRule;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 public final class Planner {
     private Planner() {}
 
-    /** Runs one planning step. The stamp is that of the resulting decision. */
+    /** Runs one planning step. The resulting decision gets {@code stamp} as its epoch and sequence number. */
     public static PlanningResult plan(PlanningInput input, Stamp stamp) {
         Decision current = input.current();
         if (current != null && input.wish().generation() < current.generation()) {
@@ -59,8 +59,8 @@ public final class Planner {
             if (current == null && draft.all().isEmpty()) {
                 return unchangedPlan(input, draft.wake());
             }
-            ObservationRule.retired(draft);
-            RetirementRule.application(draft);
+            CopyStateUpdateRule.retired(draft);
+            RemovedComponentRule.application(draft);
         } else {
             applyRules(draft);
         }
@@ -69,56 +69,56 @@ public final class Planner {
 
     /** Runs the rules for an application that is not deleted. Each group needs the results of those before it. */
     private static void applyRules(DecisionDraft draft) {
-        // 1. Apply what the new wish hands over or removes. Objects go to their new component first, so that they are
-        // not deleted with the old component.
-        HandoverRule.backfillObjects(draft);
+        // 1. Apply what the new application version hands over or removes. Objects go to their new component first, so
+        // that they are not deleted with the old component.
+        ObjectHandoverRule.backfillObjects(draft);
         ScoreSheet sheet = draft.input.usableSheet();
         if (sheet != null) {
-            HandoverRule.forgetTaken(draft);
-            InheritanceRule.apply(draft, sheet);
-            RetirementRule.components(draft);
+            ObjectHandoverRule.forgetTaken(draft);
+            HandoverPlacementRule.apply(draft, sheet);
+            RemovedComponentRule.components(draft);
         }
 
         // 2. Apply the clusters' reports, so that all later rules see the actual state of the copies.
-        ObservationRule.apply(draft);
-        RunningCopyRule.apply(draft);
+        CopyStateUpdateRule.apply(draft);
+        RunningCopyAdoptionRule.apply(draft);
         StrayCopyRule.apply(draft);
 
         // 3. Determine which components must stay in their cluster and which must leave. Both restrict the choice of
         // clusters.
         CompletedJobRule.apply(draft);
-        ClaimRule.apply(draft);
-        DeadlineRule.apply(draft);
+        VolumePinningRule.apply(draft);
+        CopyDeadlineRule.apply(draft);
         BrokenCopyRule.apply(draft);
         ServiceLevelRule.apply(draft);
 
-        // 4. Choose the cluster of each component. Entries come last, because they follow their backend pods.
-        PlaceRule.apply(draft);
+        // 4. Choose the cluster of each component. Entry points come last, because they follow their backend pods.
+        ClusterChoiceRule.apply(draft);
         ServiceLevelRule.recordDepartures(draft);
-        EntryRule.apply(draft);
+        EntryPointPlacementRule.apply(draft);
 
         // 5. Decide which copies start, and which serve again.
         if (draft.input.spec().isExclusive()) {
-            ExclusiveRule.apply(draft);
+            ExclusiveComponentRule.apply(draft);
         } else {
             CopyStartRule.apply(draft);
         }
         MoveRollbackRule.apply(draft);
 
         // 6. Bind each copy to the providers that it calls, now that all copies are known.
-        BindingRule.apply(draft);
+        ProviderBindingRule.apply(draft);
 
         // 7. Decide which copies are removed. This comes late, when it is certain that no other rule needs those
         // copies.
-        SuccessionRule.apply(draft);
-        EntryOverlapRule.apply(draft);
-        GraceRule.apply(draft);
-        HandoverRule.apply(draft);
+        ReplacedCopyDrainRule.apply(draft);
+        EntryPointOverlapRule.apply(draft);
+        DrainGracePeriodRule.apply(draft);
+        ObjectHandoverRule.apply(draft);
 
         // 8. From the final copies, record the state that later planning steps need.
-        ClaimRule.recordHomes(draft);
-        ExclusiveRule.recordGrace(draft);
-        BuiltImageRule.apply(draft);
+        VolumePinningRule.recordDataClusters(draft);
+        ExclusiveComponentRule.recordGrace(draft);
+        ImageReuseRule.apply(draft);
     }
 
     private static PlanningResult unchangedPlan(PlanningInput input, long wakeAt) {
@@ -129,7 +129,7 @@ public final class Planner {
         PlanningInput input = draft.input;
         Decision current = input.current();
         List<Copy> copies = draft.finish(stamp);
-        List<Pending> pending = List.copyOf(draft.pending.values());
+        List<PendingComponent> pending = List.copyOf(draft.pending.values());
         List<ClusterChoice> choices = List.copyOf(draft.choices.values());
         List<CopyObjects> objects = draft.objects.finish(copies, draft.kept());
         boolean waits = input.waitsForSheet();
@@ -148,9 +148,9 @@ public final class Planner {
                         && current.homes().equals(draft.homes)
                         && current.trials().equals(draft.trials)
                         && (waits || current.failures().equals(draft.failures));
-        PlanningResult.Body body = same
+        PlanningResult.DecisionContent body = same
                 ? null
-                : new PlanningResult.Body(
+                : new PlanningResult.DecisionContent(
                         generation,
                         input.wish().deleted(),
                         copies,
@@ -169,7 +169,7 @@ public final class Planner {
                 draft.full,
                 draft.waitsFor(),
                 draft.silences(),
-                draft.waitsForTurns(),
+                draft.waitsForMovePermits(),
                 draft.wake());
     }
 

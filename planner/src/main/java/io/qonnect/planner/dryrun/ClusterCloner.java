@@ -17,18 +17,18 @@ final class ClusterCloner {
      * The round-trip time between the new cluster and its template cluster. The two clusters are assumed to be at the
      * same site.
      */
-    private static final String NEXT_DOOR = "1 ms";
+    private static final String TEMPLATE_ROUND_TRIP = "1 ms";
 
     private ClusterCloner() {}
 
-    static ClusterRecords of(String name, ClusterRecords like, DryRunInput situation, Instant now) {
-        ClusterRegistration declared = Objects.requireNonNull(like.registration());
-        ClusterProfile profile = Objects.requireNonNull(like.profile());
-        SimulatedAgent agent = new SimulatedAgent(like, now);
-        situation
+    static ClusterRecords of(String name, ClusterRecords template, DryRunInput dryRunInput, Instant now) {
+        ClusterRegistration declared = Objects.requireNonNull(template.registration());
+        ClusterProfile profile = Objects.requireNonNull(template.profile());
+        SimulatedAgent agent = new SimulatedAgent(template, now);
+        dryRunInput
                 .decisions()
                 .forEach((key, decision) -> decision.copies().stream()
-                        .filter(copy -> copy.cluster().equals(like.name()))
+                        .filter(copy -> copy.cluster().equals(template.name()))
                         .forEach(copy -> agent.found(key.component(copy.component()), copy)));
         agent.vacate();
         ClusterRegistration registration = new ClusterRegistration(
@@ -43,31 +43,31 @@ final class ClusterCloner {
                         false,
                         Map.of())
                 .with(declared.elastic())
-                .withConnectivity(connectivity(name, declared, situation));
-        List<ClusterRecords.Written> reports = agent.all().stream()
-                .map(report -> new ClusterRecords.Written(report, now))
+                .withConnectivity(connectivity(name, declared, dryRunInput));
+        List<ClusterRecords.TimestampedReport> reports = agent.all().stream()
+                .map(report -> new ClusterRecords.TimestampedReport(report, now))
                 .toList();
         return new ClusterRecords(
                 name,
                 registration,
-                ProfileVariants.twin(profile, name, agent.capacity()),
+                SimulatedProfileFactory.cloneProfile(profile, name, agent.capacity()),
                 reports,
                 profile.facts().keySet());
     }
 
-    private static Connectivity connectivity(String name, ClusterRegistration like, DryRunInput situation) {
-        Connectivity declared = like.connectivityOrNone();
+    private static Connectivity connectivity(String name, ClusterRegistration template, DryRunInput dryRunInput) {
+        Connectivity declared = template.connectivityOrNone();
         Map<String, String> distances = new TreeMap<>();
-        for (ClusterRecords other : situation.clusters().values()) {
+        for (ClusterRecords other : dryRunInput.clusters().values()) {
             Optional.ofNullable(other.registration())
                     .map(registration ->
-                            registration.connectivityOrNone().distances().get(like.name()))
+                            registration.connectivityOrNone().distances().get(template.name()))
                     .ifPresent(distance -> distances.put(other.name(), distance));
         }
         distances.putAll(declared.distances());
         distances.remove(name);
-        if (!distances.isEmpty() || situation.clusters().values().stream().anyMatch(ClusterCloner::measures)) {
-            distances.put(like.name(), NEXT_DOOR);
+        if (!distances.isEmpty() || dryRunInput.clusters().values().stream().anyMatch(ClusterCloner::measures)) {
+            distances.put(template.name(), TEMPLATE_ROUND_TRIP);
         }
         return new Connectivity(
                 declared.driver(), declared.network(), declared.expose(), distances, declared.loadBalancer());

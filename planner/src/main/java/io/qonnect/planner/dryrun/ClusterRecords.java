@@ -18,20 +18,20 @@ import org.jspecify.annotations.Nullable;
  * The records that the Kafka topics hold about one cluster.
  *
  * @param registration null = the cluster is not registered
- * @param profile null = Assess has published no profile
+ * @param profile null = the Assess stage has published no profile
  * @param reports the last report on each subject, oldest first
  * @param changedValues the ids of the metrics whose value is known to have changed; see
- *     {@link io.qonnect.qos.sheet.ScoringTimes#changed}
+ *     {@link io.qonnect.qos.sheet.ScoringTimeContext#changed}
  */
 public record ClusterRecords(
         String name,
         @Nullable ClusterRegistration registration,
         @Nullable ClusterProfile profile,
-        List<Written> reports,
+        List<TimestampedReport> reports,
         Set<String> changedValues) {
 
     /** A report with the time at which the broker appended it. */
-    public record Written(Report report, Instant at) {}
+    public record TimestampedReport(Report report, Instant at) {}
 
     public ClusterRecords {
         reports = List.copyOf(reports);
@@ -39,15 +39,15 @@ public record ClusterRecords(
     }
 
     /**
-     * Returns the records as they would be after an operator has changed the registration and Assess has updated the
-     * profile.
+     * Returns the records as they would be after an operator has changed the registration and the Assess stage has
+     * updated the profile.
      */
     public ClusterRecords with(ClusterRegistration declared, Map<String, Fact> facts) {
         if (profile == null) {
             return new ClusterRecords(name, declared, null, reports, changedValues);
         }
-        ClusterProfile next =
-                ProfileVariants.declared(profile, registration, declared).withFacts(facts);
+        ClusterProfile next = SimulatedProfileFactory.declared(profile, registration, declared)
+                .withFacts(facts);
         Set<String> changed = new TreeSet<>(changedValues);
         changed.addAll(new ProfileChange(profile, next).newValues());
         return new ClusterRecords(name, declared, next, reports, changed);

@@ -1,8 +1,8 @@
 package io.qonnect.planner.dryrun;
 
 import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.application.WishHash;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.qos.sheet.ScoreRequest;
@@ -43,28 +43,30 @@ public record DryRunInput(
         return new DryRunInput(systemId, epoch, all, wishes, decisions, lost);
     }
 
-    /** Returns a copy of this input with a newer wish. */
+    /** Returns a copy of this input with a newer application version (wish). */
     public DryRunInput with(Wish wish) {
         Map<AppKey, Wish> all = new TreeMap<>(wishes);
         all.put(wish.application(), wish);
         return new DryRunInput(systemId, epoch, clusters, all, decisions, lost);
     }
 
-    public DryRunInput losing(Set<String> names) {
+    public DryRunInput withLostClusters(Set<String> names) {
         return new DryRunInput(systemId, epoch, clusters, wishes, decisions, names);
     }
 
     /**
      * Returns a copy of this input with an additional cluster. The new cluster runs no copy, and has the nodes, values
-     * and distances of the cluster {@code like}.
+     * and round-trip times of the cluster {@code template}.
      */
-    public DryRunInput adding(String name, ClusterRecords like, Instant now) {
-        return with(ClusterCloner.of(name, like, this, now));
+    public DryRunInput withAddedCluster(String name, ClusterRecords template, Instant now) {
+        return with(ClusterCloner.of(name, template, this, now));
     }
 
-    /** Returns the wish as Intake would accept it. An unchanged wish keeps its generation. */
+    /**
+     * Returns the application spec (wish) as the Intake stage would accept it. An unchanged spec keeps its generation.
+     */
     public Wish accepted(AppKey application, ApplicationSpec wanted) {
-        String hash = WishHash.of(wanted);
+        String hash = ApplicationSpecHasher.of(wanted);
         Wish inForce = wishes.get(application);
         if (inForce != null && inForce.hash().equals(hash)) {
             return inForce;
@@ -76,8 +78,8 @@ public record DryRunInput(
     }
 
     /**
-     * Returns the input that Score would get for an application now. The application must have a wish that is not a
-     * deletion.
+     * Returns the input that the Score stage would get for an application now. The application must have a spec that is
+     * not a deletion.
      */
     public ScoreRequest scoreRequest(AppKey application, Instant now) {
         return new ScoreSimulator(this, now).request(Objects.requireNonNull(wishes.get(application)));

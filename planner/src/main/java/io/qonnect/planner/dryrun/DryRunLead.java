@@ -6,9 +6,9 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.score.ScoreSheet;
-import io.qonnect.planner.lead.Effect;
-import io.qonnect.planner.lead.FirstMeasurementWait;
-import io.qonnect.planner.lead.Input;
+import io.qonnect.planner.lead.InitialLatencyGate;
+import io.qonnect.planner.lead.LeadEffect;
+import io.qonnect.planner.lead.LeadInput;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes what the leader would decide, for one wish or for all applications. Runs a separate {@link LeadCore} on the
+ * Computes what the leader would decide, for one spec or for all applications. Runs a separate {@link LeadCore} on the
  * records of the topics, and writes nothing. No I/O; not thread safe.
  *
  * <p>The result may differ from the real decisions: this lead does not know for how long returned clusters have been
@@ -25,65 +25,68 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DryRunLead {
     /**
-     * Maximum number of score sheets that a dry run requests for one wish. A sheet lists 32 clusters; if none of these
-     * clusters has capacity, a sheet with the next best clusters is requested.
+     * Maximum number of score sheets that a dry run requests for one application spec. A sheet lists 32 clusters; if
+     * none of these clusters has capacity, a sheet with the next best clusters is requested.
      */
     private static final int MAX_SHEETS = 32;
 
-    /** Delay between the time at which the lead notices a silent cluster and the time at which Assess does. */
+    /**
+     * Delay between the time at which the lead notices a silent cluster and the time at which the Assess stage does.
+     */
     private static final Duration ASSESS_LAG = Duration.ofSeconds(20);
 
-    private final DryRunInput situation;
+    private final DryRunInput dryRunInput;
     private final Instant now;
     private @Nullable List<ScoreSheet> presentSheets;
 
-    /** A decision with the sheet that it was made from. */
-    public record Planned(Decision decision, ScoreSheet sheet) {}
+    /** A decision with the score sheet that it was made from. */
+    public record PlannedDecision(Decision decision, ScoreSheet sheet) {}
 
-    public DryRunLead(DryRunInput situation, Instant now) {
-        this.situation = situation;
+    public DryRunLead(DryRunInput dryRunInput, Instant now) {
+        this.dryRunInput = dryRunInput;
         this.now = now;
     }
 
     /**
-     * Plans one wish, which must not be a deletion.
+     * Plans one spec (wish), which must not be a deletion.
      *
      * @return the immediate decision for the application, which may only start a move; empty = no decision is possible
      */
-    public Optional<Planned> decide(Wish wish) {
-        OfflineLead lead = new OfflineLead(situation, now);
-        ScoreSimulator score = new ScoreSimulator(situation, now);
-        lead.feed(new Input.WishRead(0, wish));
+    public Optional<PlannedDecision> decide(Wish wish) {
+        SimulatedClockLead lead = new SimulatedClockLead(dryRunInput, now);
+        ScoreSimulator score = new ScoreSimulator(dryRunInput, now);
+        lead.feed(new LeadInput.WishRead(0, wish));
         score.wish(wish);
         score.wake(wish.application());
-        // no agent measures distances for a dry run, so skip the lead's wait for the first measurements
-        lead.advanceClock(Duration.ofNanos(FirstMeasurementWait.MAX_WAIT_NANOS));
+        // no agent measures round-trip times for a dry run, so skip the lead's wait for the first measurements
+        lead.advanceClock(Duration.ofNanos(InitialLatencyGate.MAX_WAIT_NANOS));
         ScoreSheet newest = null;
         for (int i = 0; i < MAX_SHEETS; i++) {
             for (ScoreSheet sheet : score.takeSheets(true)) {
                 newest = sheet;
-                lead.feed(new Input.SheetRead(sheet));
+                lead.feed(new LeadInput.SheetRead(sheet));
                 lead.decide().stream()
-                        .filter(Effect.Ask.class::isInstance)
-                        .forEach(ask -> score.rescore(((Effect.Ask) ask).rescore()));
+                        .filter(LeadEffect.RequestRescore.class::isInstance)
+                        .forEach(rescoreRequest ->
+                                score.rescore(((LeadEffect.RequestRescore) rescoreRequest).rescore()));
             }
         }
         Decision decision = lead.decisions().get(wish.application());
         return newest == null || decision == null || decision.generation() != wish.generation()
                 ? Optional.empty()
-                : Optional.of(new Planned(decision, newest));
+                : Optional.of(new PlannedDecision(decision, newest));
     }
 
     /**
      * Plans all applications until they have settled after a change. As in a real federation, the lead learns of a
-     * drain or a loss before Score does, so the lead's first choices use the old score sheets.
+     * drain or a loss before the Score stage does, so the lead's first choices use the old score sheets.
      *
      * @param changed the input after the change; pass the current input to see what would happen without a change
      */
-    public SettledState settle(DryRunInput changed) {
-        OfflineLead lead = new OfflineLead(changed, now);
-        ScoreSimulator score = new ScoreSimulator(situation, now);
-        situation.wishes().values().forEach(score::wish);
+    public DryRunFinalState settle(DryRunInput changed) {
+        SimulatedClockLead lead = new SimulatedClockLead(changed, now);
+        ScoreSimulator score = new ScoreSimulator(dryRunInput, now);
+        dryRunInput.wishes().values().forEach(score::wish);
         if (presentSheets == null) {
             presentSheets = score.takeSheets(true);
         }
@@ -91,41 +94,41 @@ public final class DryRunLead {
         presentSheets.forEach(lead::read);
         changed.wishes().forEach((key, wish) -> {
             if (wish.deleted()) {
-                lead.feed(new Input.WishRead(0, wish));
+                lead.feed(new LeadInput.WishRead(0, wish));
             }
-            if (!lead.isSettled(wish) || isConcerned(key, changed)) {
+            if (!lead.isSettled(wish) || isAffected(key, changed)) {
                 score.wake(key);
             }
         });
         score.takeSheets(true).forEach(lead::read);
-        DryRunLoop rehearsal = new DryRunLoop(lead, score);
-        rehearsal.decide();
+        DryRunLoop dryRunLoop = new DryRunLoop(lead, score);
+        dryRunLoop.decide();
         changed.clusters().values().forEach(score::cluster);
         changed.wishes().forEach((key, wish) -> {
-            Wish before = situation.wishes().get(key);
+            Wish before = dryRunInput.wishes().get(key);
             if (before == null || before.generation() != wish.generation()) {
                 score.wish(wish);
                 score.wake(key);
             }
         });
         if (!changed.lost().isEmpty()) {
-            rehearsal.runUntil(ASSESS_LAG);
+            dryRunLoop.runUntil(ASSESS_LAG);
             changed.lost().forEach(score::silent);
         }
-        rehearsal.runUntil(OfflineLead.HORIZON);
-        return rehearsal.result();
+        dryRunLoop.runUntil(SimulatedClockLead.HORIZON);
+        return dryRunLoop.result();
     }
 
     /** Whether an application has a copy in a cluster that is lost, or whose registration changes. */
-    private boolean isConcerned(AppKey key, DryRunInput changed) {
-        return Stream.ofNullable(situation.decisions().get(key))
+    private boolean isAffected(AppKey key, DryRunInput changed) {
+        return Stream.ofNullable(dryRunInput.decisions().get(key))
                 .flatMap(decision -> decision.copies().stream())
                 .map(Copy::cluster)
                 .anyMatch(cluster -> changed.lost().contains(cluster)
-                        || !registration(situation, cluster).equals(registration(changed, cluster)));
+                        || !registration(dryRunInput, cluster).equals(registration(changed, cluster)));
     }
 
-    private static Optional<ClusterRegistration> registration(DryRunInput of, String cluster) {
-        return Optional.ofNullable(of.clusters().get(cluster)).map(ClusterRecords::registration);
+    private static Optional<ClusterRegistration> registration(DryRunInput source, String cluster) {
+        return Optional.ofNullable(source.clusters().get(cluster)).map(ClusterRecords::registration);
     }
 }

@@ -4,33 +4,33 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.score.ScoreSheet;
-import io.qonnect.planner.lead.Effect;
+import io.qonnect.planner.lead.LeadEffect;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
-/** Runs the lead, Score and the agents of a dry run in turn, until none of them has work left. */
+/** Runs the lead, the Score stage and the agents of a dry run in turn, until none of them has work left. */
 final class DryRunLoop {
     /** The time that an agent takes to carry out a command. */
     private static final Duration STEP = Duration.ofSeconds(1);
 
     /** If the lead's next deadline is within this time, a move counts as in progress. */
-    private static final Duration MOVE_ENDS_WITHIN = Duration.ofSeconds(30);
+    private static final Duration MOVE_TIMEOUT = Duration.ofSeconds(30);
 
     private static final Duration MEASURE_EVERY = Duration.ofSeconds(30);
 
     /** Maximum number of decision rounds, so that a dry run ends even if the decisions never converge. */
-    private static final int MAX_TURNS = 20_000;
+    private static final int MAX_ROUNDS = 20_000;
 
-    private final OfflineLead lead;
+    private final SimulatedClockLead lead;
     private final ScoreSimulator score;
     private final Map<String, SimulatedAgent> working;
     private Duration measured = Duration.ZERO;
     private long wakeAt;
-    private int turns;
+    private int rounds;
 
-    DryRunLoop(OfflineLead lead, ScoreSimulator score) {
+    DryRunLoop(SimulatedClockLead lead, ScoreSimulator score) {
         this.lead = lead;
         this.score = score;
         this.working = lead.working();
@@ -39,19 +39,19 @@ final class DryRunLoop {
     /** Lets the lead make all decisions that its current inputs allow. Returns whether the lead made any decision. */
     boolean decide() {
         boolean any = false;
-        boolean again = true;
-        while (again && ++turns < MAX_TURNS) {
-            again = false;
-            for (Effect effect : lead.decide()) {
-                if (effect instanceof Effect.Append append) {
+        boolean repeat = true;
+        while (repeat && ++rounds < MAX_ROUNDS) {
+            repeat = false;
+            for (LeadEffect effect : lead.decide()) {
+                if (effect instanceof LeadEffect.Append append) {
                     dispatch(append.decision());
                     any = true;
-                } else if (effect instanceof Effect.Ask ask) {
-                    score.rescore(ask.rescore());
-                } else if (effect instanceof Effect.WakeAt wake) {
+                } else if (effect instanceof LeadEffect.RequestRescore rescoreRequest) {
+                    score.rescore(rescoreRequest.rescore());
+                } else if (effect instanceof LeadEffect.WakeAt wake) {
                     wakeAt = wake.nanos();
                 }
-                again |= effect instanceof Effect.Append || effect instanceof Effect.ReadReports;
+                repeat |= effect instanceof LeadEffect.Append || effect instanceof LeadEffect.ReadReports;
             }
         }
         return any;
@@ -79,7 +79,7 @@ final class DryRunLoop {
             busy |= work();
             if (!busy
                     && score.hasBacklog()
-                    && Collections.max(List.of(lead.until(wakeAt), pause)).compareTo(MOVE_ENDS_WITHIN) > 0) {
+                    && Collections.max(List.of(lead.until(wakeAt), pause)).compareTo(MOVE_TIMEOUT) > 0) {
                 busy = decideWithNewSheets(true);
             }
             Duration idle = busy ? Duration.ZERO : Collections.max(List.of(lead.until(wakeAt), pause.minus(STEP)));
@@ -126,11 +126,11 @@ final class DryRunLoop {
     }
 
     private boolean isCutShort() {
-        return turns >= MAX_TURNS;
+        return rounds >= MAX_ROUNDS;
     }
 
-    SettledState result() {
-        return new SettledState(
+    DryRunFinalState result() {
+        return new DryRunFinalState(
                 lead.decisions(), score.profiles(), score.lostToOthers(), lead.hadMassFailure(), !isCutShort());
     }
 }

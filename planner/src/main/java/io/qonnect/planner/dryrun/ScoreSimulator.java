@@ -8,7 +8,7 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.score.RescoreRequest;
 import io.qonnect.kb.score.ScoreSheet;
-import io.qonnect.qos.sheet.OfferPrefilter;
+import io.qonnect.qos.sheet.MoveTargetPrefilter;
 import io.qonnect.qos.sheet.ScoreRequest;
 import java.time.Instant;
 import java.util.HashMap;
@@ -20,32 +20,35 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Simulates Score in a dry run: keeps the sheet of every application up to date with profiles and copies. */
+/**
+ * Simulates the Score stage in a dry run: keeps the score sheet of every application up to date with profiles and
+ * copies.
+ */
 final class ScoreSimulator {
     /**
      * Maximum number of applications that are rescored immediately when a cluster fills up or has room again. With more
      * applications, the real Score would take so long that the moves in progress finish first.
      */
-    private static final int AT_ONCE = 100;
+    private static final int MAX_IMMEDIATE_RESCORES = 100;
 
     private final Instant now;
     private final Map<String, ClusterProfile> profiles = new LinkedHashMap<>();
     private final Map<String, Set<String>> changedValues = new HashMap<>();
     private final Map<AppKey, ScoredApplication> applications = new TreeMap<>();
     private final Map<AppKey, Decision> decisions;
-    private @Nullable OfferPrefilter screen;
+    private @Nullable MoveTargetPrefilter prefilter;
 
-    /** Creates a model with the profiles and copies of the dry run's input, and without wishes. */
-    ScoreSimulator(DryRunInput situation, Instant now) {
+    /** Creates a model with the profiles and copies of the dry run's input, and without application specs. */
+    ScoreSimulator(DryRunInput dryRunInput, Instant now) {
         this.now = now;
-        decisions = situation.decisions();
-        situation.clusters().forEach((name, cluster) -> {
+        decisions = dryRunInput.decisions();
+        dryRunInput.clusters().forEach((name, cluster) -> {
             changedValues.put(name, cluster.changedValues());
             Optional.ofNullable(cluster.profile()).ifPresent(profile -> profiles.put(name, profile.at(now)));
         });
     }
 
-    /** Adds a wish and marks its application as needing a score sheet. */
+    /** Adds a spec (wish) and marks its application as needing a score sheet. */
     void wish(Wish wish) {
         if (wish.wanted().isPresent()) {
             applications.put(wish.application(), new ScoredApplication(wish, decisions.get(wish.application())));
@@ -71,13 +74,15 @@ final class ScoreSimulator {
     }
 
     void silent(String cluster) {
-        Optional.ofNullable(profiles.get(cluster)).map(ProfileVariants::silent).ifPresent(this::profile);
+        Optional.ofNullable(profiles.get(cluster))
+                .map(SimulatedProfileFactory::silent)
+                .ifPresent(this::profile);
     }
 
     private void profile(ClusterProfile profile) {
         ClusterProfile before = profiles.put(profile.cluster(), profile);
         if (!profile.equals(before)) {
-            screen = null;
+            prefilter = null;
             applications.values().forEach(scored -> scored.profileChanged(before, profile));
         }
     }
@@ -85,9 +90,11 @@ final class ScoreSimulator {
     void capacity(String cluster, Capacity capacity) {
         ClusterProfile before = profiles.get(cluster);
         if (before != null) {
-            profiles.put(cluster, ProfileVariants.with(before, capacity));
+            profiles.put(cluster, SimulatedProfileFactory.with(before, capacity));
             boolean more = !capacity.freeWhenGrown().fitsIn(before.capacity().freeWhenGrown());
-            applications.values().forEach(scored -> scored.roomChanged(cluster, before.capacity(), capacity, more));
+            applications
+                    .values()
+                    .forEach(scored -> scored.onCapacityChanged(cluster, before.capacity(), capacity, more));
         }
     }
 
@@ -106,13 +113,13 @@ final class ScoreSimulator {
     /**
      * Computes the score sheets of the applications that must be scored again.
      *
-     * @param all false = if more than {@link #AT_ONCE} applications are due, skip those for which only the free
+     * @param all false = if more than {@link #MAX_IMMEDIATE_RESCORES} applications are due, skip those for which only the free
      *     capacity of a cluster has changed
      */
     List<ScoreSheet> takeSheets(boolean all) {
         List<ScoredApplication> due = due();
         return due.parallelStream()
-                .filter(scored -> all || due.size() <= AT_ONCE || !scored.isDueOnlyForRoom())
+                .filter(scored -> all || due.size() <= MAX_IMMEDIATE_RESCORES || !scored.isDueOnlyForCapacity())
                 .map(scored -> scored.sheet(profiles.values(), now, changedValues))
                 .toList();
     }
@@ -132,8 +139,8 @@ final class ScoreSimulator {
     }
 
     private List<ScoredApplication> due() {
-        OfferPrefilter current = screen == null ? new OfferPrefilter(profiles.values()) : screen;
-        screen = current;
+        MoveTargetPrefilter current = prefilter == null ? new MoveTargetPrefilter(profiles.values()) : prefilter;
+        prefilter = current;
         return applications.values().stream()
                 .filter(scored -> scored.isDue(current, profiles))
                 .toList();

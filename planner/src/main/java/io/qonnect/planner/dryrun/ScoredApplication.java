@@ -13,16 +13,16 @@ import io.qonnect.kb.score.Candidate;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.RescoreRequest;
 import io.qonnect.kb.score.ScoreSheet;
-import io.qonnect.planner.joint.DistanceTable;
-import io.qonnect.qos.explain.MoveGain;
+import io.qonnect.planner.joint.RoundTripTimeTable;
+import io.qonnect.qos.explain.RelativeGainCalculator;
+import io.qonnect.qos.filter.ClusterFilterChain;
 import io.qonnect.qos.filter.Feasibility;
 import io.qonnect.qos.filter.FilterInput;
-import io.qonnect.qos.filter.Filters;
-import io.qonnect.qos.filter.LargestRequest;
-import io.qonnect.qos.sheet.OfferPrefilter;
+import io.qonnect.qos.filter.MaxResourceRequest;
+import io.qonnect.qos.sheet.MoveTargetPrefilter;
 import io.qonnect.qos.sheet.ScoreRequest;
 import io.qonnect.qos.sheet.Scorer;
-import io.qonnect.qos.sheet.ScoringTimes;
+import io.qonnect.qos.sheet.ScoringTimeContext;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -39,11 +39,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** An application in {@link ScoreSimulator}: the inputs of its next sheet, and the components that must be scored again. */
+/**
+ * An application in {@link ScoreSimulator}: the inputs of its next score sheet, and the components that must be scored
+ * again.
+ */
 final class ScoredApplication {
     private final Wish wish;
     private final ApplicationSpec spec;
-    private final Map<String, LargestRequest> needs = new HashMap<>();
+    private final Map<String, MaxResourceRequest> needs = new HashMap<>();
     private final Map<String, Set<String>> full = new TreeMap<>();
     private final Map<String, Duration> moveTimes = new HashMap<>();
     private final Map<String, ComponentScores> scores = new HashMap<>();
@@ -58,14 +61,14 @@ final class ScoredApplication {
     private boolean pending;
     private boolean awake;
 
-    /** Whether nothing has changed since the application was found to need no sheet. */
+    /** Whether nothing has changed since the application was found to need no score sheet. */
     private boolean unchanged;
 
-    /** The clusters that {@link OfferPrefilter} has not ruled out, by component. */
+    /** The clusters that may be worth a move according to {@link MoveTargetPrefilter}, by component. */
     private final Map<String, List<String>> offers = new HashMap<>();
 
     /** Whether the only change since the last score sheet is the free capacity of some cluster. */
-    private boolean onlyRoom;
+    private boolean onlyCapacityChanged;
 
     /**
      * Creates the scoring state of an application.
@@ -76,7 +79,7 @@ final class ScoredApplication {
         this.wish = wish;
         this.spec = wish.wanted().orElseThrow();
         spec.components()
-                .forEach(one -> needs.put(one.name(), new LargestRequest(one.totalRequest(), one.onOneNode())));
+                .forEach(one -> needs.put(one.name(), new MaxResourceRequest(one.totalRequest(), one.onOneNode())));
         due.addAll(needs.keySet());
         if (decision != null) {
             decided(decision);
@@ -127,13 +130,13 @@ final class ScoredApplication {
     }
 
     /** Handles a change that affects only the capacity of a cluster. */
-    void roomChanged(String cluster, Capacity before, Capacity after, boolean more) {
+    void onCapacityChanged(String cluster, Capacity before, Capacity after, boolean more) {
         needs.forEach((component, need) -> {
-            boolean roomAgain =
+            boolean capacityFreed =
                     more && full.containsKey(component) && full.get(component).remove(cluster);
             boolean fitted = need.fitsIn(before);
             boolean fits = need.fitsIn(after);
-            if (roomAgain || fitted != fits) {
+            if (capacityFreed || fitted != fits) {
                 mark(component, !pending);
             }
             if (fitted && !fits && wants(component, cluster)) {
@@ -166,7 +169,7 @@ final class ScoredApplication {
                 .allMatch(here -> ranked.indexOf(offer) < ranked.indexOf(here)
                         && (Candidate.RANK.compare(offer, here) != 0
                                 || offer.terms().isEmpty()
-                                || MoveGain.percent(offer, here) >= spec.minImprovementPercent()));
+                                || RelativeGainCalculator.percent(offer, here) >= spec.minImprovementPercent()));
     }
 
     private boolean isChosen(String component, Candidate candidate) {
@@ -198,13 +201,13 @@ final class ScoredApplication {
 
     private boolean isFeasible(ComponentSpec component, ClusterProfile cluster) {
         boolean here = present.getOrDefault(component.name(), Set.of()).contains(cluster.cluster());
-        return Filters.check(new FilterInput(component, spec.qos(), cluster, here))
+        return ClusterFilterChain.check(new FilterInput(component, spec.qos(), cluster, here))
                 .feasibility()
                 .equals(Feasibility.FEASIBLE);
     }
 
-    private void mark(String component, boolean forRoom) {
-        onlyRoom = forRoom && (onlyRoom || unchanged || due.isEmpty());
+    private void mark(String component, boolean forCapacity) {
+        onlyCapacityChanged = forCapacity && (onlyCapacityChanged || unchanged || due.isEmpty());
         due.add(component);
         unchanged = false;
     }
@@ -219,40 +222,41 @@ final class ScoredApplication {
      * Whether the application needs a new score sheet. To save time, scoring is skipped if no component is pending or
      * could move to a better cluster, unless the values in the lead's current sheet are outdated.
      */
-    boolean isDue(OfferPrefilter screen, Map<String, ClusterProfile> profiles) {
+    boolean isDue(MoveTargetPrefilter prefilter, Map<String, ClusterProfile> profiles) {
         if (due.isEmpty() || unchanged) {
             return false;
         }
-        boolean needed = scores.isEmpty() ? awake : !onlyRoom || !moved.isEmpty();
+        boolean needed = scores.isEmpty() ? awake : !onlyCapacityChanged || !moved.isEmpty();
         unchanged = !needed
                 && !pending
-                && !DistanceTable.concerns(spec)
-                && spec.components().stream().noneMatch(component -> mayMove(component, screen, profiles));
+                && !RoundTripTimeTable.affects(spec)
+                && spec.components().stream().noneMatch(component -> mayMove(component, prefilter, profiles));
         return !unchanged;
     }
 
-    private boolean mayMove(ComponentSpec component, OfferPrefilter screen, Map<String, ClusterProfile> profiles) {
+    private boolean mayMove(
+            ComponentSpec component, MoveTargetPrefilter prefilter, Map<String, ClusterProfile> profiles) {
         Set<String> places = present.getOrDefault(component.name(), Set.of());
         ClusterProfile here =
                 places.size() == 1 ? profiles.get(places.iterator().next()) : null;
         if (here == null || !isFeasible(component, here)) {
             return true;
         }
-        LargestRequest need = Objects.requireNonNull(needs.get(component.name()));
+        MaxResourceRequest need = Objects.requireNonNull(needs.get(component.name()));
         return offers
-                .computeIfAbsent(component.name(), name -> screen.possibleOffers(spec, component, here.cluster()))
+                .computeIfAbsent(component.name(), name -> prefilter.possibleOffers(spec, component, here.cluster()))
                 .stream()
                 .flatMap(cluster -> Stream.ofNullable(profiles.get(cluster)))
                 .anyMatch(cluster -> need.fitsIn(cluster.capacity()) && isFeasible(component, cluster));
     }
 
-    boolean isDueOnlyForRoom() {
-        return onlyRoom;
+    boolean isDueOnlyForCapacity() {
+        return onlyCapacityChanged;
     }
 
-    /** Returns the sheet, after scoring the components that are due. */
+    /** Returns the score sheet, after scoring the components that are due. */
     ScoreSheet sheet(Collection<ClusterProfile> profiles, Instant now, Map<String, Set<String>> changedValues) {
-        ApplicationSpec some = new ApplicationSpec(
+        ApplicationSpec partialSpec = new ApplicationSpec(
                 spec.components().stream()
                         .filter(one -> due.contains(one.name()))
                         .toList(),
@@ -262,7 +266,7 @@ final class ScoredApplication {
                 spec.minImprovementPercent(),
                 spec.cooldownSeconds(),
                 null);
-        adopt(Scorer.score(request(some, profiles, now, changedValues)));
+        adopt(Scorer.score(request(partialSpec, profiles, now, changedValues)));
         return new ScoreSheet(
                 wish.application(),
                 wish.generation(),
@@ -273,18 +277,18 @@ final class ScoredApplication {
     }
 
     ScoreRequest request(
-            ApplicationSpec of,
+            ApplicationSpec applicationSpec,
             Collection<ClusterProfile> profiles,
             Instant now,
             Map<String, Set<String>> changedValues) {
         return new ScoreRequest(
                 wish.application(),
                 wish.generation(),
-                of,
+                applicationSpec,
                 profiles,
                 0,
                 present,
                 full,
-                new ScoringTimes(now, moveTimes, changedValues));
+                new ScoringTimeContext(now, moveTimes, changedValues));
     }
 }

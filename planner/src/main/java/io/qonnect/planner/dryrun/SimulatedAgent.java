@@ -2,11 +2,11 @@ package io.qonnect.planner.dryrun;
 
 import io.qonnect.kb.cluster.Capacity;
 import io.qonnect.kb.cluster.ServedApi;
-import io.qonnect.kb.cluster.reading.NodeLimitsReader;
+import io.qonnect.kb.cluster.reading.NodeAutoscalingLimitsReader;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.name.ComponentKey;
-import io.qonnect.kb.report.BatchWork;
+import io.qonnect.kb.report.BatchJobStatus;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.DepartedNodeDetector;
@@ -46,7 +46,7 @@ final class SimulatedAgent {
     SimulatedAgent(ClusterRecords cluster, Instant now) {
         Map<String, Report> nodeReports = new TreeMap<>();
         Instant lastHeard = Instant.MIN;
-        for (ClusterRecords.Written written : cluster.reports()) {
+        for (ClusterRecords.TimestampedReport written : cluster.reports()) {
             Report report = written.report();
             lastHeard = written.at();
             Optional.ofNullable(report.component()).ifPresent(copy -> copies.put(copy.component(), copy));
@@ -65,9 +65,9 @@ final class SimulatedAgent {
                         .flatMap(report -> Stream.ofNullable(report.node()))
                         .filter(NodeReport::present)
                         .toList(),
-                NodeLimitsReader.maxCapacity(cluster.registration()).orElse(null));
+                NodeAutoscalingLimitsReader.maxCapacity(cluster.registration()).orElse(null));
         heard = (cluster.profile() != null && cluster.profile().ready())
-                || lastHeard.isAfter(now.minus(OfflineLead.USUALLY_LOST_AFTER));
+                || lastHeard.isAfter(now.minus(SimulatedClockLead.USUALLY_LOST_AFTER));
     }
 
     private static Heartbeat running(Heartbeat last) {
@@ -151,11 +151,11 @@ final class SimulatedAgent {
         if (heartbeat != null && api != null) {
             reports.add(Report.of(INCARNATION, ++sequence, heartbeat, api));
         }
-        reports.addAll(beat());
+        reports.addAll(heartbeatReports());
         return reports;
     }
 
-    List<Report> beat() {
+    List<Report> heartbeatReports() {
         return heartbeat == null ? List.of() : List.of(Report.of(INCARNATION, ++sequence, heartbeat));
     }
 
@@ -248,13 +248,13 @@ final class SimulatedAgent {
         if (last == null) {
             return report;
         }
-        List<BatchWork.Schedule> schedules = last.workOrNone().schedules().stream()
-                .map(s ->
-                        new BatchWork.Schedule(s.name(), copy.suspended().contains(s.name()), s.lastRun(), s.created()))
+        List<BatchJobStatus.Schedule> schedules = last.workOrNone().schedules().stream()
+                .map(s -> new BatchJobStatus.Schedule(
+                        s.name(), copy.suspended().contains(s.name()), s.lastRun(), s.created()))
                 .toList();
         return (last.completed() ? report.complete() : report)
                 .withCondition(CopyCondition.Available, last.idle())
-                .withWork(new BatchWork(schedules, last.workOrNone().runs()))
+                .withWork(new BatchJobStatus(schedules, last.workOrNone().runs()))
                 .withImages(last.images());
     }
 

@@ -4,7 +4,7 @@ import io.qonnect.kb.cluster.Capacity;
 import io.qonnect.kb.cluster.ElasticCapacity;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.name.ComponentKey;
-import io.qonnect.kb.report.NodeCapacity;
+import io.qonnect.kb.report.ClusterCapacityCalculator;
 import io.qonnect.kb.report.NodeReport;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,35 +29,35 @@ final class SimulatedNodes {
     private static final int MAX_PARTS = 64;
 
     private final Map<String, NodeReport> nodes = new TreeMap<>();
-    private final Map<ComponentKey, Held> held = new HashMap<>();
+    private final Map<ComponentKey, Allocation> allocations = new HashMap<>();
     private final Set<String> changed = new TreeSet<>();
-    private final @Nullable ElasticCapacity most;
+    private final @Nullable ElasticCapacity maxCapacity;
 
     /**
      * The resources that the pods of one copy occupy.
      *
      * @param byNode null = the pods ran before the dry run, on unknown nodes
      */
-    private record Held(Resources request, @Nullable Map<String, Resources> byNode) {}
+    private record Allocation(Resources request, @Nullable Map<String, Resources> byNode) {}
 
     /**
      * Creates the model from the reported nodes.
      *
-     * @param most upper limit for all nodes together; null = the cluster does not scale
+     * @param maxCapacity upper limit for all nodes together; null = the cluster does not scale
      */
-    SimulatedNodes(Collection<NodeReport> reported, @Nullable ElasticCapacity most) {
+    SimulatedNodes(Collection<NodeReport> reported, @Nullable ElasticCapacity maxCapacity) {
         reported.forEach(node -> nodes.put(node.name(), node));
-        this.most = most;
+        this.maxCapacity = maxCapacity;
     }
 
     /** Registers a copy whose pods are already counted in the node reports. */
     void found(ComponentKey component, Resources request) {
-        held.put(component, new Held(request, null));
+        allocations.put(component, new Allocation(request, null));
     }
 
     /** Schedules the pods of a copy, replacing their current assignment. Returns whether all pods fit. */
     boolean bind(ComponentKey component, Resources request) {
-        Held before = held.get(component);
+        Allocation before = allocations.get(component);
         if (before != null && before.request().equals(request)) {
             return true;
         }
@@ -76,12 +76,12 @@ final class SimulatedNodes {
             add(node, pod);
             byNode.merge(node.name(), pod, Resources::plus);
         }
-        held.put(component, new Held(request, byNode));
+        allocations.put(component, new Allocation(request, byNode));
         return true;
     }
 
     void release(ComponentKey component) {
-        Held gone = held.remove(component);
+        Allocation gone = allocations.remove(component);
         if (gone == null) {
             return;
         }
@@ -93,12 +93,12 @@ final class SimulatedNodes {
             nodes.values().stream()
                     .max(Comparator.comparing((NodeReport node) -> pod.fitsIn(node.requested()))
                             .thenComparingLong(node -> node.requested().cpuMillis()))
-                    .ifPresent(node -> add(node, pod.least(node.requested()).times(-1)));
+                    .ifPresent(node -> add(node, pod.minWith(node.requested()).times(-1)));
         }
     }
 
     void releaseAll() {
-        List.copyOf(held.keySet()).forEach(this::release);
+        List.copyOf(allocations.keySet()).forEach(this::release);
     }
 
     /** Splits a request into equal pods; the last pod gets the remainder. */
@@ -118,7 +118,7 @@ final class SimulatedNodes {
     }
 
     private @Nullable NodeReport nodeFor(Resources pod) {
-        return NodeCapacity.usableNodes(all()).stream()
+        return ClusterCapacityCalculator.usableNodes(all()).stream()
                 .filter(node -> pod.fitsIn(free(node)))
                 .max(Comparator.comparingLong(node -> free(node).cpuMillis()))
                 .orElseGet(() -> addedFor(pod));
@@ -134,7 +134,7 @@ final class SimulatedNodes {
             return null;
         }
         Resources size = nodes.values().stream()
-                .map(node -> node.allocatable().least(largest))
+                .map(node -> node.allocatable().minWith(largest))
                 .filter(pod::fitsIn)
                 .findFirst()
                 .orElse(largest);
@@ -142,7 +142,7 @@ final class SimulatedNodes {
     }
 
     private static Resources free(NodeReport node) {
-        return node.allocatable().minus(node.requested()).most(Resources.ZERO);
+        return node.allocatable().minus(node.requested()).maxWith(Resources.ZERO);
     }
 
     private void add(NodeReport node, Resources more) {
@@ -172,6 +172,6 @@ final class SimulatedNodes {
     }
 
     Capacity capacity() {
-        return NodeCapacity.of(NodeCapacity.usableNodes(all()), most);
+        return ClusterCapacityCalculator.of(ClusterCapacityCalculator.usableNodes(all()), maxCapacity);
     }
 }

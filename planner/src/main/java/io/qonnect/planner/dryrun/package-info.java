@@ -1,4 +1,4 @@
-/** Dry run: what the leader would decide for a given wish. */
+/** Dry run: what the leader would decide for a given application spec. */
 @NullMarked
 package io.qonnect.planner.dryrun;
 

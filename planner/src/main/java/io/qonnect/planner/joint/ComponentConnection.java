@@ -1,7 +1,7 @@
 package io.qonnect.planner.joint;
 
-import io.qonnect.kb.application.CalledAddress;
 import io.qonnect.kb.application.Dependency;
+import io.qonnect.kb.application.ExternalEndpoint;
 import io.qonnect.planner.connectivity.UnreachableClusterPairs;
 import io.qonnect.qos.objective.AmountFormatter;
 import java.util.ArrayList;
@@ -11,16 +11,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection between two components that affects their placement, either because its distance counts or because some
- * clusters have no network path for its calls.
+ * A connection between two components that affects their placement, either because its round-trip time counts or
+ * because some clusters have no network path for its calls.
  *
  * @param from index of the consumer
  * @param to index of the provider
  * @param limit the connection's {@code maxLatency}; null = none
  * @param ways the network paths that are missing for the calls; null = none is missing
  * @param heard whether the measurements for the current clusters are up to date
- * @param cautious whether new clusters are rated with their worst-case distance, so that measurement noise causes no
- *     move
+ * @param cautious whether new clusters are rated with their worst-case round-trip time, so that measurement noise
+ *     causes no move
  */
 record ComponentConnection(
         int from,
@@ -29,11 +29,11 @@ record ComponentConnection(
         @Nullable UnreachableClusterPairs ways,
         boolean heard,
         boolean cautious,
-        DistanceTable table)
+        RoundTripTimeTable table)
         implements PlacementSearch.Link {
 
     static List<ComponentConnection> all(
-            List<JointComponent> members, DistanceTable table, UnreachableClusterPairs missing) {
+            List<JointPlacementComponent> members, RoundTripTimeTable table, UnreachableClusterPairs missing) {
         Map<String, Integer> indexes = new HashMap<>();
         members.forEach(member -> indexes.put(member.name(), indexes.size()));
         List<ComponentConnection> all = new ArrayList<>();
@@ -41,14 +41,14 @@ record ComponentConnection(
             for (Dependency dependency : members.get(from).component().connectivity()) {
                 Integer to = indexes.get(dependency.target());
                 UnreachableClusterPairs unreachable =
-                        missing.concerns(members.get(from).name(), dependency) ? missing : null;
+                        missing.affects(members.get(from).name(), dependency) ? missing : null;
                 if (to != null && (dependency.maxLatency() != null || table.isWeighed() || unreachable != null)) {
                     boolean heard = members.get(from).heard() && members.get(to).heard();
                     all.add(new ComponentConnection(
                             from, to, dependency.maxLatency(), unreachable, heard, false, table));
                 }
             }
-            for (CalledAddress called : members.get(from).component().addresses()) {
+            for (ExternalEndpoint called : members.get(from).component().addresses()) {
                 Integer to = indexes.get(called.address());
                 if (to != null && (called.maxLatency() != null || table.isWeighed())) {
                     all.add(new ComponentConnection(
@@ -65,7 +65,7 @@ record ComponentConnection(
         return all;
     }
 
-    ComponentConnection cautiously() {
+    ComponentConnection withConservativeEstimates() {
         return new ComponentConnection(from, to, limit, ways, heard, true, table);
     }
 
@@ -90,7 +90,7 @@ record ComponentConnection(
         boolean stays = one.present() && other.present();
         double millis = table.millis(one.cluster(), other.cluster(), cautious && !stays);
         long cost = PlacementCost.of(table.loss(millis, cautious && !stays));
-        if (forbids(millis) || whyNoWay(one.cluster(), other.cluster()) != null) {
+        if (forbids(millis) || whyNoPath(one.cluster(), other.cluster()) != null) {
             return stays ? cost + (heard ? PlacementCost.PENDING : 0) : PlacementCost.FORBIDDEN;
         }
         return cost + (exceeds(millis) ? PlacementCost.PREFERRED : 0);
@@ -98,13 +98,16 @@ record ComponentConnection(
 
     /** Returns why calls from the consumer's cluster do not reach the provider's; null = no known obstacle. */
     @Nullable
-    String whyNoWay(int consumer, int provider) {
+    String whyNoPath(int consumer, int provider) {
         return ways == null || consumer == PlacementOption.NOWHERE || provider == PlacementOption.NOWHERE
                 ? null
                 : ways.between(table.clusters().get(consumer), table.clusters().get(provider));
     }
 
-    /** Whether a distance violates a Required limit, or is unknown (NaN) where unknown distances are excluded. */
+    /**
+     * Whether a round-trip time violates a Required limit, or is unknown (NaN) where unknown round-trip times are
+     * excluded.
+     */
     boolean forbids(double millis) {
         return (limit != null && !limit.preferred() && exceeds(millis))
                 || (Double.isNaN(millis) && table.excludesUnknown());
@@ -114,7 +117,7 @@ record ComponentConnection(
         return limit != null && (Double.isNaN(millis) || millis > limit.millis());
     }
 
-    /** Describes a distance, such as {@code 12.00 ms}. */
+    /** Describes a round-trip time, such as {@code 12.00 ms}. */
     String text(double millis) {
         if (Double.isNaN(millis)) {
             return "an unknown distance";
@@ -126,7 +129,7 @@ record ComponentConnection(
 
     /**
      * Returns a clause such as {@code , which breaks maxLatency 20 ms (Required)}, to append to a sentence about the
-     * distance; empty = no limit applies.
+     * round-trip time; empty = no limit applies.
      */
     String verdict(double millis) {
         if (limit != null && (!limit.preferred() || !forbids(millis))) {

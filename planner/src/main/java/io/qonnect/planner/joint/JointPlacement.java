@@ -1,8 +1,8 @@
 package io.qonnect.planner.joint;
 
-import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.score.Candidate;
-import io.qonnect.planner.selection.ClusterAvailability.Closed;
+import io.qonnect.planner.selection.ClusterAvailability.ExclusionReason;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clusters that a joint choice assigned to its components. Checks and explains the distances between those
- * clusters.
+ * The clusters that were chosen together for the components of an application. Checks and explains the round-trip times
+ * between those clusters.
  */
 public final class JointPlacement {
     /**
@@ -22,14 +22,17 @@ public final class JointPlacement {
      */
     private static final int MAX_NAMED = 3;
 
-    private final List<JointComponent> members;
+    private final List<JointPlacementComponent> members;
     private final List<ComponentConnection> connections;
-    private final DistanceTable table;
+    private final RoundTripTimeTable table;
     private final Map<String, Integer> indexes = new HashMap<>();
     private final int[] places;
 
     JointPlacement(
-            List<JointComponent> members, List<ComponentConnection> connections, DistanceTable table, int[] places) {
+            List<JointPlacementComponent> members,
+            List<ComponentConnection> connections,
+            RoundTripTimeTable table,
+            int[] places) {
         this.members = members;
         this.connections = connections;
         this.table = table;
@@ -38,7 +41,7 @@ public final class JointPlacement {
     }
 
     /** One connection of a component, evaluated as if the component were in the given cluster. */
-    private record Reach(
+    private record EvaluatedConnection(
             ComponentConnection connection,
             int member,
             String cluster,
@@ -59,11 +62,12 @@ public final class JointPlacement {
     }
 
     /** Returns why a component cannot go to a cluster while the other components stay in place; null = it can. */
-    public @Nullable Closed rejection(String component, String cluster) {
+    public @Nullable ExclusionReason rejection(String component, String cluster) {
         return connectionsOf(component, cluster).stream()
-                .filter(Reach::isForbidden)
+                .filter(EvaluatedConnection::isForbidden)
                 .findFirst()
-                .map(r -> new Closed(r.whyNoWay() == null ? Pending.TOO_FAR : Pending.NO_WAY, text(r)))
+                .map(r -> new ExclusionReason(
+                        r.whyNoWay() == null ? PendingComponent.TOO_FAR : PendingComponent.NO_NETWORK_PATH, text(r)))
                 .orElse(null);
     }
 
@@ -87,7 +91,7 @@ public final class JointPlacement {
      * @param refused clusters that could not take the component anyway
      */
     public List<String> reasons(String component, String cluster, Map<String, String> refused) {
-        JointComponent member = members.get(index(component));
+        JointPlacementComponent member = members.get(index(component));
         Candidate chosen = member.candidate(cluster);
         List<String> better = member.scores().candidates().stream()
                 .takeWhile(c -> chosen != null && (Candidate.RANK.compare(c, chosen) < 0 || c.total() > chosen.total()))
@@ -96,7 +100,7 @@ public final class JointPlacement {
                 .filter(c -> !member.isIn(c) || member.reasonToLeave() == null)
                 .limit(MAX_NAMED)
                 .toList();
-        List<Reach> reaches = connectionsOf(component, cluster);
+        List<EvaluatedConnection> reaches = connectionsOf(component, cluster);
         if (reaches.isEmpty() && (better.isEmpty() || member.isIn(cluster))) {
             return List.of();
         }
@@ -112,7 +116,7 @@ public final class JointPlacement {
         return why;
     }
 
-    private String partners(List<Reach> reaches) {
+    private String partners(List<EvaluatedConnection> reaches) {
         List<String> names = reaches.stream()
                 .map(r -> members.get(r.other()).name())
                 .distinct()
@@ -128,7 +132,7 @@ public final class JointPlacement {
      * Returns why the cluster {@code other} was not chosen. The reason is the worst connection that would be longer
      * from that cluster, or a general reason if there is no such connection.
      */
-    private String reasonAgainst(JointComponent member, String other, String chosen) {
+    private String reasonAgainst(JointPlacementComponent member, String other, String chosen) {
         return connectionsOf(member.name(), other).stream()
                 .filter(r -> r.isForbidden()
                         || Double.isNaN(r.millis())
@@ -138,38 +142,43 @@ public final class JointPlacement {
                 .orElse(member.isIn(chosen) ? "the application gains too little" : "other components need the room");
     }
 
-    /** Returns a component's connections to placed components: forbidden ones first, then by descending distance. */
-    private List<Reach> connectionsOf(String component, String cluster) {
+    /**
+     * Returns a component's connections to placed components: forbidden ones first, then by descending round-trip time.
+     */
+    private List<EvaluatedConnection> connectionsOf(String component, String cluster) {
         int member = index(component);
         return connections.stream()
                 .filter(c -> c.touches(member) && places[c.other(member)] != PlacementOption.NOWHERE)
-                .map(c -> reach(c, member, cluster))
-                .sorted(Comparator.comparing(Reach::isForbidden)
-                        .thenComparingDouble(Reach::millis)
+                .map(c -> evaluateConnection(c, member, cluster))
+                .sorted(Comparator.comparing(EvaluatedConnection::isForbidden)
+                        .thenComparingDouble(EvaluatedConnection::millis)
                         .reversed())
                 .toList();
     }
 
-    private Reach reach(ComponentConnection connection, int member, String cluster) {
-        int here = table.index(cluster);
-        int there = places[connection.other(member)];
-        String whyNoWay =
-                connection.from() == member ? connection.whyNoWay(here, there) : connection.whyNoWay(there, here);
-        return new Reach(connection, member, cluster, table.millis(here, there, false), whyNoWay);
+    private EvaluatedConnection evaluateConnection(ComponentConnection connection, int member, String cluster) {
+        int clusterIndex = table.index(cluster);
+        int otherCluster = places[connection.other(member)];
+        String whyNoWay = connection.from() == member
+                ? connection.whyNoPath(clusterIndex, otherCluster)
+                : connection.whyNoPath(otherCluster, clusterIndex);
+        return new EvaluatedConnection(
+                connection, member, cluster, table.millis(clusterIndex, otherCluster, false), whyNoWay);
     }
 
-    private String text(Reach reach) {
+    private String text(EvaluatedConnection reach) {
         ComponentConnection connection = reach.connection();
-        String there = table.clusters().get(places[reach.other()]);
+        String otherCluster = table.clusters().get(places[reach.other()]);
         boolean consumes = connection.from() == reach.member();
         String from = members.get(connection.from()).name();
         String to = members.get(connection.to()).name();
-        if (there.equals(reach.cluster())) {
-            return from + " calls " + to + " within " + there + connection.verdict(reach.millis());
+        if (otherCluster.equals(reach.cluster())) {
+            return from + " calls " + to + " within " + otherCluster + connection.verdict(reach.millis());
         }
-        String caller = from + " in " + (consumes ? reach.cluster() : there);
-        String called =
-                members.get(connection.to()).isAddress() ? to : to + " in " + (consumes ? there : reach.cluster());
+        String caller = from + " in " + (consumes ? reach.cluster() : otherCluster);
+        String called = members.get(connection.to()).isAddress()
+                ? to
+                : to + " in " + (consumes ? otherCluster : reach.cluster());
         return reach.whyNoWay() == null
                 ? caller + " calls " + called + " over " + connection.text(reach.millis())
                         + connection.verdict(reach.millis())

@@ -3,8 +3,8 @@ package io.qonnect.planner.joint;
 import io.qonnect.kb.score.Candidate;
 
 /**
- * The scale on which joint choices are compared; lower is better. Each level outweighs the largest possible sum of all
- * lower levels, so a single number orders choices lexicographically.
+ * The scale on which joint placements are compared; lower is better. Each level outweighs the largest possible sum of
+ * all lower levels, so a single number orders choices lexicographically.
  */
 final class PlacementCost {
     /** The cost of a forbidden choice. This value is never added to other costs. */

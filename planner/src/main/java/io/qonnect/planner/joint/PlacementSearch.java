@@ -36,21 +36,21 @@ final class PlacementSearch {
     }
 
     /** The capacity of the clusters. */
-    interface Room {
+    interface CapacityCheck {
         /** Whether all these components fit into a cluster together. Implementations must not retain the set. */
         boolean holds(int cluster, BitSet components);
     }
 
     private final PlacementOption[][] options;
     private final List<List<Link>> links = new ArrayList<>();
-    private final Room room;
+    private final CapacityCheck capacityCheck;
     private final BitSet[] inCluster;
 
     /** Cost of each option, including its links to components whose option is already chosen. */
     private final long[][] costs;
 
     /** For each option, the number of links to already assigned components that forbid the option. */
-    private final int[][] bans;
+    private final int[][] conflictCounts;
 
     /** Version of each cluster's set of components. Starts at 1 and increases with every change. */
     private final int[] versions;
@@ -72,15 +72,16 @@ final class PlacementSearch {
      *     option. A component's last option is its fallback, which must be compatible with every other component's
      *     current cluster and last option
      */
-    private PlacementSearch(List<List<PlacementOption>> options, List<Link> all, Room room, int clusters) {
+    private PlacementSearch(
+            List<List<PlacementOption>> options, List<Link> all, CapacityCheck capacityCheck, int clusters) {
         this.options =
                 options.stream().map(o -> o.toArray(PlacementOption[]::new)).toArray(PlacementOption[][]::new);
-        this.room = room;
+        this.capacityCheck = capacityCheck;
         inCluster = IntStream.range(0, clusters).mapToObj(c -> new BitSet()).toArray(BitSet[]::new);
         costs = options.stream()
                 .map(o -> o.stream().mapToLong(PlacementOption::cost).toArray())
                 .toArray(long[][]::new);
-        bans = options.stream().map(o -> new int[o.size()]).toArray(int[][]::new);
+        conflictCounts = options.stream().map(o -> new int[o.size()]).toArray(int[][]::new);
         checkedVersions = options.stream().map(o -> new int[o.size()]).toArray(int[][]::new);
         versions = new int[clusters];
         Arrays.fill(versions, 1);
@@ -95,8 +96,9 @@ final class PlacementSearch {
     }
 
     /** Returns the chosen option of each component. Current placements change only if that lowers the cost. */
-    static List<PlacementOption> best(List<List<PlacementOption>> options, List<Link> links, Room room, int clusters) {
-        PlacementSearch search = new PlacementSearch(options, links, room, clusters);
+    static List<PlacementOption> best(
+            List<List<PlacementOption>> options, List<Link> links, CapacityCheck capacityCheck, int clusters) {
+        PlacementSearch search = new PlacementSearch(options, links, capacityCheck, clusters);
         search.run();
         return IntStream.range(0, options.size())
                 .mapToObj(i -> options.get(i).get(search.best[i]))
@@ -183,7 +185,7 @@ final class PlacementSearch {
     private boolean branch(long cost) {
         long bound = cost;
         int next = OPEN;
-        long mostRegret = -1;
+        long maxRegret = -1;
         long leastOfNext = 0;
         for (int i = 0; i < options.length; i++) {
             if (chosen[i] != OPEN) {
@@ -203,9 +205,9 @@ final class PlacementSearch {
             }
             bound += least;
             long regret = second == PlacementCost.FORBIDDEN ? second : second - least;
-            if (regret > mostRegret) {
+            if (regret > maxRegret) {
                 next = i;
-                mostRegret = regret;
+                maxRegret = regret;
                 leastOfNext = least;
             }
         }
@@ -242,15 +244,15 @@ final class PlacementSearch {
 
     private boolean isPossible(int component, int index) {
         PlacementOption option = options[component][index];
-        if (bans[component][index] > 0 || !option.proper()) {
-            return bans[component][index] == 0;
+        if (conflictCounts[component][index] > 0 || !option.proper()) {
+            return conflictCounts[component][index] == 0;
         }
         int version = versions[option.cluster()];
         if (Math.abs(checkedVersions[component][index]) != version) {
-            BitSet there = inCluster[option.cluster()];
-            there.set(component);
-            checkedVersions[component][index] = room.holds(option.cluster(), there) ? version : -version;
-            there.clear(component);
+            BitSet colocated = inCluster[option.cluster()];
+            colocated.set(component);
+            checkedVersions[component][index] = capacityCheck.holds(option.cluster(), colocated) ? version : -version;
+            colocated.clear(component);
         }
         return checkedVersions[component][index] > 0;
     }
@@ -273,19 +275,21 @@ final class PlacementSearch {
      * reverts these effects.
      */
     private void propagate(int component, int sign) {
-        PlacementOption mine = options[component][chosen[component]];
+        PlacementOption chosenOption = options[component][chosen[component]];
         steps++;
-        if (mine.proper()) {
-            inCluster[mine.cluster()].set(component, sign > 0);
-            versions[mine.cluster()]++;
+        if (chosenOption.proper()) {
+            inCluster[chosenOption.cluster()].set(component, sign > 0);
+            versions[chosenOption.cluster()]++;
         }
         for (Link link : links.get(component)) {
             boolean consumes = link.from() == component;
             int other = consumes ? link.to() : link.from();
             for (int o = 0; chosen[other] == OPEN && o < options[other].length; o++) {
-                long cost = consumes ? link.cost(mine, options[other][o]) : link.cost(options[other][o], mine);
+                long cost = consumes
+                        ? link.cost(chosenOption, options[other][o])
+                        : link.cost(options[other][o], chosenOption);
                 if (cost == PlacementCost.FORBIDDEN) {
-                    bans[other][o] += sign;
+                    conflictCounts[other][o] += sign;
                 } else {
                     costs[other][o] += sign * cost;
                 }

@@ -1,4 +1,4 @@
-/** Choice of clusters for all components of an application at once, by the distances between them. */
+/** Choice of clusters for all components of an application at once, by the round-trip times between them. */
 @NullMarked
 package io.qonnect.planner.joint;
 

@@ -4,7 +4,7 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.score.ScoreSheet;
-import io.qonnect.planner.copies.draft.StateTimes;
+import io.qonnect.planner.copies.draft.StateTimestamps;
 import io.qonnect.planner.copies.draft.StrayCopy;
 import io.qonnect.planner.servicelevel.ServiceReadings;
 import java.util.HashSet;
@@ -15,20 +15,20 @@ import org.jspecify.annotations.Nullable;
 /** Everything the lead knows about one application. */
 final class AppState {
     final AppKey key;
-    final StateTimes clocks;
+    final StateTimestamps timestamps;
     final ServiceReadings readings = new ServiceReadings();
     int partition = -1;
 
     @Nullable
     Wish wish;
 
-    /** Monotonic time at which the wish was read. */
+    /** Monotonic time at which the application spec (wish) was read. */
     long wishReadAt;
 
     @Nullable
     ScoreSheet sheet;
 
-    /** The newest decision: effective, or appended in this term and not yet read back. */
+    /** The newest decision: effective, or appended in this leadership term and not yet read back. */
     @Nullable
     Decision decision;
 
@@ -47,22 +47,25 @@ final class AppState {
     /** Copies that clusters report as running although no decision places them there. */
     final Set<StrayCopy> strays = new HashSet<>();
 
-    /** Clusters that Score was asked to omit from the score sheets of the newest wish, by component. */
+    /**
+     * Clusters that the Score stage was asked to omit from the score sheets of the newest application version, by
+     * component.
+     */
     Map<String, Set<String>> omittedClusters = Map.of();
 
-    /** Generation and profile offset of the sheet for which a rescore was last requested. */
+    /** Generation and profile offset of the score sheet for which a rescore was last requested. */
     String rescoredSheet = "";
 
     /** Generation for which a DecisionTooLarge event was emitted; -1 = none. */
     long tooLargeGeneration = -1;
 
-    /** Trace of the newest input about the application. */
+    /** Tracing context of the newest input about the application. */
     @Nullable
     String trace;
 
     AppState(AppKey key, long nanos) {
         this.key = key;
-        this.clocks = new StateTimes(nanos);
+        this.timestamps = new StateTimestamps(nanos);
     }
 
     /** Remembers the trace of an input about the application. */
@@ -89,7 +92,8 @@ final class AppState {
     }
 
     /**
-     * Whether the newest wish has yet to be read: no wish is known, or the score sheet was computed from a newer wish.
+     * Whether the newest application version (wish) has yet to be read: no version is known, or the score sheet was
+     * computed from a newer version.
      */
     boolean awaitsWish() {
         return wish == null || (sheet != null && sheet.generation() > wish.generation());

@@ -1,14 +1,14 @@
 package io.qonnect.planner.lead;
 
+import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.application.WishHash;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.KeptClaims;
+import io.qonnect.kb.decision.RetainedVolumeClaims;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.planner.copies.draft.StrayCopy;
-import io.qonnect.planner.liveness.Deadlines;
+import io.qonnect.planner.liveness.DeadlineQueue;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ApplicationStore {
     private final Map<AppKey, AppState> all = new LinkedHashMap<>();
-    private final Map<AppKey, Deleted> deleted = new HashMap<>();
+    private final Map<AppKey, DeletedApplication> deleted = new HashMap<>();
 
     /** Applications read or decided since the last {@link #archive}. */
     private final Set<AppKey> maybeDeleted = new HashSet<>();
@@ -38,10 +38,10 @@ final class ApplicationStore {
     /** The last application planned in the current pass. */
     private @Nullable AppKey cursor;
 
-    private final Deadlines<AppKey> deadlines = new Deadlines<>();
+    private final DeadlineQueue<AppKey> deadlines = new DeadlineQueue<>();
 
     /** The state that remains of a deleted application without copies. */
-    private record Deleted(long generation, int partition) {}
+    private record DeletedApplication(long generation, int partition) {}
 
     AppState state(AppKey key, long nanos) {
         maybeDeleted.add(key);
@@ -50,9 +50,9 @@ final class ApplicationStore {
 
     private AppState createState(AppKey key, long nanos) {
         AppState state = new AppState(key, nanos);
-        Deleted before = deleted.remove(key);
+        DeletedApplication before = deleted.remove(key);
         if (before != null) {
-            state.wish = new Wish(key, before.generation, WishHash.DELETED, true, null);
+            state.wish = new Wish(key, before.generation, ApplicationSpecHasher.DELETED, true, null);
             state.partition = before.partition;
         }
         return state;
@@ -66,7 +66,7 @@ final class ApplicationStore {
         for (AppKey key : maybeDeleted) {
             AppState state = all.get(key);
             if (state != null && state.wish != null && state.isFullyDeleted() && !state.awaitsWish()) {
-                deleted.put(key, new Deleted(state.wish.generation(), state.partition));
+                deleted.put(key, new DeletedApplication(state.wish.generation(), state.partition));
                 setWaitsFor(state, Set.of());
                 deadlines.clear(key);
                 dirty.remove(key);
@@ -182,7 +182,7 @@ final class ApplicationStore {
         state.decision = decision;
         state.strays.removeIf(state::isDecided);
         maybeDeleted.add(state.key);
-        state.clocks.update(decision, arrival.nanos(), arrival.at());
+        state.timestamps.update(decision, arrival.nanos(), arrival.at());
         if (decision != null) {
             clusters(decision)
                     .forEach(c ->
@@ -194,7 +194,7 @@ final class ApplicationStore {
     private static Stream<String> clusters(Decision decision) {
         return Stream.concat(
                 decision.copies().stream().map(Copy::cluster),
-                decision.kept().stream().map(KeptClaims::cluster));
+                decision.kept().stream().map(RetainedVolumeClaims::cluster));
     }
 
     private static void remove(Map<String, Set<AppKey>> index, String cluster, AppKey key) {

@@ -37,7 +37,10 @@ final class ClusterDirectory {
                 || old.forgotten() != registration.forgotten();
     }
 
-    /** Applies a profile. Returns whether the network settings by which other clusters reach this cluster changed. */
+    /**
+     * Applies a cluster's profile. Returns whether the network settings by which other clusters reach this cluster
+     * changed.
+     */
     boolean profile(ClusterProfile profile) {
         String cluster = profile.cluster();
         profiled.put(cluster, new ClusterNetwork(cluster, profile.gatewayAddress(), Connectivity.NONE));
@@ -66,16 +69,17 @@ final class ClusterDirectory {
     }
 
     /** Returns why the registration of a cluster forbids new copies; null = new copies are allowed. */
-    ClusterAvailability.@Nullable Closed closed(String cluster) {
+    ClusterAvailability.@Nullable ExclusionReason closed(String cluster) {
         ClusterRegistration registration = registrations.get(cluster);
         if (registration == null) {
-            return new ClusterAvailability.Closed(RejectionCode.NOT_REGISTERED, cluster + " is not registered");
+            return new ClusterAvailability.ExclusionReason(
+                    RejectionCode.NOT_REGISTERED, cluster + " is not registered");
         }
         if (registration.draining()) {
-            return new ClusterAvailability.Closed(RejectionCode.CORDONED, cluster + " is being drained");
+            return new ClusterAvailability.ExclusionReason(RejectionCode.CORDONED, cluster + " is being drained");
         }
         return registration.closed()
-                ? new ClusterAvailability.Closed(RejectionCode.CORDONED, cluster + " is cordoned")
+                ? new ClusterAvailability.ExclusionReason(RejectionCode.CORDONED, cluster + " is cordoned")
                 : null;
     }
 

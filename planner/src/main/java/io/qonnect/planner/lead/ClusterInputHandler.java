@@ -15,12 +15,12 @@ import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.LinkReport;
-import io.qonnect.planner.copies.draft.ClusterFacts;
+import io.qonnect.planner.copies.draft.PlanningContext;
 import io.qonnect.planner.copies.draft.StrayCopy;
-import io.qonnect.planner.lead.events.CopyEvents;
-import io.qonnect.planner.lead.events.DecisionEvents;
-import io.qonnect.planner.lead.events.LivenessEvents;
-import io.qonnect.planner.liveness.Liveness;
+import io.qonnect.planner.lead.events.CopyEventFactory;
+import io.qonnect.planner.lead.events.DecisionEventFactory;
+import io.qonnect.planner.lead.events.LivenessEventFactory;
+import io.qonnect.planner.liveness.ClusterLivenessTracker;
 import io.qonnect.planner.liveness.LivenessChange;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,14 +35,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClusterInputHandler {
     private final ClusterStore clusters;
-    private final Liveness liveness;
+    private final ClusterLivenessTracker liveness;
     private final ApplicationStore applications;
-    private final Decider decider;
-    private final DecisionEvents decisionEvents;
-    private final UnavailableCopyEvents unavailableCopies;
-    private final CopyEvents copyEvents;
+    private final PlanningLoop planningLoop;
+    private final DecisionEventFactory decisionEvents;
+    private final UnavailableCopyDetector unavailableCopies;
+    private final CopyEventFactory copyEvents;
 
-    private final HeartbeatHistory signals = new HeartbeatHistory();
+    private final HeartbeatHistory heartbeatHistory = new HeartbeatHistory();
 
     /** Unregistered clusters that run a managed component, or did at the last check. */
     private final TreeSet<String> unregisteredClusters = new TreeSet<>();
@@ -54,26 +54,26 @@ final class ClusterInputHandler {
     private final TreeSet<String> suspects = new TreeSet<>();
 
     ClusterInputHandler(
-            Settings settings,
+            LeadCoreSettings settings,
             ClusterStore clusters,
             ApplicationStore applications,
-            Decider decider,
-            DecisionEvents decisionEvents) {
+            PlanningLoop planningLoop,
+            DecisionEventFactory decisionEvents) {
         this.clusters = clusters;
         this.liveness = clusters.liveness();
         this.applications = applications;
-        this.decider = decider;
+        this.planningLoop = planningLoop;
         this.decisionEvents = decisionEvents;
         this.unavailableCopies =
-                new UnavailableCopyEvents(settings.copies().progressDeadline(), applications, decisionEvents);
-        this.copyEvents = new CopyEvents(decisionEvents);
+                new UnavailableCopyDetector(settings.copies().progressDeadline(), applications, decisionEvents);
+        this.copyEvents = new CopyEventFactory(decisionEvents);
     }
 
-    List<Event> registration(Instant at, Input.RegistrationRead read) {
+    List<Event> registration(Instant at, LeadInput.RegistrationRead read) {
         String cluster = read.cluster();
         boolean monitored = clusters.registered(cluster) || unregisteredClusters.remove(cluster);
         if (clusters.register(cluster, read.registration())) {
-            decider.registered(cluster);
+            planningLoop.registered(cluster);
             // a cluster that was removed as gone and now joins again may still run its old copies
             clusters.running(cluster).forEach(component -> addIfStray(component, cluster, clusters.nanos()));
         }
@@ -105,16 +105,16 @@ final class ClusterInputHandler {
     }
 
     private static boolean isStranded(@Nullable Decision decision, Copy copy) {
-        Copy there = decision == null ? null : decision.copy(copy.component(), copy.cluster());
-        return there != null && there.state() == CopyState.Stranded;
+        Copy decidedCopy = decision == null ? null : decision.copy(copy.component(), copy.cluster());
+        return decidedCopy != null && decidedCopy.state() == CopyState.Stranded;
     }
 
     /** Starts to monitor the liveness of a cluster, using the heartbeats read so far. */
     private List<Event> startMonitoring(Instant at, String cluster) {
-        Long since = signals.since(cluster);
+        Long since = heartbeatHistory.since(cluster);
         liveness.add(cluster, since == null ? clusters.nanos() : since);
         List<Event> events = new ArrayList<>();
-        signals.of(cluster).forEach(signal -> events.addAll(applySignal(at, cluster, signal)));
+        heartbeatHistory.of(cluster).forEach(signal -> events.addAll(applySignal(at, cluster, signal)));
         return events;
     }
 
@@ -123,22 +123,22 @@ final class ClusterInputHandler {
      * log has no earlier valid registration, so that a typing error does not evict the cluster's copies. In that case
      * the cluster's gateway is taken from its profile.
      */
-    List<Event> refused(Instant at, Input.RegistrationRefused refused) {
+    List<Event> refused(Instant at, LeadInput.RegistrationRefused refused) {
         String cluster = refused.cluster();
         if (clusters.registered(cluster)) {
             return List.of();
         }
         ClusterRegistration member = ClusterRegistration.open(cluster, Tier.UNKNOWN, null, null, Map.of(), Map.of());
-        return registration(at, new Input.RegistrationRead(cluster, member));
+        return registration(at, new LeadInput.RegistrationRead(cluster, member));
     }
 
-    void profile(Input.ProfileRead read) {
+    void profile(LeadInput.ProfileRead read) {
         if (clusters.profile(read.profile())) {
             applications.markDirtyOn(read.profile().cluster());
         }
     }
 
-    List<Event> report(InputArrival arrival, Input.ReportRead read) {
+    List<Event> report(InputArrival arrival, LeadInput.ReportRead read) {
         ComponentReport copy = read.report().component();
         ComponentReport before = copy == null ? null : clusters.reported(read.cluster(), copy.component());
         ClusterStore.Change change = clusters.report(read);
@@ -175,7 +175,7 @@ final class ClusterInputHandler {
         return List.of();
     }
 
-    /** Searches for stray copies among the reports that were read before the application's first wish. */
+    /** Searches for stray copies among the reports that were read before the application's first version (wish). */
     void findStrays(Wish first, long nanos) {
         for (ComponentSpec component :
                 first.wanted().map(ApplicationSpec::components).orElse(List.of())) {
@@ -196,13 +196,13 @@ final class ClusterInputHandler {
         }
     }
 
-    void forgotten(Input.ReportForgotten read) {
+    void forgotten(LeadInput.ReportForgotten read) {
         clusters.forget(read.cluster(), read.component());
         applications.removeStray(read.component(), read.cluster());
         unavailableCopies.forget(read.cluster(), read.component());
     }
 
-    void forgotten(Input.LinksForgotten read) {
+    void forgotten(LeadInput.LinksForgotten read) {
         clusters.forgetRoutes(read.cluster(), read.application());
         replan(read.application());
     }
@@ -213,27 +213,29 @@ final class ClusterInputHandler {
         }
     }
 
-    private List<Event> heartbeat(InputArrival arrival, Input.ReportRead read, Heartbeat heartbeat) {
+    private List<Event> heartbeat(InputArrival arrival, LeadInput.ReportRead read, Heartbeat heartbeat) {
         String cluster = read.cluster();
         if (clusters.silences().recordHeartbeat(cluster, heartbeat, arrival.nanos())) {
             applications.markWaitingDirty(cluster);
         }
         LivenessSignal signal = new LivenessSignal(
                 arrival.nanos(), sign(read, heartbeat), heartbeat.stopping() && heartbeat.apiServerReachable());
-        signals.add(cluster, signal);
+        heartbeatHistory.add(cluster, signal);
         // the liveness of an unregistered cluster without managed components does not matter
         boolean monitored = clusters.registered(cluster) || unregisteredClusters.contains(cluster);
         return monitored ? applySignal(arrival.at(), cluster, signal) : List.of();
     }
 
-    private LivenessSignal.Sign sign(Input.ReportRead read, Heartbeat heartbeat) {
+    private LivenessSignal.HeartbeatStatus sign(LeadInput.ReportRead read, Heartbeat heartbeat) {
         if (read.old()) {
-            return LivenessSignal.Sign.Remembered;
+            return LivenessSignal.HeartbeatStatus.Remembered;
         }
         if (!heartbeat.apiServerReachable()) {
-            return LivenessSignal.Sign.Unanswered;
+            return LivenessSignal.HeartbeatStatus.Unanswered;
         }
-        return clusters.ledger().isDown(read.cluster()) ? LivenessSignal.Sign.Unready : LivenessSignal.Sign.Lives;
+        return clusters.ledger().isDown(read.cluster())
+                ? LivenessSignal.HeartbeatStatus.Unready
+                : LivenessSignal.HeartbeatStatus.Lives;
     }
 
     private List<Event> applySignal(Instant at, String cluster, LivenessSignal signal) {
@@ -242,7 +244,7 @@ final class ClusterInputHandler {
             case Remembered -> liveness.remembered(cluster, signal.nanos());
             case Unanswered -> liveness.unanswered(cluster, signal.nanos());
             case Unready -> liveness.unready(cluster, signal.nanos());
-            case Lives -> events = changes(at, liveness.heard(cluster, signal.nanos()));
+            case Lives -> events = changes(at, liveness.recordHeartbeat(cluster, signal.nanos()));
         }
         liveness.awaitAgent(cluster, signal.last());
         return events;
@@ -256,7 +258,7 @@ final class ClusterInputHandler {
         applications.markWaitingDirty(cluster);
     }
 
-    void readTo(Input.ReportsReadTo read) {
+    void readTo(LeadInput.ReportsReadTo read) {
         clusters.readTo(read.cluster(), read.askedNanos());
         liveness.readTo(read.cluster(), clusters.nanos());
         applications.markDirtyOn(read.cluster());
@@ -275,7 +277,7 @@ final class ClusterInputHandler {
         lostElsewhere.forEach(clusters::lostElsewhere);
         lostElsewhere.clear();
         if (clusters.distances().advance(arrival.nanos())) {
-            applications.markWaitingDirty(ClusterFacts.DISTANCES);
+            applications.markWaitingDirty(PlanningContext.ROUND_TRIP_TIMES);
         }
         List<Event> events = new ArrayList<>(changes(arrival.at(), liveness.advance(arrival.nanos())));
         events.addAll(unavailableCopies.advance(arrival));
@@ -298,17 +300,17 @@ final class ClusterInputHandler {
      * Returns requests to read the reports of silent or lost clusters to the end. At most one request per cluster is
      * pending.
      */
-    List<Effect> readRequests(long nanos) {
+    List<LeadEffect> readRequests(long nanos) {
         suspects.removeIf(cluster -> !liveness.isUnread(cluster));
-        List<Effect> requests = new ArrayList<>();
+        List<LeadEffect> requests = new ArrayList<>();
         for (String cluster : suspects) {
-            if (clusters.silences().ask(cluster, nanos)) {
-                requests.add(new Effect.ReadReports(cluster, nanos));
+            if (clusters.silences().tryRequestRead(cluster, nanos)) {
+                requests.add(new LeadEffect.ReadReports(cluster, nanos));
             }
         }
         for (String cluster : clusters.unread()) {
-            if (clusters.silences().askToEnd(cluster)) {
-                requests.add(new Effect.ReadReports(cluster, nanos));
+            if (clusters.silences().tryRequestReadToEnd(cluster)) {
+                requests.add(new LeadEffect.ReadReports(cluster, nanos));
             }
         }
         return requests;
@@ -327,7 +329,7 @@ final class ClusterInputHandler {
                 applications.markDirtyOn(cluster);
                 applications.markWaitingDirty(cluster);
             }
-            events.add(LivenessEvents.of(decisionEvents, at, change));
+            events.add(LivenessEventFactory.of(decisionEvents, at, change));
         }
         return events;
     }

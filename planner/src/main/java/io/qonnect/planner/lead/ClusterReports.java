@@ -6,7 +6,7 @@ import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.Report;
 import io.qonnect.planner.copies.draft.CopyHistory;
-import io.qonnect.planner.copies.failure.MissingKindFailure;
+import io.qonnect.planner.copies.failure.MissingKindFailureHandler;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +32,7 @@ final class ClusterReports {
     private String incarnation = "";
     private long sequence;
     final Map<ComponentKey, Entry> components = new HashMap<>();
-    final ReportedApi served = new ReportedApi();
+    final ClusterApiCapabilities served = new ClusterApiCapabilities();
     private int busy;
 
     /** Number of heartbeats with a reachable API server since the agent started or the cluster was Lost. */
@@ -57,7 +57,7 @@ final class ClusterReports {
      * A report of a copy.
      *
      * @param unsure whether the cluster has been Lost, or may have been, since the report
-     * @param history history of the copy under the stamp of this report
+     * @param history history of the copy under the decision stamp of this report
      */
     record Entry(ComponentReport report, String incarnation, boolean unsure, CopyHistory history) {
         /**
@@ -157,11 +157,11 @@ final class ClusterReports {
         remove(report.component());
         CopyHistory history = before != null && before.report().stamp().equals(report.stamp())
                 ? before.history().with(report, nanos, busy)
-                : CopyHistory.begun(report, nanos, busy);
+                : CopyHistory.fromFirstReport(report, nanos, busy);
         Entry entry = new Entry(report, incarnation, old || unread, history);
         components.put(report.component(), entry);
         busy += entry.isBusy() ? 1 : 0;
-        if (MissingKindFailure.REASON.equals(report.reason())) {
+        if (MissingKindFailureHandler.REASON.equals(report.reason())) {
             missingKinds = null;
             kindsFrom = nanos + IGNORE_KINDS_NANOS;
         }

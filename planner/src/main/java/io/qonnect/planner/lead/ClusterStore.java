@@ -14,13 +14,13 @@ import io.qonnect.planner.capacity.CapacityLedger;
 import io.qonnect.planner.capacity.FreeCapacity;
 import io.qonnect.planner.connectivity.ReportedLinks;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
-import io.qonnect.planner.copies.draft.ClusterFacts;
-import io.qonnect.planner.copies.draft.ClusterSilence;
+import io.qonnect.planner.copies.draft.HeartbeatGap;
+import io.qonnect.planner.copies.draft.MoveQueueKey;
 import io.qonnect.planner.copies.draft.ObservedCopy;
-import io.qonnect.planner.copies.draft.Turn;
-import io.qonnect.planner.joint.Distance;
+import io.qonnect.planner.copies.draft.PlanningContext;
+import io.qonnect.planner.joint.RoundTripTime;
+import io.qonnect.planner.liveness.ClusterLivenessTracker;
 import io.qonnect.planner.liveness.ClusterState;
-import io.qonnect.planner.liveness.Liveness;
 import io.qonnect.planner.selection.ClusterAvailability;
 import io.qonnect.qos.filter.RejectionCode;
 import java.util.Collections;
@@ -32,23 +32,23 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** State of all clusters: registrations, gateways, liveness, capacity, and the last report of every copy. */
-final class ClusterStore implements ClusterFacts {
+final class ClusterStore implements PlanningContext {
     private final ReportedLinks links = new ReportedLinks();
     private final ClusterDirectory directory = new ClusterDirectory();
     private final Map<String, ClusterReports> reports = new TreeMap<>();
     private final TreeSet<String> caughtUp = new TreeSet<>();
     private final TreeSet<String> unread = new TreeSet<>();
-    private final Liveness liveness;
+    private final ClusterLivenessTracker liveness;
     private final MoveLimiter moveLimiter;
-    private final SilenceTracker silences = new SilenceTracker();
+    private final ClusterSilenceTracker silences = new ClusterSilenceTracker();
     private final CapacityLedger ledger = new CapacityLedger();
-    private final DistanceStore distances = new DistanceStore();
+    private final RoundTripTimeStore distances = new RoundTripTimeStore();
     private long nanos;
 
     /** Time until which decisions wait for the reports of live clusters. */
     private long reportsAwaitedUntil = Long.MIN_VALUE;
 
-    ClusterStore(Liveness liveness, int movesAtOnce) {
+    ClusterStore(ClusterLivenessTracker liveness, int movesAtOnce) {
         this.liveness = liveness;
         moveLimiter = new MoveLimiter(movesAtOnce, ledger::readyNodes);
     }
@@ -57,7 +57,7 @@ final class ClusterStore implements ClusterFacts {
         nanos = now;
     }
 
-    Liveness liveness() {
+    ClusterLivenessTracker liveness() {
         return liveness;
     }
 
@@ -65,7 +65,7 @@ final class ClusterStore implements ClusterFacts {
         return moveLimiter;
     }
 
-    SilenceTracker silences() {
+    ClusterSilenceTracker silences() {
         return silences;
     }
 
@@ -73,28 +73,31 @@ final class ClusterStore implements ClusterFacts {
         return ledger;
     }
 
-    DistanceStore distances() {
+    RoundTripTimeStore distances() {
         return distances;
     }
 
     @Override
-    public @Nullable Distance distance(String one, String other) {
+    public @Nullable RoundTripTime distance(String one, String other) {
         return distances.between(one, other);
     }
 
-    /** Applies a registration. Returns whether anything that placements depend on changed. */
+    /** Applies a cluster's registration. Returns whether anything that placements depend on changed. */
     boolean register(String cluster, @Nullable ClusterRegistration registration) {
         distances.declare(cluster, registration);
         boolean moreRoom = ledger.applyRegistration(cluster, registration);
         return directory.register(cluster, registration) || moreRoom;
     }
 
-    /** Applies a profile. Returns whether the network settings by which other clusters reach this cluster changed. */
+    /**
+     * Applies a cluster's profile. Returns whether the network settings by which other clusters reach this cluster
+     * changed.
+     */
     boolean profile(ClusterProfile profile) {
         return directory.profile(profile);
     }
 
-    /** The change that a report made. */
+    /** What an agent's report changed in the known state of its cluster. */
     enum Change {
         /** The report was read before, or does not affect placements. */
         Nothing,
@@ -108,18 +111,18 @@ final class ClusterStore implements ClusterFacts {
         Present
     }
 
-    /** Applies a report. */
-    Change report(Input.ReportRead read) {
+    /** Applies a report from a cluster's agent. */
+    Change report(LeadInput.ReportRead read) {
         String cluster = read.cluster();
         Report report = read.report();
-        ClusterReports of = reports.computeIfAbsent(cluster, c -> new ClusterReports());
-        if (!of.read(report)) {
+        ClusterReports clusterReports = reports.computeIfAbsent(cluster, c -> new ClusterReports());
+        if (!clusterReports.read(report)) {
             return Change.Nothing;
         }
         distances.measure(cluster, report.network(), nanos);
         ComponentReport component = report.component();
         if (component != null) {
-            of.put(component, read.old(), nanos);
+            clusterReports.put(component, read.old(), nanos);
             ledger.component(cluster, report.incarnation(), report.sequence(), component);
             return Change.Copy;
         }
@@ -128,11 +131,11 @@ final class ClusterStore implements ClusterFacts {
         }
         if (report.heartbeat() != null) {
             links.heartbeat(cluster, report.heartbeat().takesLinks());
-            boolean served = of.served.follow(report);
-            boolean kinds = of.updateMissingKinds(report.heartbeat(), nanos) || served;
-            boolean room = ledger.heartbeat(cluster, report.incarnation()) || kinds;
-            boolean present = !read.old() && of.countHeartbeat(report.heartbeat());
-            return present ? Change.Present : room ? Change.Room : Change.Nothing;
+            boolean served = clusterReports.served.follow(report);
+            boolean kinds = clusterReports.updateMissingKinds(report.heartbeat(), nanos) || served;
+            boolean capacityChanged = ledger.heartbeat(cluster, report.incarnation()) || kinds;
+            boolean present = !read.old() && clusterReports.countHeartbeat(report.heartbeat());
+            return present ? Change.Present : capacityChanged ? Change.Room : Change.Nothing;
         }
         boolean more =
                 report.node() != null && ledger.node(cluster, report.incarnation(), report.sequence(), report.node());
@@ -141,10 +144,10 @@ final class ClusterStore implements ClusterFacts {
 
     /** Removes the report of a copy that is gone and that the agent has forgotten. */
     void forget(String cluster, ComponentKey component) {
-        ClusterReports of = reports.get(cluster);
-        ClusterReports.Entry last = of == null ? null : of.components.get(component);
-        if (of != null && last != null && last.report().condition() == CopyCondition.Gone) {
-            of.remove(component);
+        ClusterReports clusterReports = reports.get(cluster);
+        ClusterReports.Entry last = clusterReports == null ? null : clusterReports.components.get(component);
+        if (clusterReports != null && last != null && last.report().condition() == CopyCondition.Gone) {
+            clusterReports.remove(component);
         }
     }
 
@@ -159,10 +162,10 @@ final class ClusterStore implements ClusterFacts {
 
     /** Returns the components that a cluster reports and that are not gone. */
     List<ComponentKey> running(String cluster) {
-        ClusterReports of = reports.get(cluster);
-        return of == null
+        ClusterReports clusterReports = reports.get(cluster);
+        return clusterReports == null
                 ? List.of()
-                : of.components.values().stream()
+                : clusterReports.components.values().stream()
                         .map(ClusterReports.Entry::report)
                         .filter(r -> r.condition() != CopyCondition.Gone)
                         .map(ComponentReport::component)
@@ -172,23 +175,23 @@ final class ClusterStore implements ClusterFacts {
     /** Returns the last report of a copy; null = none. */
     @Nullable
     ComponentReport reported(String cluster, ComponentKey component) {
-        ClusterReports of = reports.get(cluster);
-        ClusterReports.Entry entry = of == null ? null : of.components.get(component);
+        ClusterReports clusterReports = reports.get(cluster);
+        ClusterReports.Entry entry = clusterReports == null ? null : clusterReports.components.get(component);
         return entry == null ? null : entry.report();
     }
 
     void lost(String cluster) {
-        ClusterReports of = reports.get(cluster);
-        if (of != null) {
-            of.lost();
+        ClusterReports clusterReports = reports.get(cluster);
+        if (clusterReports != null) {
+            clusterReports.lost();
         }
     }
 
     /** Marks a cluster that another leader declared Lost. */
     void lostElsewhere(String cluster) {
-        ClusterReports of = reports.get(cluster);
-        if (of != null) {
-            of.lostElsewhere(nanos);
+        ClusterReports clusterReports = reports.get(cluster);
+        if (clusterReports != null) {
+            clusterReports.lostElsewhere(nanos);
             unread.add(cluster);
         }
     }
@@ -201,8 +204,8 @@ final class ClusterStore implements ClusterFacts {
     /** Records that the reports of a cluster have been read up to the given time. */
     void readTo(String cluster, long nanos) {
         silences.readTo(cluster, nanos);
-        ClusterReports of = reports.get(cluster);
-        if (of != null && of.readTo(nanos)) {
+        ClusterReports clusterReports = reports.get(cluster);
+        if (clusterReports != null && clusterReports.readTo(nanos)) {
             unread.remove(cluster);
         }
     }
@@ -213,17 +216,17 @@ final class ClusterStore implements ClusterFacts {
      * lost cluster, which may return without reporting the copy again.
      */
     void forget(String cluster, ComponentKey component, Stamp stamp) {
-        ClusterReports of = reports.get(cluster);
-        ClusterReports.Entry entry = of == null ? null : of.components.get(component);
-        if (of != null
+        ClusterReports clusterReports = reports.get(cluster);
+        ClusterReports.Entry entry = clusterReports == null ? null : clusterReports.components.get(component);
+        if (clusterReports != null
                 && entry != null
                 && entry.report().condition() == CopyCondition.Gone
                 && entry.report().stamp().isBelow(stamp)) {
-            of.remove(component);
+            clusterReports.remove(component);
         }
     }
 
-    /** Starts a term. No cluster gets new copies before its existing reports are read to their end. */
+    /** Starts a leadership term. No cluster gets new copies before its existing reports are read to their end. */
     void termStarts() {
         caughtUp.clear();
         silences.clearPendingRequests();
@@ -251,9 +254,9 @@ final class ClusterStore implements ClusterFacts {
 
     void readToEnd(String cluster) {
         caughtUp.add(cluster);
-        ClusterReports of = reports.get(cluster);
-        if (of != null) {
-            of.components.values().stream()
+        ClusterReports clusterReports = reports.get(cluster);
+        if (clusterReports != null) {
+            clusterReports.components.values().stream()
                     .filter(e -> e.unsure() && e.report().condition() == CopyCondition.Available)
                     .forEach(e -> ledger.markCounted(cluster, e.report().component()));
         }
@@ -261,14 +264,14 @@ final class ClusterStore implements ClusterFacts {
 
     @Override
     public @Nullable List<String> missingKinds(String cluster) {
-        ClusterReports of = reports.get(cluster);
-        return of == null ? null : of.missingKinds();
+        ClusterReports clusterReports = reports.get(cluster);
+        return clusterReports == null ? null : clusterReports.missingKinds();
     }
 
     @Override
     public @Nullable ServedApi servedApi(String cluster) {
-        ClusterReports of = reports.get(cluster);
-        return of == null ? null : of.served.api();
+        ClusterReports clusterReports = reports.get(cluster);
+        return clusterReports == null ? null : clusterReports.served.api();
     }
 
     @Override
@@ -302,28 +305,28 @@ final class ClusterStore implements ClusterFacts {
 
     @Override
     public @Nullable String unhealthyReason(String cluster) {
-        return liveness.lack(cluster, nanos);
+        return liveness.unhealthyReason(cluster, nanos);
     }
 
     @Override
-    public @Nullable ClusterSilence silence(String cluster) {
+    public @Nullable HeartbeatGap silence(String cluster) {
         return silences.of(cluster);
     }
 
     @Override
-    public ClusterAvailability.@Nullable Closed closed(String cluster) {
-        ClusterAvailability.Closed declared = directory.closed(cluster);
+    public ClusterAvailability.@Nullable ExclusionReason closed(String cluster) {
+        ClusterAvailability.ExclusionReason declared = directory.closed(cluster);
         if (declared != null) {
             return declared;
         }
         if (!caughtUp.contains(cluster)) {
-            return new ClusterAvailability.Closed(
+            return new ClusterAvailability.ExclusionReason(
                     RejectionCode.NOT_READY, "the reports of " + cluster + " are not read to their end yet");
         }
         ClusterState state = liveness.state(cluster);
         return state == ClusterState.Alive
                 ? null
-                : new ClusterAvailability.Closed(RejectionCode.NOT_READY, cluster + " is " + state);
+                : new ClusterAvailability.ExclusionReason(RejectionCode.NOT_READY, cluster + " is " + state);
     }
 
     @Override
@@ -350,8 +353,8 @@ final class ClusterStore implements ClusterFacts {
     }
 
     @Override
-    public boolean mayMove(AppKey application, Turn turn) {
-        return moveLimiter.mayMove(application, turn);
+    public boolean mayMove(AppKey application, MoveQueueKey permit) {
+        return moveLimiter.mayMove(application, permit);
     }
 
     @Override
@@ -366,9 +369,9 @@ final class ClusterStore implements ClusterFacts {
 
     @Override
     public @Nullable ObservedCopy observed(String cluster, ComponentKey component) {
-        ClusterReports of = reports.get(cluster);
-        ClusterReports.Entry entry = of == null ? null : of.components.get(component);
-        if (of == null || entry == null) {
+        ClusterReports clusterReports = reports.get(cluster);
+        ClusterReports.Entry entry = clusterReports == null ? null : clusterReports.components.get(component);
+        if (clusterReports == null || entry == null) {
             return null;
         }
         ComponentReport report = entry.report();
@@ -376,7 +379,7 @@ final class ClusterStore implements ClusterFacts {
         return new ObservedCopy(
                 report.stamp(),
                 report.condition(),
-                of.isCurrent(entry),
+                clusterReports.isCurrent(entry),
                 report.reason(),
                 text,
                 report.readyReplicas(),
@@ -391,19 +394,21 @@ final class ClusterStore implements ClusterFacts {
 
     @Override
     public int busy(String cluster) {
-        ClusterReports of = reports.get(cluster);
-        return of == null ? 0 : of.busy();
+        ClusterReports clusterReports = reports.get(cluster);
+        return clusterReports == null ? 0 : clusterReports.busy();
     }
 
     @Override
     public @Nullable ReportPosition lastReportPosition(String cluster) {
-        ClusterReports of = reports.get(cluster);
-        return of == null || of.incarnation().isEmpty() ? null : new ReportPosition(of.incarnation(), of.sequence());
+        ClusterReports clusterReports = reports.get(cluster);
+        return clusterReports == null || clusterReports.incarnation().isEmpty()
+                ? null
+                : new ReportPosition(clusterReports.incarnation(), clusterReports.sequence());
     }
 
     @Override
     public long sequence(String cluster) {
-        ClusterReports of = reports.get(cluster);
-        return of == null ? -1 : of.sequence();
+        ClusterReports clusterReports = reports.get(cluster);
+        return clusterReports == null ? -1 : clusterReports.sequence();
     }
 }

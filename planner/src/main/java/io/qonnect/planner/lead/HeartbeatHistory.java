@@ -15,28 +15,29 @@ final class HeartbeatHistory {
      * The heartbeats of one cluster.
      *
      * @param since monotonic time at which the first heartbeat was read
-     * @param last the last heartbeat for each {@code Sign}, oldest first. Earlier signs are kept because they show, for
-     *     example, that a cluster that has no ready node now was alive before
+     * @param last the last heartbeat for each {@link LivenessSignal.HeartbeatStatus}, oldest first. Earlier statuses
+     *     are kept because they show, for example, that a cluster that has no ready node now was alive before
      */
-    private record Beats(long since, Map<LivenessSignal.Sign, LivenessSignal> last) {}
+    private record ClusterHeartbeats(long since, Map<LivenessSignal.HeartbeatStatus, LivenessSignal> last) {}
 
-    private final Map<String, Beats> clusters = new TreeMap<>();
+    private final Map<String, ClusterHeartbeats> clusters = new TreeMap<>();
 
-    void add(String cluster, LivenessSignal beat) {
-        Beats beats = clusters.computeIfAbsent(cluster, c -> new Beats(beat.nanos(), new LinkedHashMap<>()));
-        beats.last().remove(beat.sign());
-        beats.last().put(beat.sign(), beat);
+    void add(String cluster, LivenessSignal heartbeat) {
+        ClusterHeartbeats heartbeats =
+                clusters.computeIfAbsent(cluster, c -> new ClusterHeartbeats(heartbeat.nanos(), new LinkedHashMap<>()));
+        heartbeats.last().remove(heartbeat.sign());
+        heartbeats.last().put(heartbeat.sign(), heartbeat);
     }
 
     /** Returns when the first heartbeat of a cluster was read; null = no heartbeat was read. */
     @Nullable
     Long since(String cluster) {
-        Beats beats = clusters.get(cluster);
-        return beats == null ? null : beats.since();
+        ClusterHeartbeats heartbeats = clusters.get(cluster);
+        return heartbeats == null ? null : heartbeats.since();
     }
 
     List<LivenessSignal> of(String cluster) {
-        Beats beats = clusters.get(cluster);
-        return beats == null ? List.of() : List.copyOf(beats.last().values());
+        ClusterHeartbeats heartbeats = clusters.get(cluster);
+        return heartbeats == null ? List.of() : List.copyOf(heartbeats.last().values());
     }
 }

@@ -6,10 +6,10 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.CopyCondition;
-import io.qonnect.planner.copies.draft.ClusterFacts;
+import io.qonnect.planner.copies.draft.MoveQueueKey;
 import io.qonnect.planner.copies.draft.MoveReason;
 import io.qonnect.planner.copies.draft.ObservedCopy;
-import io.qonnect.planner.copies.draft.Turn;
+import io.qonnect.planner.copies.draft.PlanningContext;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
 final class IncomingCopyCounter {
     private final Decision decision;
     private final Map<String, Map<String, String>> failures;
-    private final ClusterFacts facts;
+    private final PlanningContext context;
 
-    private IncomingCopyCounter(Decision decision, Map<String, Map<String, String>> failures, ClusterFacts facts) {
+    private IncomingCopyCounter(Decision decision, Map<String, Map<String, String>> failures, PlanningContext context) {
         this.decision = decision;
         this.failures = failures;
-        this.facts = facts;
+        this.context = context;
     }
 
     /**
@@ -39,24 +39,24 @@ final class IncomingCopyCounter {
      *
      * @param failures clusters on which components failed, with the reason, by component
      */
-    static Map<Turn, Integer> of(
-            @Nullable Decision decision, Map<String, Map<String, String>> failures, ClusterFacts facts) {
-        return decision == null ? Map.of() : new IncomingCopyCounter(decision, failures, facts).count();
+    static Map<MoveQueueKey, Integer> of(
+            @Nullable Decision decision, Map<String, Map<String, String>> failures, PlanningContext context) {
+        return decision == null ? Map.of() : new IncomingCopyCounter(decision, failures, context).count();
     }
 
-    private Map<Turn, Integer> count() {
+    private Map<MoveQueueKey, Integer> count() {
         Map<String, List<Copy>> copies = decision.copies().stream().collect(Collectors.groupingBy(Copy::component));
-        Map<Turn, Integer> turns = new TreeMap<>();
+        Map<MoveQueueKey, Integer> permits = new TreeMap<>();
         for (ClusterChoice choice : decision.choices()) {
             List<String> origins = origins(choice, copies.getOrDefault(choice.component(), List.of()));
             if (!origins.isEmpty()) {
-                turns.merge(new Turn(MoveReason.Offer, choice.cluster()), 1, Integer::sum);
+                permits.merge(new MoveQueueKey(MoveReason.Offer, choice.cluster()), 1, Integer::sum);
             }
-            if (origins.stream().anyMatch(origin -> facts.leaving(origin) != null)) {
-                turns.merge(new Turn(MoveReason.Drain, choice.cluster()), 1, Integer::sum);
+            if (origins.stream().anyMatch(origin -> context.leaving(origin) != null)) {
+                permits.merge(new MoveQueueKey(MoveReason.Drain, choice.cluster()), 1, Integer::sum);
             }
         }
-        return turns.isEmpty() || decision.copies().stream().anyMatch(this::isPaused) ? Map.of() : turns;
+        return permits.isEmpty() || decision.copies().stream().anyMatch(this::isPaused) ? Map.of() : permits;
     }
 
     /**
@@ -110,7 +110,7 @@ final class IncomingCopyCounter {
 
     private @Nullable ObservedCopy seen(Copy copy) {
         AppKey key = decision.application();
-        ObservedCopy observed = key == null ? null : facts.observed(copy.cluster(), key.component(copy.component()));
+        ObservedCopy observed = key == null ? null : context.observed(copy.cluster(), key.component(copy.component()));
         return observed == null || observed.stamp().isBelow(copy.stamp()) ? null : observed;
     }
 }

@@ -5,7 +5,7 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.LastMove;
-import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.planner.copies.PlanningResult;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Derives from two consecutive decisions when each component changed its cluster, and how long its move took. A move is
  * measured from the choice of the new cluster until the old copy is stopped. The measurement is discarded after a lost
- * cluster, a new wish or a change of lead, because only an undisturbed move predicts the duration of the next move.
+ * cluster, a new application version or a change of lead, because only an undisturbed move predicts the duration of the
+ * next move.
  */
 final class LastMoveTracker {
     private LastMoveTracker() {}
@@ -27,12 +28,12 @@ final class LastMoveTracker {
     /**
      * Returns the moves to record in the next decision, by component.
      *
-     * @param epoch term of the next decision
+     * @param epoch leadership term of the next decision
      * @param sinceChoice time since the present cluster of a component was chosen
      */
     static Map<String, LastMove> next(
             @Nullable Decision before,
-            PlanningResult.Body next,
+            PlanningResult.DecisionContent next,
             long epoch,
             Instant now,
             Function<String, Duration> sinceChoice) {
@@ -40,7 +41,7 @@ final class LastMoveTracker {
         Map<String, LastMove> moves = new TreeMap<>();
         if (before != null) {
             next.pending().stream()
-                    .map(Pending::component)
+                    .map(PendingComponent::component)
                     .filter(component -> before.lastMove(component).seconds() != null)
                     .forEach(component -> moves.put(component, notMeasuring(before.lastMove(component))));
         }
@@ -91,8 +92,8 @@ final class LastMoveTracker {
     }
 
     /**
-     * Whether a copy has pods in a cluster other than the chosen cluster. An old entry that only forwards calls has no
-     * pods and does not count.
+     * Whether a copy has pods in a cluster other than the chosen cluster. An old entry point that only forwards calls
+     * has no pods and does not count.
      */
     static boolean isOldWithPods(Copy copy, ClusterChoice choice) {
         return copy.state().runs()

@@ -1,22 +1,22 @@
 package io.qonnect.planner.lead;
 
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.DecisionFold;
-import io.qonnect.kb.decision.DecisionFold.Verdict;
+import io.qonnect.kb.decision.DecisionLogReducer;
+import io.qonnect.kb.decision.DecisionLogReducer.Verdict;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.reading.ServiceReading;
-import io.qonnect.planner.lead.events.DecisionEvents;
-import io.qonnect.planner.lead.events.LivenessEvents;
-import io.qonnect.planner.leadership.Leadership;
-import io.qonnect.planner.leadership.Leadership.Phase;
+import io.qonnect.planner.lead.events.DecisionEventFactory;
+import io.qonnect.planner.lead.events.LivenessEventFactory;
+import io.qonnect.planner.leadership.LeadershipStateMachine;
+import io.qonnect.planner.leadership.LeadershipStateMachine.Phase;
 import io.qonnect.planner.leadership.TermEnd;
+import io.qonnect.planner.liveness.ClusterLivenessTracker;
 import io.qonnect.planner.liveness.ClusterState;
-import io.qonnect.planner.liveness.Liveness;
-import io.qonnect.planner.trimming.TrimPlanner;
+import io.qonnect.planner.trimming.DecisionLogTrimPlanner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,38 +31,38 @@ import java.util.TreeMap;
  * the log. When the term ends, decisions that were not read back are dropped.
  */
 public final class LeadCore {
-    private final Settings settings;
-    private final DecisionFold fold = new DecisionFold();
-    private final Leadership leadership;
+    private final LeadCoreSettings settings;
+    private final DecisionLogReducer reducer = new DecisionLogReducer();
+    private final LeadershipStateMachine leadership;
     private final ClusterStore clusters;
     private final ApplicationStore applications = new ApplicationStore();
-    private final Decider decider;
-    private final DecisionEvents decisionEvents;
+    private final PlanningLoop planningLoop;
+    private final DecisionEventFactory decisionEvents;
     private final LogTrimmer logTrimmer;
     private final ClusterInputHandler clusterInputs;
 
     /** The application of each decision that this replica has appended and not yet read back, by sequence number. */
     private final TreeMap<Long, AppKey> unconfirmed = new TreeMap<>();
 
-    private List<Effect> effects = new ArrayList<>();
+    private List<LeadEffect> effects = new ArrayList<>();
     private long lastDrained = Long.MIN_VALUE;
 
-    public LeadCore(Settings settings) {
+    public LeadCore(LeadCoreSettings settings) {
         this.settings = settings;
-        leadership = new Leadership(settings.term(), settings.systemId());
-        Liveness liveness = new Liveness(settings.liveness());
+        leadership = new LeadershipStateMachine(settings.term(), settings.systemId());
+        ClusterLivenessTracker liveness = new ClusterLivenessTracker(settings.liveness());
         clusters = new ClusterStore(liveness, settings.movesAtOnce());
-        decisionEvents = new DecisionEvents(settings.name());
-        decider = new Decider(settings, clusters, applications, decisionEvents);
-        clusterInputs = new ClusterInputHandler(settings, clusters, applications, decider, decisionEvents);
-        logTrimmer = new LogTrimmer(new TrimPlanner(settings.trim()), decider, decisionEvents);
+        decisionEvents = new DecisionEventFactory(settings.name());
+        planningLoop = new PlanningLoop(settings, clusters, applications, decisionEvents);
+        clusterInputs = new ClusterInputHandler(settings, clusters, applications, planningLoop, decisionEvents);
+        logTrimmer = new LogTrimmer(new DecisionLogTrimPlanner(settings.trim()), planningLoop, decisionEvents);
     }
 
     /**
-     * Applies one input, and decides when the input is {@link Input.Drained}. Returns the actions to carry out, in
+     * Applies one input, and decides when the input is {@link LeadInput.EndOfBatch}. Returns the actions to carry out, in
      * order.
      */
-    public List<Effect> handle(InputArrival arrival, Input input) {
+    public List<LeadEffect> handle(InputArrival arrival, LeadInput input) {
         effects = new ArrayList<>();
         clusters.at(arrival.nanos());
         if (!applyRecord(arrival, input)) {
@@ -71,26 +71,26 @@ public final class LeadCore {
         return effects;
     }
 
-    private boolean applyRecord(InputArrival arrival, Input input) {
-        if (input instanceof Input.WishRead read) {
+    private boolean applyRecord(InputArrival arrival, LeadInput input) {
+        if (input instanceof LeadInput.WishRead read) {
             wish(arrival, read);
-        } else if (input instanceof Input.SheetRead read) {
+        } else if (input instanceof LeadInput.SheetRead read) {
             sheet(arrival, read);
-        } else if (input instanceof Input.RegistrationRead read) {
+        } else if (input instanceof LeadInput.RegistrationRead read) {
             emit(clusterInputs.registration(arrival.at(), read));
-        } else if (input instanceof Input.RegistrationRefused refused) {
+        } else if (input instanceof LeadInput.RegistrationRefused refused) {
             emit(clusterInputs.refused(arrival.at(), refused));
-        } else if (input instanceof Input.ProfileRead read) {
+        } else if (input instanceof LeadInput.ProfileRead read) {
             clusterInputs.profile(read);
-        } else if (input instanceof Input.ReportRead read) {
+        } else if (input instanceof LeadInput.ReportRead read) {
             emit(clusterInputs.report(arrival, read));
-        } else if (input instanceof Input.ReportForgotten read) {
+        } else if (input instanceof LeadInput.ReportForgotten read) {
             clusterInputs.forgotten(read);
-        } else if (input instanceof Input.LinksForgotten read) {
+        } else if (input instanceof LeadInput.LinksForgotten read) {
             clusterInputs.forgotten(read);
-        } else if (input instanceof Input.ResumeRequested read) {
+        } else if (input instanceof LeadInput.ResumeRequested read) {
             resume(arrival, read);
-        } else if (input instanceof Input.ServiceRead read) {
+        } else if (input instanceof LeadInput.ServiceLevelRead read) {
             reading(arrival, read.reading());
         } else {
             return false;
@@ -98,44 +98,44 @@ public final class LeadCore {
         return true;
     }
 
-    private void handleTermInput(InputArrival arrival, Input input) {
-        if (input instanceof Input.DecisionRead read) {
+    private void handleTermInput(InputArrival arrival, LeadInput input) {
+        if (input instanceof LeadInput.DecisionRead read) {
             decision(arrival, read);
-        } else if (input instanceof Input.DecisionUnreadable read) {
-            fold.acceptUnreadable(read.offset());
-        } else if (input instanceof Input.TermGranted granted) {
+        } else if (input instanceof LeadInput.DecisionUnreadable read) {
+            reducer.acceptUnreadable(read.offset());
+        } else if (input instanceof LeadInput.TermGranted granted) {
             granted(arrival, granted);
-        } else if (input instanceof Input.LeaseRenewed renewed) {
+        } else if (input instanceof LeadInput.LeaseRenewed renewed) {
             leadership.renewed(renewed.mayActUntilNanos());
-        } else if (input instanceof Input.LeaseLost lost) {
+        } else if (input instanceof LeadInput.LeaseLost lost) {
             end(arrival, new TermEnd(TermEnd.Reason.LeaseLost, lost.why()));
-        } else if (input instanceof Input.AppendAcked acked) {
+        } else if (input instanceof LeadInput.AppendAcked acked) {
             leadership.acked(acked.stamp(), arrival.nanos());
-        } else if (input instanceof Input.AppendFailed failed) {
+        } else if (input instanceof LeadInput.AppendFailed failed) {
             if (failed.stamp().epoch() == leadership.epoch()) {
                 end(arrival, new TermEnd(TermEnd.Reason.AppendFailed, failed.why()));
             }
-        } else if (input instanceof Input.LogEnd log) {
+        } else if (input instanceof LeadInput.LogEnd log) {
             endIf(arrival, leadership.logEnd(log.endOffset(), log.foldedWhenAsked(), arrival.nanos()));
-        } else if (input instanceof Input.LogStart log) {
-            logTrimmer.begins(arrival.at(), log.offset()).ifPresent(effects::add);
-        } else if (input instanceof Input.TrimFailed failure) {
+        } else if (input instanceof LeadInput.LogStart log) {
+            logTrimmer.onLogStart(arrival.at(), log.offset()).ifPresent(effects::add);
+        } else if (input instanceof LeadInput.TrimFailed failure) {
             logTrimmer.failed(arrival.at(), failure.why()).ifPresent(effects::add);
-        } else if (input instanceof Input.SharedCaughtUp) {
+        } else if (input instanceof LeadInput.SharedCaughtUp) {
             leadership.caughtUp();
             begin(arrival);
-        } else if (input instanceof Input.PartitionCaughtUp caught) {
-            decider.caughtUp(caught.partition());
-        } else if (input instanceof Input.ReportsCaughtUp caught) {
+        } else if (input instanceof LeadInput.PartitionCaughtUp caught) {
+            planningLoop.caughtUp(caught.partition());
+        } else if (input instanceof LeadInput.ReportsCaughtUp caught) {
             clusterInputs.caughtUp(caught.cluster());
-        } else if (input instanceof Input.ReportsReadTo read) {
+        } else if (input instanceof LeadInput.ReportsReadTo read) {
             clusterInputs.readTo(read);
-        } else if (input instanceof Input.Drained) {
+        } else if (input instanceof LeadInput.EndOfBatch) {
             drained(arrival);
         }
     }
 
-    private void wish(InputArrival arrival, Input.WishRead read) {
+    private void wish(InputArrival arrival, LeadInput.WishRead read) {
         AppState state = applications.state(read.wish().application(), arrival.nanos());
         state.partition = read.partition();
         state.wishReadAt = arrival.nanos();
@@ -151,7 +151,7 @@ public final class LeadCore {
         }
     }
 
-    private void sheet(InputArrival arrival, Input.SheetRead read) {
+    private void sheet(InputArrival arrival, LeadInput.SheetRead read) {
         AppState state = applications.state(read.sheet().application(), arrival.nanos());
         if (state.sheet == null || !read.sheet().isOlderThan(state.sheet)) {
             state.sheet = read.sheet();
@@ -170,7 +170,7 @@ public final class LeadCore {
         }
     }
 
-    private void resume(InputArrival arrival, Input.ResumeRequested read) {
+    private void resume(InputArrival arrival, LeadInput.ResumeRequested read) {
         AppKey key = read.application();
         if (key == null) {
             if (clusters.liveness().massFailure().isPresent()) {
@@ -201,18 +201,18 @@ public final class LeadCore {
     /** Emits events, but only while this replica leads. */
     private void emit(List<Event> events) {
         if (leadership.phase() == Phase.Leading) {
-            events.forEach(event -> effects.add(new Effect.Emit(event)));
+            events.forEach(event -> effects.add(new LeadEffect.EmitEvent(event)));
         }
     }
 
-    private void decision(InputArrival arrival, Input.DecisionRead read) {
+    private void decision(InputArrival arrival, LeadInput.DecisionRead read) {
         Decision decision = read.decision();
         AppKey key = decision.application();
-        Decision before = key == null ? null : fold.decision(key).orElse(null);
-        Verdict verdict = fold.accept(read.offset(), decision);
+        Decision before = key == null ? null : reducer.decision(key).orElse(null);
+        Verdict verdict = reducer.accept(read.offset(), decision);
         if (verdict == Verdict.Effective) {
             logTrimmer.folded(read);
-            decider.effective(before, decision);
+            planningLoop.effective(before, decision);
         }
         boolean own = leadership.phase() != Phase.Follower
                 && decision.epoch() == leadership.epoch()
@@ -223,26 +223,26 @@ public final class LeadCore {
             adopt(key, arrival);
             emit(clusterInputs.decided(arrival.at(), before, decision));
         }
-        endIf(arrival, leadership.folded(decision, verdict));
+        endIf(arrival, leadership.onDecisionRead(decision, verdict));
         begin(arrival);
     }
 
     /** Replaces an application's newest decision with its effective decision from the log. */
     private void adopt(AppKey key, InputArrival arrival) {
-        decider.decide(
-                applications.state(key, arrival.nanos()), fold.decision(key).orElse(null), arrival);
+        planningLoop.decide(
+                applications.state(key, arrival.nanos()), reducer.decision(key).orElse(null), arrival);
         applications.touch(key);
     }
 
-    private void granted(InputArrival arrival, Input.TermGranted granted) {
-        Optional<TermEnd> refused = leadership.granted(granted.epoch(), granted.termId(), fold, arrival.nanos());
+    private void granted(InputArrival arrival, LeadInput.TermGranted granted) {
+        Optional<TermEnd> refused = leadership.granted(granted.epoch(), granted.termId(), reducer, arrival.nanos());
         if (refused.isPresent()) {
             end(arrival, refused.get());
             return;
         }
         clusters.termStarts();
         applications.forgetReadings();
-        decider.termStarts(arrival.nanos());
+        planningLoop.termStarts(arrival.nanos());
         logTrimmer.termStarts();
         barrier(arrival);
     }
@@ -251,14 +251,14 @@ public final class LeadCore {
         Decision barrier = Decision.barrier(
                 leadership.next(), leadership.term(), settings.systemId(), arrival.at(), settings.name());
         leadership.appended(arrival.nanos());
-        effects.add(new Effect.Append(barrier, null));
+        effects.add(new LeadEffect.Append(barrier, null));
     }
 
     private void begin(InputArrival arrival) {
-        if (leadership.begins()) {
+        if (leadership.tryStartLeading()) {
             clusters.awaitReports(arrival.nanos() + settings.liveness().lostAfter());
             applications.markAllDirty();
-            effects.add(new Effect.Emit(decisionEvents.event(
+            effects.add(new LeadEffect.EmitEvent(decisionEvents.event(
                     arrival.at(),
                     Severity.Normal,
                     EventReasons.LEADER_CHANGED,
@@ -266,11 +266,11 @@ public final class LeadCore {
                     null,
                     null,
                     settings.name() + " leads, epoch " + leadership.epoch())));
-            // the previous leader may have died before it reported the mass-failure stop
+            // the previous leader may have died before it reported the mass-failure block on failovers
             clusters.liveness()
                     .massFailure()
-                    .ifPresent(stop ->
-                            effects.add(new Effect.Emit(LivenessEvents.of(decisionEvents, arrival.at(), stop))));
+                    .ifPresent(stop -> effects.add(
+                            new LeadEffect.EmitEvent(LivenessEventFactory.of(decisionEvents, arrival.at(), stop))));
         }
     }
 
@@ -290,13 +290,13 @@ public final class LeadCore {
         List<AppKey> dropped = new ArrayList<>(unconfirmed.values());
         unconfirmed.clear();
         dropped.forEach(key -> adopt(key, arrival));
-        boolean stayOut = refused
+        boolean shouldBackOff = refused
                 || end.reason() == TermEnd.Reason.AppendFailed
                 || end.reason() == TermEnd.Reason.LogSilent
                 || end.reason() == TermEnd.Reason.LogBehind;
-        effects.add(new Effect.EndTerm(
-                end.reason(), end.detail(), stayOut ? settings.leaseTtl().toNanos() : 0));
-        effects.add(new Effect.Emit(decisionEvents.event(
+        effects.add(new LeadEffect.EndTerm(
+                end.reason(), end.detail(), shouldBackOff ? settings.leaseTtl().toNanos() : 0));
+        effects.add(new LeadEffect.EmitEvent(decisionEvents.event(
                 arrival.at(),
                 refused ? Severity.Warning : Severity.Normal,
                 floor ? EventReasons.EPOCH_FLOOR : EventReasons.TERM_ENDED,
@@ -311,7 +311,7 @@ public final class LeadCore {
         if (lastDrained != Long.MIN_VALUE
                 && now - lastDrained > settings.liveness().lostAfter() / 2) {
             clusters.liveness().restart(now);
-            decider.restart(now);
+            planningLoop.restart(now);
         }
         lastDrained = now;
         emit(clusterInputs.advance(arrival));
@@ -327,10 +327,10 @@ public final class LeadCore {
             if (leadership.barrierDue(now) || logTrimmer.barrierDue()) {
                 barrier(arrival);
             }
-            effects.addAll(decider.decide(arrival, leadership, unconfirmed));
+            effects.addAll(planningLoop.decide(arrival, leadership, unconfirmed));
             effects.addAll(logTrimmer.next(arrival, leadership, unconfirmed));
         }
-        effects.add(new Effect.WakeAt(nextWakeUp(now)));
+        effects.add(new LeadEffect.WakeAt(nextWakeUp(now)));
     }
 
     /**
@@ -345,13 +345,13 @@ public final class LeadCore {
     }
 
     /** Returns the effective decisions. Only the loop that calls {@link #handle} may read them. */
-    public DecisionFold fold() {
-        return fold;
+    public DecisionLogReducer decisionLog() {
+        return reducer;
     }
 
     /**
-     * Whether commands and placements may be sent: this replica leads, its own barrier was read back, and its lease is
-     * valid.
+     * Whether commands and placements may be sent: this replica leads, its term's first record was read back, and its
+     * lease is valid.
      */
     public boolean maySend(long nanos) {
         return leadership.maySend(nanos);
@@ -362,7 +362,7 @@ public final class LeadCore {
         return new LeadView(applications, clusters);
     }
 
-    /** Returns the phase of the current term. */
+    /** Returns the phase of the current leadership term. */
     public Phase phase() {
         return leadership.phase();
     }

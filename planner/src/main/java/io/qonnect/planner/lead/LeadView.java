@@ -13,29 +13,32 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A read-only view of what a replica knows. Use it only from the loop that feeds the core. */
+/** A read-only view of what a replica knows. Use it only from the loop that feeds {@link LeadCore}. */
 public final class LeadView {
     private final ApplicationStore applications;
     private final ClusterStore clusters;
 
     /** The state of a component as labelled in the metrics, derived from its {@link ComponentProgress}. */
     public enum ComponentState {
-        /** The chosen copy runs the newest wish, serves and is Available, or the component has done its work. */
+        /**
+         * The chosen copy runs the newest application version (wish), serves and is Available, or the component has
+         * done its work.
+         */
         AsWished,
-        /** No decision has taken the newest wish into account. */
+        /** No decision has taken the newest application version into account. */
         Undecided,
         /** No cluster can take the component. */
         Pending,
         /** The chosen copy does not serve yet, or its cluster is lost. */
         NotServing,
-        /** The chosen copy serves, but is not Available with the newest wish. */
+        /** The chosen copy serves, but is not Available with the newest application version. */
         NotAvailable;
 
-        static ComponentState of(ComponentProgress standing) {
-            if (!standing.decided()) {
+        static ComponentState of(ComponentProgress progress) {
+            if (!progress.decided()) {
                 return Undecided;
             }
-            return switch (standing.phase()) {
+            return switch (progress.phase()) {
                 case Serving, Retiring, Draining, Deleting, Deleted -> AsWished;
                 case Pending -> Pending;
                 case Absent, Starting, Replacing, FailingOver -> NotServing;
@@ -54,7 +57,10 @@ public final class LeadView {
         return clusters.registered().stream().collect(Collectors.toMap(cluster -> cluster, clusters::state));
     }
 
-    /** Whether the mass-failure stop is in force: so many clusters are silent that no cluster is declared Lost. */
+    /**
+     * Whether the mass-failure block on failovers is in force: so many clusters are silent that no cluster is declared
+     * Lost.
+     */
     public boolean isMassFailure() {
         return clusters.liveness().massFailure().isPresent();
     }
@@ -63,7 +69,7 @@ public final class LeadView {
         return Collections.unmodifiableSet(applications.keys());
     }
 
-    /** Returns the generation of an application's newest wish; -1 = none is known. */
+    /** Returns the generation of an application's newest version; -1 = none is known. */
     public long generation(AppKey application) {
         AppState state = applications.find(application);
         return state == null || state.wish == null ? -1 : state.wish.generation();

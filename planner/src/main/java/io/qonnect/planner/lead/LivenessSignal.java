@@ -6,9 +6,9 @@ package io.qonnect.planner.lead;
  * @param nanos monotonic time at which the heartbeat was read
  * @param last whether the agent is shutting down cleanly while its cluster keeps running
  */
-record LivenessSignal(long nanos, Sign sign, boolean last) {
+record LivenessSignal(long nanos, HeartbeatStatus sign, boolean last) {
     /** State of the cluster according to the heartbeat. */
-    enum Sign {
+    enum HeartbeatStatus {
         /** The heartbeat existed before this process started: the cluster was alive at some time. */
         Remembered,
         /** The agent runs, but its API server does not answer. */

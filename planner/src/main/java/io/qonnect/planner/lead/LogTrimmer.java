@@ -3,9 +3,9 @@ package io.qonnect.planner.lead;
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.planner.lead.events.DecisionEvents;
-import io.qonnect.planner.leadership.Leadership;
-import io.qonnect.planner.trimming.TrimPlanner;
+import io.qonnect.planner.lead.events.DecisionEventFactory;
+import io.qonnect.planner.leadership.LeadershipStateMachine;
+import io.qonnect.planner.trimming.DecisionLogTrimPlanner;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,14 +17,14 @@ import java.util.Optional;
  * failed trim is reported as an event and has no other effect.
  */
 final class LogTrimmer {
-    private final TrimPlanner trimming;
-    private final Decider decider;
-    private final DecisionEvents decisionEvents;
+    private final DecisionLogTrimPlanner trimming;
+    private final PlanningLoop planningLoop;
+    private final DecisionEventFactory decisionEvents;
     private boolean reportedCut;
 
-    LogTrimmer(TrimPlanner trimming, Decider decider, DecisionEvents decisionEvents) {
+    LogTrimmer(DecisionLogTrimPlanner trimming, PlanningLoop planningLoop, DecisionEventFactory decisionEvents) {
         this.trimming = trimming;
-        this.decider = decider;
+        this.planningLoop = planningLoop;
         this.decisionEvents = decisionEvents;
     }
 
@@ -33,8 +33,8 @@ final class LogTrimmer {
         reportedCut = false;
     }
 
-    void folded(Input.DecisionRead effective) {
-        trimming.folded(effective.offset(), effective.decision(), effective.bytes());
+    void folded(LeadInput.DecisionRead effective) {
+        trimming.onDecisionRead(effective.offset(), effective.decision(), effective.bytes());
     }
 
     boolean barrierDue() {
@@ -44,16 +44,16 @@ final class LogTrimmer {
     /**
      * Returns the next actions: appending some old decisions again, or trimming the log once no such decision is left.
      */
-    List<Effect> next(InputArrival arrival, Leadership leadership, Map<Long, AppKey> unconfirmed) {
-        List<Effect> effects = new ArrayList<>();
+    List<LeadEffect> next(InputArrival arrival, LeadershipStateMachine leadership, Map<Long, AppKey> unconfirmed) {
+        List<LeadEffect> effects = new ArrayList<>();
         for (AppKey key : trimming.toRefresh()) {
-            decider.refresh(key, arrival, leadership, unconfirmed).ifPresent(effects::add);
+            planningLoop.refresh(key, arrival, leadership, unconfirmed).ifPresent(effects::add);
         }
-        trimming.takeTrimOffset().ifPresent(before -> effects.add(new Effect.Trim(before)));
+        trimming.takeTrimOffset().ifPresent(before -> effects.add(new LeadEffect.Trim(before)));
         return effects;
     }
 
-    Optional<Effect> begins(Instant at, long offset) {
+    Optional<LeadEffect> onLogStart(Instant at, long offset) {
         if (trimming.onStartOffset(offset)) {
             return event(
                     at,
@@ -61,9 +61,9 @@ final class LogTrimmer {
                     EventReasons.LOG_TRIMMED,
                     "the log of decisions was trimmed and begins at " + offset);
         }
-        boolean news = trimming.isTruncated() && !reportedCut;
+        boolean newlyTruncated = trimming.isTruncated() && !reportedCut;
         reportedCut = trimming.isTruncated();
-        return news
+        return newlyTruncated
                 ? event(
                         at,
                         Severity.Warning,
@@ -74,7 +74,7 @@ final class LogTrimmer {
                 : Optional.empty();
     }
 
-    Optional<Effect> failed(Instant at, String why) {
+    Optional<LeadEffect> failed(Instant at, String why) {
         return trimming.failed()
                 ? event(
                         at,
@@ -84,7 +84,8 @@ final class LogTrimmer {
                 : Optional.empty();
     }
 
-    private Optional<Effect> event(Instant at, Severity severity, String reason, String message) {
-        return Optional.of(new Effect.Emit(decisionEvents.event(at, severity, reason, null, null, null, message)));
+    private Optional<LeadEffect> event(Instant at, Severity severity, String reason, String message) {
+        return Optional.of(
+                new LeadEffect.EmitEvent(decisionEvents.event(at, severity, reason, null, null, null, message)));
     }
 }

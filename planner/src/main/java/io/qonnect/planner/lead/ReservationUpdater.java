@@ -64,8 +64,8 @@ final class ReservationUpdater {
     }
 
     /**
-     * Applies a new wish, which may change the request of a component that is moving to a cluster. Returns the clusters
-     * on which capacity may have been released.
+     * Applies a new application version (wish), which may change the request of a component that is moving to a
+     * cluster. Returns the clusters on which capacity may have been released.
      */
     static Set<String> followWish(CapacityLedger ledger, AppState state) {
         expect(ledger, state, null, state.decision, new TreeSet<>());
@@ -116,14 +116,16 @@ final class ReservationUpdater {
         return clusters;
     }
 
-    /** Returns the future request of a component. The newest wish may request more than the running copy. */
+    /**
+     * Returns the future request of a component. The newest application version may request more than the running copy.
+     */
     private static Resources futureRequest(AppState state, Decision decision, String component) {
-        Resources wished = Optional.ofNullable(state.wish)
+        Resources desired = Optional.ofNullable(state.wish)
                 .flatMap(Wish::wanted)
                 .flatMap(spec -> spec.component(component))
                 .map(ComponentSpec::totalRequest)
                 .orElse(Resources.ZERO);
-        return decision.copiesOf(component).stream().map(Copy::request).reduce(wished, Resources::most);
+        return decision.copiesOf(component).stream().map(Copy::request).reduce(desired, Resources::maxWith);
     }
 
     private static void reserve(CapacityLedger ledger, AppKey key, @Nullable Copy before, Copy now) {
@@ -134,7 +136,7 @@ final class ReservationUpdater {
                 ledger.reserve(now.cluster(), key.component(now.component()), now.stamp(), now.request());
             }
         } else if (!now.request().fitsIn(before.request())) {
-            Resources more = now.request().minus(before.request()).most(Resources.ZERO);
+            Resources more = now.request().minus(before.request()).maxWith(Resources.ZERO);
             ledger.reserveMore(now.cluster(), key.component(now.component()), now.stamp(), more);
         }
     }
@@ -152,7 +154,7 @@ final class ReservationUpdater {
      */
     private static Resources maxRequest(Copy copy) {
         ComponentSize previousSize = copy.had();
-        return previousSize == null ? copy.request() : copy.request().most(previousSize.request());
+        return previousSize == null ? copy.request() : copy.request().maxWith(previousSize.request());
     }
 
     private static String place(Copy copy) {

@@ -15,7 +15,7 @@ public record TermEnd(Reason reason, String detail) {
         NewerLog,
         /** The log contains a higher epoch. */
         HigherEpoch,
-        /** The first barrier of this replica's epoch belongs to another term. */
+        /** The first record (barrier) of this replica's epoch belongs to another term. */
         ForeignBarrier,
         /** A record of this replica's term was read back as not effective. */
         NotEffective,

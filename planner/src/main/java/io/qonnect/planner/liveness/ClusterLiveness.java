@@ -11,7 +11,7 @@ final class ClusterLiveness {
     long since;
 
     /** Time of the last heartbeat that counts as a sign of life. */
-    long heard;
+    long lastHeartbeatAt;
 
     /** Whether this process or an earlier one ever received a heartbeat. */
     boolean hasSentHeartbeat;
@@ -36,7 +36,7 @@ final class ClusterLiveness {
 
     ClusterLiveness(long nanos) {
         since = nanos;
-        heard = nanos;
+        lastHeartbeatAt = nanos;
         read = nanos;
         failed = nanos;
         settled = nanos;
@@ -77,11 +77,11 @@ final class ClusterLiveness {
 
     /**
      * Counts a loss of the cluster. Earlier losses are forgotten if the cluster had no loss for the duration
-     * {@code calm}.
+     * {@code quietPeriod}.
      */
-    void lose(long calm, long nanos) {
-        boolean forgiven = state != ClusterState.Returning && heard - settled > calm;
-        losses = forgiven ? 1 : losses + 1;
+    void lose(long quietPeriod, long nanos) {
+        boolean lossesExpired = state != ClusterState.Returning && lastHeartbeatAt - settled > quietPeriod;
+        losses = lossesExpired ? 1 : losses + 1;
         enter(ClusterState.Lost, nanos);
     }
 
@@ -95,13 +95,14 @@ final class ClusterLiveness {
     /** Returns the problem that the agent reports; null = none, or the agent is silent. */
     @Nullable
     String reportedProblem(long nanos, long suspectedAfter) {
-        return failed > heard && nanos - failed < suspectedAfter ? failure : null;
+        return failed > lastHeartbeatAt && nanos - failed < suspectedAfter ? failure : null;
     }
 
     /** Returns a message that says what is wrong with the cluster, and for how long. */
     String silence(String cluster, long nanos, long suspectedAfter) {
-        String lack = reportedProblem(nanos, suspectedAfter);
-        return (lack == null ? cluster + " is silent" : lack) + " for " + text(nanos - heard);
+        String unhealthyReason = reportedProblem(nanos, suspectedAfter);
+        return (unhealthyReason == null ? cluster + " is silent" : unhealthyReason) + " for "
+                + text(nanos - lastHeartbeatAt);
     }
 
     static String text(long nanos) {

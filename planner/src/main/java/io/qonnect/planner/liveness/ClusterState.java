@@ -23,7 +23,7 @@ public enum ClusterState {
     }
 
     /** Whether heartbeats arrive, so that the cluster's reports describe the present state. */
-    public boolean heard() {
+    public boolean receivesHeartbeats() {
         return this == Alive || this == Returning;
     }
 }

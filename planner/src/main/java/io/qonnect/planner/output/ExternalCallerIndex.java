@@ -7,35 +7,37 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Indexes calls between applications: a guest application calls Services of a host application. */
+/** Indexes which applications call the Services of which other applications. */
 final class ExternalCallerIndex {
-    private final Map<AppKey, Set<AppKey>> hostsByGuest = new HashMap<>();
-    private final Map<AppKey, Set<AppKey>> guestsByHost = new HashMap<>();
+    private final Map<AppKey, Set<AppKey>> providersByCaller = new HashMap<>();
+    private final Map<AppKey, Set<AppKey>> callersByProvider = new HashMap<>();
 
     /**
-     * Sets the hosts that a guest application calls. Returns its current and previous hosts, whose links may have to
-     * change.
+     * Sets the applications ({@code hosts}) that an application calls. Returns those that it calls now or called
+     * before, whose cross-cluster links may have to change.
      */
-    Set<AppKey> put(AppKey guest, Set<AppKey> hosts) {
-        Set<AppKey> before = hosts.isEmpty() ? hostsByGuest.remove(guest) : hostsByGuest.put(guest, hosts);
+    Set<AppKey> put(AppKey callerApplication, Set<AppKey> hosts) {
+        Set<AppKey> before = hosts.isEmpty()
+                ? providersByCaller.remove(callerApplication)
+                : providersByCaller.put(callerApplication, hosts);
         Set<AppKey> affected = new HashSet<>(hosts);
         for (AppKey host : before == null ? Set.<AppKey>of() : before) {
             affected.add(host);
-            guestsByHost.computeIfPresent(host, (key, guests) -> {
-                guests.remove(guest);
-                return guests.isEmpty() ? null : guests;
+            callersByProvider.computeIfPresent(host, (key, callerApplications) -> {
+                callerApplications.remove(callerApplication);
+                return callerApplications.isEmpty() ? null : callerApplications;
             });
         }
         hosts.forEach(host ->
-                guestsByHost.computeIfAbsent(host, none -> new TreeSet<>()).add(guest));
+                callersByProvider.computeIfAbsent(host, none -> new TreeSet<>()).add(callerApplication));
         return affected;
     }
 
-    Set<AppKey> guestsOf(AppKey host) {
-        return guestsByHost.getOrDefault(host, Set.of());
+    Set<AppKey> callersOf(AppKey host) {
+        return callersByProvider.getOrDefault(host, Set.of());
     }
 
-    Set<AppKey> hostsOf(AppKey guest) {
-        return hostsByGuest.getOrDefault(guest, Set.of());
+    Set<AppKey> hostsOf(AppKey callerApplication) {
+        return providersByCaller.getOrDefault(callerApplication, Set.of());
     }
 }

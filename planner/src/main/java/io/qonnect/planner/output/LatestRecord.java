@@ -7,9 +7,9 @@ import io.qonnect.kb.record.Sha256;
 import java.time.Instant;
 
 /**
- * Stamp and hash of the newest record of a key.
+ * Stamp and hash of the newest Kafka record of a key, to detect whether it is outdated.
  *
- * @param stamp stamp of the record
+ * @param stamp decision stamp of the record
  * @param hash hash of its content
  */
 record LatestRecord(Stamp stamp, String hash) {

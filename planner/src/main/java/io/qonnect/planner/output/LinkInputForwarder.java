@@ -1,23 +1,26 @@
 package io.qonnect.planner.output;
 
-import io.qonnect.planner.lead.Input;
+import io.qonnect.planner.lead.LeadInput;
 
-/** Forwards those inputs of the lead that links depend on to the link reconciler. Decisions are not forwarded here. */
+/**
+ * Forwards those inputs of the lead that cross-cluster links depend on to the link reconciler. Decisions are not
+ * forwarded here.
+ */
 public final class LinkInputForwarder {
     private LinkInputForwarder() {}
 
-    public static void give(Input input, LinkReconciler links) {
-        if (input instanceof Input.WishRead read) {
+    public static void forward(LeadInput input, LinkReconciler links) {
+        if (input instanceof LeadInput.WishRead read) {
             links.wish(read.wish());
-        } else if (input instanceof Input.RegistrationRead read) {
+        } else if (input instanceof LeadInput.RegistrationRead read) {
             links.registration(read.cluster(), read.registration());
-        } else if (input instanceof Input.ReportRead read) {
+        } else if (input instanceof LeadInput.ReportRead read) {
             links.report(read.cluster(), read.report());
-        } else if (input instanceof Input.LinksForgotten read) {
+        } else if (input instanceof LeadInput.LinksForgotten read) {
             links.forgotten(read.cluster(), read.application());
-        } else if (input instanceof Input.ReportsCaughtUp caught) {
+        } else if (input instanceof LeadInput.ReportsCaughtUp caught) {
             links.caughtUp(caught.cluster());
-        } else if (input instanceof Input.TermGranted) {
+        } else if (input instanceof LeadInput.TermGranted) {
             links.termStarts();
         }
     }

@@ -16,7 +16,7 @@ import io.qonnect.kb.report.LinkReport;
 import io.qonnect.kb.report.NetworkReport;
 import io.qonnect.kb.report.Report;
 import io.qonnect.planner.connectivity.ExternalCaller;
-import io.qonnect.planner.connectivity.PeerPlanner;
+import io.qonnect.planner.connectivity.ProbePeerPlanner;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -37,11 +37,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the links and peers that each cluster needs with the newest records of its command topic, and determines
- * what to send. Every replica feeds the reconciler, but only the replica that may send asks for records. No I/O; not
- * thread safe.
+ * Compares the cross-cluster links and peers that each cluster needs with the newest records of its command topic, and
+ * determines what to send. Every replica feeds the reconciler, but only the replica that may send asks for records. No
+ * I/O; not thread safe.
  *
- * <p>Nothing is sent for an application until its wish and the reports of its clusters are read. Otherwise a new lead
+ * <p>Nothing is sent for an application until its spec and the reports of its clusters are read. Otherwise a new lead
  * would remove endpoints that it merely has not read yet.
  */
 public final class LinkReconciler {
@@ -49,10 +49,10 @@ public final class LinkReconciler {
     private final Map<String, ClusterNetwork> networks = new TreeMap<>();
     private final Map<String, ServiceEndpoints> probes = new HashMap<>();
 
-    /** Clusters whose agents support links. */
+    /** Clusters whose agents support cross-cluster links. */
     private final Set<String> linkCapableClusters = new HashSet<>();
 
-    /** Clusters whose reports were read to their end in this term. */
+    /** Clusters whose reports were read to their end in this leadership term. */
     private final Set<String> caughtUp = new HashSet<>();
 
     /** Hash of the newest record that was read or sent, by key and cluster. A tombstone has no entry. */
@@ -61,15 +61,16 @@ public final class LinkReconciler {
     /** Hashes of records that were sent and not yet read back, oldest first, by cluster and key. */
     private final Map<List<String>, Deque<String>> unread = new HashMap<>();
 
-    /** Applications whose decision was read before their wish. */
+    /** Applications whose decision was read before their spec (wish). */
     private final Set<AppKey> unreadWishes = new HashSet<>();
     /**
-     * Applications that other applications call, and whose links are postponed until all unread wishes have been read.
+     * Applications that other applications call, and whose cross-cluster links are postponed until all unread specs
+     * have been read.
      */
     private final Set<AppKey> postponed = new HashSet<>();
 
-    private final ExternalCallerIndex guestIndex = new ExternalCallerIndex();
-    private final AddressIndex addressIndex = new AddressIndex();
+    private final ExternalCallerIndex externalCallerIndex = new ExternalCallerIndex();
+    private final ExternalAddressIndex addressIndex = new ExternalAddressIndex();
     private final TreeSet<AppKey> dirty = new TreeSet<>();
     private boolean peersDirty;
 
@@ -119,7 +120,7 @@ public final class LinkReconciler {
         }
     }
 
-    /** Called when a cluster no longer reports links of an application. */
+    /** Called when a cluster no longer reports cross-cluster links of an application. */
     public void forgotten(String cluster, AppKey key) {
         change(key, application -> application.report(cluster, null));
     }
@@ -130,7 +131,7 @@ public final class LinkReconciler {
         touch(cluster);
     }
 
-    /** Handles the start of a term, in which all reports must be read to their end again. */
+    /** Handles the start of a leadership term, in which all reports must be read to their end again. */
     public void termStarts() {
         caughtUp.clear();
     }
@@ -197,7 +198,7 @@ public final class LinkReconciler {
                     send(
                             cluster,
                             ProbePeers.KEY,
-                            PeerPlanner.plan(
+                            ProbePeerPlanner.plan(
                                     network(cluster),
                                     all,
                                     to -> probes.getOrDefault(to, ServiceEndpoints.NONE),
@@ -215,31 +216,32 @@ public final class LinkReconciler {
     private void links(AppKey key, List<LinkRecord> out) {
         LinkedApplication application = applications.getOrDefault(key, new LinkedApplication());
         List<Copy> copies = application.copies();
-        List<ExternalCaller> guests = new ArrayList<>();
+        List<ExternalCaller> externalCallers = new ArrayList<>();
         boolean known = application.knowsDecidedWish() && copies.stream().allMatch(copy -> isKnown(application, copy));
         if (application.isCalledByOthers() && !unreadWishes.isEmpty()) {
-            // wait, because an unread wish may belong to one of the calling applications
+            // wait, because an unread spec may belong to one of the calling applications
             postponed.add(key);
             return;
         }
-        for (AppKey caller : guestIndex.guestsOf(key)) {
-            LinkedApplication guest = applications.getOrDefault(caller, new LinkedApplication());
-            guests.addAll(guest.asGuest(caller, key));
+        for (AppKey caller : externalCallerIndex.callersOf(key)) {
+            LinkedApplication callerApplication = applications.getOrDefault(caller, new LinkedApplication());
+            externalCallers.addAll(callerApplication.callsTo(caller, key));
         }
         List<String> needing = Stream.concat(
-                        copies.stream().map(Copy::cluster), guests.stream().map(ExternalCaller::cluster))
+                        copies.stream().map(Copy::cluster),
+                        externalCallers.stream().map(ExternalCaller::cluster))
                 .toList();
         for (String cluster : known ? clusters(Links.KEY + key, needing) : Set.<String>of()) {
             if (!application.isOrphanedIn(cluster)) {
-                send(cluster, Links.KEY + key, application.links(cluster, this::network, guests), out);
+                send(cluster, Links.KEY + key, application.links(cluster, this::network, externalCallers), out);
             }
         }
     }
 
     /**
-     * Whether enough is known about a copy to plan its application's links. Normally the reports of the copy's cluster
-     * must have been read to the end, because they contain the endpoints. The reports are not needed for a Retired
-     * copy, or for a Stranded copy whose replacement serves or whose cluster was removed.
+     * Whether enough is known about a copy to plan its application's cross-cluster links. Normally the reports of the
+     * copy's cluster must have been read to the end, because they contain the endpoints. The reports are not needed for
+     * a Retired copy, or for a Stranded copy whose replacement serves or whose cluster was removed.
      */
     private boolean isKnown(LinkedApplication application, Copy copy) {
         if (caughtUp.contains(copy.cluster()) || copy.state() == CopyState.Retired) {
@@ -286,7 +288,10 @@ public final class LinkReconciler {
         return value == null ? "" : LatestRecord.hash(value);
     }
 
-    /** Returns the network of a cluster. A cluster whose agent does not support links counts as having no driver. */
+    /**
+     * Returns the network of a cluster. A cluster whose agent does not support cross-cluster links counts as having no
+     * driver.
+     */
     private ClusterNetwork network(String cluster) {
         ClusterNetwork declared = linkCapableClusters.contains(cluster) ? networks.get(cluster) : null;
         return declared == null ? ClusterNetwork.unknown(cluster) : declared;
@@ -301,8 +306,8 @@ public final class LinkReconciler {
             dirty.addAll(postponed);
             postponed.clear();
         }
-        Set<AppKey> hosts = application.canBeDropped() ? Set.of() : application.hosts();
-        guestIndex
+        Set<AppKey> hosts = application.canBeDropped() ? Set.of() : application.calledApplications();
+        externalCallerIndex
                 .put(key, hosts.stream().filter(host -> !host.equals(key)).collect(Collectors.toSet()))
                 .forEach(dirty::add);
         if (application.canBeDropped()) {
@@ -319,7 +324,7 @@ public final class LinkReconciler {
         applications.forEach((key, application) -> {
             if (application.copies().stream().anyMatch(copy -> copy.cluster().equals(cluster))) {
                 dirty.add(key);
-                dirty.addAll(guestIndex.hostsOf(key));
+                dirty.addAll(externalCallerIndex.hostsOf(key));
             }
         });
     }

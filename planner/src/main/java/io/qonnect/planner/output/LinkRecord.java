@@ -3,7 +3,10 @@ package io.qonnect.planner.output;
 import io.qonnect.kb.link.ProbePeers;
 import org.jspecify.annotations.Nullable;
 
-/** A record for a cluster's command topic that contains either the links of one application or the cluster's peers. */
+/**
+ * A record for a cluster's command topic that contains either the cross-cluster links of one application or the
+ * addresses that the cluster's agent probes.
+ */
 @SuppressWarnings("ArrayRecordComponent") // instances are never compared, so the array's identity equality is harmless
 public record LinkRecord(String cluster, String recordKey, byte @Nullable [] value) implements OutputRecord {
     @Override

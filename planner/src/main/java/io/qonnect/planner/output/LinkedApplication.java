@@ -1,7 +1,7 @@
 package io.qonnect.planner.output;
 
 import io.qonnect.kb.application.ApplicationSpec;
-import io.qonnect.kb.application.ForeignService;
+import io.qonnect.kb.application.CrossAppServiceRef;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
@@ -12,8 +12,8 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.LinkReport;
 import io.qonnect.planner.connectivity.CallGraph;
 import io.qonnect.planner.connectivity.ExternalCaller;
-import io.qonnect.planner.connectivity.LinkFacts;
 import io.qonnect.planner.connectivity.LinkPlanner;
+import io.qonnect.planner.connectivity.LinkPlanningContext;
 import io.qonnect.planner.connectivity.ReachabilityCheck;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
 import java.util.HashMap;
@@ -28,12 +28,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one application that is needed to plan its links: wishes, the newest decision and reported endpoints.
+ * The state of one application that is needed to plan its cross-cluster links: specs, the newest decision and reported
+ * endpoints.
  */
 final class LinkedApplication {
     /**
-     * Number of most recent wishes that are kept even if no copy runs them, because the decisions on these wishes may
-     * not have been read yet.
+     * Number of most recent application versions that are kept even if no copy runs them, because the decisions on
+     * these versions may not have been read yet.
      */
     private static final int NEWEST = 3;
 
@@ -61,7 +62,7 @@ final class LinkedApplication {
     /**
      * Stores the link report of a cluster.
      *
-     * @param report null = the cluster has no links of the application any more
+     * @param report null = the cluster has no cross-cluster links of the application any more
      */
     void report(String cluster, @Nullable LinkReport report) {
         if (report == null) {
@@ -90,22 +91,22 @@ final class LinkedApplication {
         return decision == null && reports.isEmpty() && (deleted || wishes.isEmpty());
     }
 
-    /** Whether the wish that the newest decision cites has been read. */
+    /** Whether the application spec (wish) that the newest decision cites has been read. */
     private boolean hasReadDecidedWish() {
         return decision == null || newestWish >= decision.generation();
     }
 
     /**
-     * Whether this replica has the exact wish that the newest decision was based on. After compaction, the topic may
-     * hold only a newer wish, whose components need not match the decision's copies. Links are then planned once the
-     * lead has decided on the newer wish.
+     * Whether this replica has the exact application version (wish) that the newest decision was based on. After
+     * compaction, the topic may hold only a newer version, whose components need not match the decision's copies. Links
+     * are then planned once the lead has decided on the newer version.
      */
     boolean knowsDecidedWish() {
         return hasReadDecidedWish()
                 && (decision == null || decision.deleted() || wishes.containsKey(decision.generation()));
     }
 
-    /** Whether copies are running while the wish of the newest decision has not been read. */
+    /** Whether copies are running while the application spec (wish) of the newest decision has not been read. */
     boolean runsUnreadWish() {
         return !hasReadDecidedWish()
                 && copies().stream().anyMatch(copy -> copy.state().runs());
@@ -126,12 +127,12 @@ final class LinkedApplication {
                                 objects.orphaned() && objects.cluster().equals(cluster));
     }
 
-    /** Returns the other applications whose Services a known wish names. */
-    Set<AppKey> hosts() {
+    /** Returns the other applications whose Services a known spec names. */
+    Set<AppKey> calledApplications() {
         return wishes.values().stream()
                 .flatMap(spec -> spec.components().stream())
                 .flatMap(component -> component.foreignServices().stream())
-                .map(ForeignService::application)
+                .map(CrossAppServiceRef::application)
                 .collect(Collectors.toSet());
     }
 
@@ -139,7 +140,7 @@ final class LinkedApplication {
      * Returns the calls that the copies of this application make to the application {@code host}. The parameter
      * {@code own} is the key of this application.
      */
-    List<ExternalCaller> asGuest(AppKey own, AppKey host) {
+    List<ExternalCaller> callsTo(AppKey own, AppKey host) {
         return (wishes.isEmpty() ? List.<Copy>of() : copies())
                 .stream()
                         .flatMap(copy -> graph(copy.generation()).foreignServices(copy.component()).stream()
@@ -149,22 +150,26 @@ final class LinkedApplication {
     }
 
     private CallGraph graph(long generation) {
-        // compaction may have removed the wish of an old copy; the next newer wish is the closest match
+        // compaction may have removed the application version (wish) of an old copy; the next newer version is the
+        // closest match
         Map.Entry<Long, ApplicationSpec> next = wishes.ceilingEntry(generation);
         Map.Entry<Long, ApplicationSpec> wish = next == null ? Objects.requireNonNull(wishes.lastEntry()) : next;
         return graphs.computeIfAbsent(wish.getKey(), known -> new CallGraph(wish.getValue()));
     }
 
-    /** Returns the links that a cluster needs for this application; empty = the cluster needs no links. */
-    Optional<Links> links(String cluster, Function<String, ClusterNetwork> networks, List<ExternalCaller> guests) {
+    /**
+     * Returns the cross-cluster links that a cluster needs for this application; empty = the cluster needs no links.
+     */
+    Optional<Links> links(
+            String cluster, Function<String, ClusterNetwork> networks, List<ExternalCaller> externalCallers) {
         Decision now = decision;
         boolean concerned = copies().stream().anyMatch(copy -> copy.cluster().equals(cluster))
-                || guests.stream()
+                || externalCallers.stream()
                         .anyMatch(externalCaller -> externalCaller.cluster().equals(cluster));
         if (now == null || wishes.isEmpty() || !concerned) {
             return Optional.empty();
         }
-        return LinkPlanner.plan(now, cluster, new LinkFacts() {
+        return LinkPlanner.plan(now, cluster, new LinkPlanningContext() {
             @Override
             public CallGraph calls(long generation) {
                 return graph(generation);
@@ -181,8 +186,8 @@ final class LinkedApplication {
             }
 
             @Override
-            public List<ExternalCaller> guests() {
-                return guests;
+            public List<ExternalCaller> externalCallers() {
+                return externalCallers;
             }
         });
     }

@@ -14,8 +14,8 @@ import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.placement.Placement;
 import io.qonnect.kb.record.Json;
 import io.qonnect.planner.render.CommandRenderer;
-import io.qonnect.planner.render.CopyCommands;
-import io.qonnect.planner.render.CronJobCommands;
+import io.qonnect.planner.render.CopyCommandRenderer;
+import io.qonnect.planner.render.CronJobCommandEditor;
 import io.qonnect.planner.render.PlacementRenderer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,14 +32,14 @@ import org.jspecify.annotations.Nullable;
  * replica that may send asks for records. No I/O; not thread safe.
  *
  * <p>A command is sent if its copy's stamp is higher than the newest record's stamp, or if the stamps are equal but the
- * content differs. A command waits until the wish of its generation has been read. A command of a superseded generation
- * is sent only to suspend or resume the CronJobs of the newest record. A copy that is no longer in the newest decision
- * gets a tombstone.
+ * content differs. A command waits until the application spec of its generation has been read. A command of a
+ * superseded generation is sent only to suspend or resume the CronJobs of the newest record. A copy that is no longer
+ * in the newest decision gets a tombstone.
  */
 public final class OutputReconciler {
     private static final int PROVEN_AT_ONCE = 8;
 
-    private final Map<AppKey, Subject> subjects = new HashMap<>();
+    private final Map<AppKey, ApplicationRecords> subjects = new HashMap<>();
     private final Map<OutputKey, LatestRecord> tails = new HashMap<>();
 
     /** Keys that changed and were not checked yet. */
@@ -49,8 +49,8 @@ public final class OutputReconciler {
     private final TreeSet<OutputKey> behind = new TreeSet<>();
 
     /**
-     * Checked keys whose command has the right stamp, but whose content is not verified yet. Verifying the content
-     * requires rendering the command.
+     * Checked keys whose command has the right decision stamp, but whose content is not verified yet. Verifying the
+     * content requires rendering the command.
      */
     private final TreeSet<OutputKey> unverifiedKeys = new TreeSet<>();
 
@@ -64,12 +64,13 @@ public final class OutputReconciler {
     private final Map<OutputKey, Stamp> verified = new HashMap<>();
 
     /**
-     * The newest commands that contain CronJobs. A move must amend these commands even when their wish is superseded.
+     * The newest commands that contain CronJobs. A move must amend these commands even when their application spec is
+     * superseded.
      */
     private final Map<OutputKey, Command> withCronJobs = new HashMap<>();
 
-    /** The newest wish and decision of one application. */
-    private static final class Subject {
+    /** The newest version and decision of one application. */
+    private static final class ApplicationRecords {
         private @Nullable Wish wish;
         private @Nullable Decision decision;
         private @Nullable String trace;
@@ -77,7 +78,7 @@ public final class OutputReconciler {
 
     /** Handles a record of {@code applications}. */
     public void wish(Wish wish) {
-        Subject subject = subject(wish.application());
+        ApplicationRecords subject = subject(wish.application());
         if (wish.deleted() && subject.decision == null) {
             subjects.remove(wish.application()); // no copy is left; keeping deleted applications would leak memory
             return;
@@ -94,7 +95,7 @@ public final class OutputReconciler {
         if (key == null) {
             return;
         }
-        Subject subject = subject(key);
+        ApplicationRecords subject = subject(key);
         touch(key, subject.decision);
         touch(key, effective);
         subject.decision = effective.isLast() ? null : effective;
@@ -106,13 +107,13 @@ public final class OutputReconciler {
      * topic of the same name.
      */
     public void commandTopic(String cluster) {
-        Set<OutputKey> there = new TreeSet<>(tails.keySet());
-        there.addAll(sent.keySet());
-        there.removeIf(outputKey -> !outputKey.cluster().equals(cluster));
-        tails.keySet().removeAll(there);
-        sent.keySet().removeAll(there);
-        verified.keySet().removeAll(there);
-        dirty.addAll(there);
+        Set<OutputKey> existingKeys = new TreeSet<>(tails.keySet());
+        existingKeys.addAll(sent.keySet());
+        existingKeys.removeIf(outputKey -> !outputKey.cluster().equals(cluster));
+        tails.keySet().removeAll(existingKeys);
+        sent.keySet().removeAll(existingKeys);
+        verified.keySet().removeAll(existingKeys);
+        dirty.addAll(existingKeys);
     }
 
     /** Handles the newest record of a key of {@code commands.<cluster>}; a null value is a tombstone. */
@@ -138,7 +139,8 @@ public final class OutputReconciler {
     private void remember(OutputKey outputKey, Command command) {
         Command known = withCronJobs.get(outputKey);
         if (known == null || !command.stamp().isBelow(known.stamp())) {
-            withCronJobs.compute(outputKey, (key, earlier) -> CronJobCommands.hasCronJobs(command) ? command : null);
+            withCronJobs.compute(
+                    outputKey, (key, earlier) -> CronJobCommandEditor.hasCronJobs(command) ? command : null);
         }
     }
 
@@ -175,7 +177,7 @@ public final class OutputReconciler {
      * little is left to check when they take over.
      */
     public void checkDirty(int max) {
-        for (int looked = 0; looked < max && !dirty.isEmpty(); looked++) {
+        for (int checkedCount = 0; checkedCount < max && !dirty.isEmpty(); checkedCount++) {
             checkDirty(dirty.first());
         }
     }
@@ -222,8 +224,8 @@ public final class OutputReconciler {
 
     /**
      * Returns at most {@code max} records to send now. A returned record counts as sent until the newest record of its
-     * key shows otherwise, or until {@link #failed} is called. Commands that already have the right stamp are verified
-     * a few at a time, so call this method again while {@link #hasPendingWork} is true.
+     * key shows otherwise, or until {@link #failed} is called. Commands that already have the right decision stamp are
+     * verified a few at a time, so call this method again while {@link #hasPendingWork} is true.
      */
     public List<OutgoingRecord> next(int max) {
         List<OutgoingRecord> out = new ArrayList<>();
@@ -256,7 +258,7 @@ public final class OutputReconciler {
     }
 
     private @Nullable Decision decision(OutputKey outputKey) {
-        Subject subject = subjects.get(outputKey.key().application());
+        ApplicationRecords subject = subjects.get(outputKey.key().application());
         return subject == null ? null : subject.decision;
     }
 
@@ -276,7 +278,7 @@ public final class OutputReconciler {
     }
 
     private @Nullable OutgoingRecord difference(OutputKey outputKey) {
-        Subject subject = subjects.get(outputKey.key().application());
+        ApplicationRecords subject = subjects.get(outputKey.key().application());
         Decision decision = subject == null ? null : subject.decision;
         String trace = subject == null ? null : subject.trace;
         return outputKey.isPlacement()
@@ -285,23 +287,23 @@ public final class OutputReconciler {
     }
 
     /** Returns the placement that is needed, or a tombstone; null = the newest record is right. */
-    private @Nullable Wanted wanted(OutputKey outputKey, @Nullable Decision decision) {
+    private @Nullable DesiredPlacement wanted(OutputKey outputKey, @Nullable Decision decision) {
         LatestRecord seen = seen(outputKey);
         Placement placement = decision == null ? null : PlacementRenderer.of(outputKey.key(), decision);
         if (placement == null) {
-            return seen.equals(LatestRecord.NONE) ? null : new Wanted(null, LatestRecord.NONE);
+            return seen.equals(LatestRecord.NONE) ? null : new DesiredPlacement(null, LatestRecord.NONE);
         }
         LatestRecord tail = new LatestRecord(placement.stamp(), LatestRecord.hash(placement));
         boolean needed = !seen.hash().equals(tail.hash()) && !tail.stamp().isBelow(seen.stamp());
-        return needed ? new Wanted(placement, tail) : null;
+        return needed ? new DesiredPlacement(placement, tail) : null;
     }
 
     /** The placement to send for a key; a null placement means a tombstone. */
-    private record Wanted(@Nullable Placement placement, LatestRecord tail) {}
+    private record DesiredPlacement(@Nullable Placement placement, LatestRecord tail) {}
 
     private @Nullable OutgoingRecord placement(
             OutputKey outputKey, @Nullable Decision decision, @Nullable String trace) {
-        Wanted wanted = wanted(outputKey, decision);
+        DesiredPlacement wanted = wanted(outputKey, decision);
         if (wanted == null) {
             return null;
         }
@@ -312,7 +314,10 @@ public final class OutputReconciler {
     }
 
     private @Nullable OutgoingRecord command(
-            OutputKey outputKey, @Nullable Subject subject, @Nullable Decision decision, @Nullable String trace) {
+            OutputKey outputKey,
+            @Nullable ApplicationRecords subject,
+            @Nullable Decision decision,
+            @Nullable String trace) {
         Copy copy = decision == null ? null : decision.copy(outputKey.key().component(), outputKey.cluster());
         if (decision == null || copy == null) {
             return tombstone(outputKey, decision, trace);
@@ -326,9 +331,9 @@ public final class OutputReconciler {
         Command command = render(outputKey.key().application(), copy, objects, wish);
         Command last = withCronJobs.get(outputKey);
         if (command != null && last != null) {
-            command = CronJobCommands.withKeptCronJobs(command, last, copy);
+            command = CronJobCommandEditor.withKeptCronJobs(command, last, copy);
         } else if (last != null && copy.stamp().isAbove(seen.stamp())) {
-            command = CronJobCommands.amend(last, copy, wish != null && wish.generation() > copy.generation());
+            command = CronJobCommandEditor.amend(last, copy, wish != null && wish.generation() > copy.generation());
         }
         if (command == null) {
             return null;
@@ -364,12 +369,12 @@ public final class OutputReconciler {
     }
 
     /**
-     * Renders the command of a copy; null = the copy's generation is not that of the newest wish that this reconciler
-     * has read.
+     * Renders the command of a copy; null = the copy's generation is not that of the newest application version (wish)
+     * that this reconciler has read.
      */
     private static @Nullable Command render(AppKey key, Copy copy, CopyObjects objects, @Nullable Wish wish) {
         if (copy.state() == CopyState.Retired) {
-            return CopyCommands.retire(key, copy, objects);
+            return CopyCommandRenderer.retire(key, copy, objects);
         }
         if (wish == null || wish.spec() == null || wish.generation() != copy.generation()) {
             return null;
@@ -378,7 +383,7 @@ public final class OutputReconciler {
         ComponentSpec component = spec.component(copy.component()).orElse(null);
         return component == null
                 ? null
-                : CopyCommands.run(
+                : CopyCommandRenderer.run(
                         spec, component, objects, whole -> CommandRenderer.run(key, copy, whole, spec.isExclusive()));
     }
 
@@ -394,7 +399,7 @@ public final class OutputReconciler {
         decision.pending().forEach(p -> dirty.add(new OutputKey(key.component(p.component()), "")));
     }
 
-    private Subject subject(AppKey key) {
-        return subjects.computeIfAbsent(key, k -> new Subject());
+    private ApplicationRecords subject(AppKey key) {
+        return subjects.computeIfAbsent(key, k -> new ApplicationRecords());
     }
 }

@@ -1,7 +1,7 @@
 package io.qonnect.planner.render;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.kb.application.Placeholders;
+import io.qonnect.kb.application.EndpointPlaceholderResolver;
 import io.qonnect.kb.decision.ProviderBinding;
 import io.qonnect.kb.record.Sha256;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +35,7 @@ final class BindingValues {
      * The names of the replaced placeholders are added to {@code read}.
      */
     JsonNode fill(JsonNode tree, Set<String> read) {
-        return Placeholders.fill(tree, placeholder -> {
+        return EndpointPlaceholderResolver.fill(tree, placeholder -> {
             String name = placeholder.component() + "." + placeholder.attribute();
             Optional<String> value = Optional.ofNullable(values.get(name));
             value.ifPresent(v -> read.add(name));

@@ -5,11 +5,11 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.application.ComponentSpec;
-import io.qonnect.kb.application.manifest.ConfigReferences;
-import io.qonnect.kb.application.manifest.ExternalDns;
+import io.qonnect.kb.application.manifest.ConfigReferenceFinder;
+import io.qonnect.kb.application.manifest.ExternalDnsAnnotations;
 import io.qonnect.kb.application.reading.manifest.Kind;
-import io.qonnect.kb.camel.CamelObjects;
-import io.qonnect.kb.camel.ExclusiveIntegration;
+import io.qonnect.kb.camel.CamelManifestInspector;
+import io.qonnect.kb.camel.StoppableIntegrationConfigurer;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.name.AppKey;
@@ -33,12 +33,12 @@ import org.jspecify.annotations.Nullable;
  *   <li>Deployments and StatefulSets get the replicas of the copy, unless each workload has its own number. A workload
  *       that an autoscaler of the same component scales gets none, because the autoscaler owns that field.
  *   <li>A Job is annotated with the wish that it belongs to, because its pods cannot be rolled.
- *   <li>A CronJob is suspended while another copy has its schedule ({@link CronJobCommands}).
+ *   <li>A CronJob is suspended while another copy has its schedule ({@link CronJobCommandEditor}).
  * </ul>
  */
 public final class CommandRenderer {
     public static final String BINDINGS_HASH = "qonnect.io/bindings-hash";
-    public static final String CONFIG_HASH = ConfigReferences.CONFIG_HASH;
+    public static final String CONFIG_HASH = ConfigReferenceFinder.CONFIG_HASH;
 
     private static final Set<String> SCALED = Kind.names(Kind::hasReplicas);
     private static final Set<String> ROLLED = Kind.names(Kind::isLongRunning);
@@ -63,8 +63,8 @@ public final class CommandRenderer {
     /**
      * Returns the command that runs a copy.
      *
-     * @param component component as wished in the copy's generation
-     * @param exclusive whether the wish forbids a second running copy elsewhere
+     * @param component component as specified in the copy's generation
+     * @param exclusive whether the application spec forbids a second running copy elsewhere
      */
     public static Command run(AppKey application, Copy copy, ComponentSpec component, boolean exclusive) {
         BindingValues values = new BindingValues(copy.bindings());
@@ -87,9 +87,9 @@ public final class CommandRenderer {
                 keepClaims(object, exclusive);
                 rollWithConfig(object, component.manifests());
                 defaultPolicyTypes(object);
-                CronJobCommands.mark(object, copy);
+                CronJobCommandEditor.mark(object, copy);
                 if (copy.unannounced()) {
-                    ExternalDns.hide(object);
+                    ExternalDnsAnnotations.hide(object);
                 }
                 if (exclusive) {
                     markExclusive(object);
@@ -112,9 +112,9 @@ public final class CommandRenderer {
     }
 
     private static void markExclusive(ObjectNode object) {
-        boolean integration = CamelObjects.isIntegration(object);
+        boolean integration = CamelManifestInspector.isIntegration(object);
         if (integration) {
-            ExclusiveIntegration.makeStoppable(object);
+            StoppableIntegrationConfigurer.makeStoppable(object);
         }
         if (integration || SCALED.contains(object.path("kind").asText())) {
             child(child(object, "metadata"), "labels").put(Command.EXCLUSIVE, "true");
@@ -144,13 +144,14 @@ public final class CommandRenderer {
             Map<String, Set<String>> reads,
             Set<String> autoscaled) {
         String kind = object.path("kind").asText();
-        if (CamelObjects.isIntegration(object)
-                && (CamelObjects.isScaledByKeda(object) || autoscaled.contains(name(object)))
+        if (CamelManifestInspector.isIntegration(object)
+                && (CamelManifestInspector.isScaledByKeda(object) || autoscaled.contains(name(object)))
                 && object.path("spec") instanceof ObjectNode spec) {
             spec.remove("replicas");
         }
         if (kind.equals("Job")) {
-            child(child(object, "metadata"), "annotations").put(Command.WISHED, JsonHash.of(manifest));
+            child(child(object, "metadata"), "annotations")
+                    .put(Command.MANIFEST_HASH_ANNOTATION, JsonHash.of(manifest));
         }
         ObjectNode template = template(object, kind);
         JsonNode original = template(manifest, kind);
@@ -159,7 +160,7 @@ public final class CommandRenderer {
         }
         Set<String> read = new TreeSet<>();
         values.fill(original, read);
-        ConfigReferences.of(template).forEach(name -> read.addAll(reads.getOrDefault(name, Set.of())));
+        ConfigReferenceFinder.of(template).forEach(name -> read.addAll(reads.getOrDefault(name, Set.of())));
         if (!read.isEmpty()) {
             child(child(template, "metadata"), "annotations").put(BINDINGS_HASH, values.hash(read));
         }
@@ -182,8 +183,8 @@ public final class CommandRenderer {
 
     /**
      * Sets {@code policyTypes} on a NetworkPolicy that omits the field, as an API server would. The API server sets the
-     * default only at creation. Egress rules that a later wish adds would then have no effect, and removing all egress
-     * rules would block all egress.
+     * default only at creation. Egress rules that a later application version adds would then have no effect, and
+     * removing all egress rules would block all egress.
      */
     private static void defaultPolicyTypes(ObjectNode object) {
         if (object.path("kind").asText().equals("NetworkPolicy")
@@ -209,7 +210,7 @@ public final class CommandRenderer {
 
         ArrayNode contents = JsonNodeFactory.instance.arrayNode();
         for (JsonNode manifest : manifests) {
-            if (ConfigReferences.isHashed(manifest, template)) {
+            if (ConfigReferenceFinder.isHashed(manifest, template)) {
                 List.of("data", "stringData", "binaryData").forEach(part -> contents.add(manifest.path(part)));
             }
         }

@@ -2,7 +2,7 @@ package io.qonnect.planner.render;
 
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.placement.Placement;
 import java.util.List;
@@ -18,7 +18,7 @@ public final class PlacementRenderer {
     public static @Nullable Placement of(ComponentKey key, Decision decision) {
         String component = key.component();
         List<Copy> copies = decision.copiesOf(component);
-        Pending pending = decision.pending(component);
+        PendingComponent pending = decision.pending(component);
         boolean wanted = pending != null || decision.choice(component) != null;
         if (!wanted && copies.isEmpty()) {
             return null;

@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
 public interface ClusterAvailability {
     /** Returns why the cluster accepts no new copies, apart from capacity; null = it accepts them. */
     @Nullable
-    Closed closed(String cluster);
+    ExclusionReason closed(String cluster);
 
     /**
      * Returns what the cluster lacks to run a component, such as a kind or an operator; null = nothing is known to be
      * missing.
      */
     @Nullable
-    Closed lack(String cluster, ComponentSpec component);
+    ExclusionReason missingRequirement(String cluster, ComponentSpec component);
 
     /** Returns the capacity of the cluster for a component. */
     FreeCapacity free(String cluster, String component);
@@ -30,8 +30,8 @@ public interface ClusterAvailability {
      * @param code reason code, as in the rejections of a score sheet
      * @param text one sentence
      */
-    record Closed(String code, String text) {
-        public Closed(RejectionCode code, String text) {
+    record ExclusionReason(String code, String text) {
+        public ExclusionReason(RejectionCode code, String text) {
             this(code.text(), text);
         }
     }

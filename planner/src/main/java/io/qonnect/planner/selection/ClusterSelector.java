@@ -6,7 +6,7 @@ import io.qonnect.kb.score.ClusterRejection;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.Offers;
 import io.qonnect.planner.selection.SelectionResult.Kind;
-import io.qonnect.qos.explain.MoveGain;
+import io.qonnect.qos.explain.RelativeGainCalculator;
 import io.qonnect.qos.filter.RejectionCode;
 import java.util.Locale;
 import java.util.Map;
@@ -18,35 +18,35 @@ import org.jspecify.annotations.Nullable;
  * Chooses the cluster of one component. The selector goes through the candidates of the score sheet, best first, and
  * skips clusters that are closed or full, or on which the component failed. A placed component leaves its cluster in
  * only four cases: the cluster became infeasible, the component's new request does not fit, the component is forced to
- * leave (as in a drain), or a better offer exceeds the threshold.
+ * leave (as in a drain), or a better-scoring cluster exceeds the threshold.
  */
 public final class ClusterSelector {
     private final ComponentSpec component;
     private final ComponentScores scores;
-    private final RemainingCapacity room;
-    private final EarlierAttempts tried;
+    private final RemainingCapacity remainingCapacity;
+    private final FailedPlacementAttempts failedAttempts;
     private final double minImprovementPercent;
     private final Map<String, String> refused = new TreeMap<>();
 
     /**
      * Creates a selector for one component.
      *
-     * @param component the component as the wish specifies it
-     * @param scores scores for that wish
-     * @param room capacity left on the clusters
-     * @param tried results of earlier choices
-     * @param minImprovementPercent improvement that a better offer needs to move the component
+     * @param component the component as the application spec specifies it
+     * @param scores scores for that spec
+     * @param remainingCapacity capacity left on the clusters
+     * @param failedAttempts results of earlier choices
+     * @param minImprovementPercent improvement that a better-scoring cluster must bring for the component to move
      */
     public ClusterSelector(
             ComponentSpec component,
             ComponentScores scores,
-            RemainingCapacity room,
-            EarlierAttempts tried,
+            RemainingCapacity remainingCapacity,
+            FailedPlacementAttempts failedAttempts,
             double minImprovementPercent) {
         this.component = component;
         this.scores = scores;
-        this.room = room;
-        this.tried = tried;
+        this.remainingCapacity = remainingCapacity;
+        this.failedAttempts = failedAttempts;
         this.minImprovementPercent = minImprovementPercent;
     }
 
@@ -67,13 +67,13 @@ public final class ClusterSelector {
     }
 
     /** Decides whether a placed component stays on its cluster. */
-    public SelectionResult keep(CurrentPlace present) {
+    public SelectionResult keep(CurrentPlacement present) {
         String broken = broken(present);
         if (broken != null) {
             Candidate best = best(Map.of(present.cluster(), ""));
             return best == null ? stuck(present, broken) : chosen(Kind.Leave, best, broken);
         }
-        SelectionResult offer = present.mayMove() ? offer(present) : null;
+        SelectionResult offer = present.mayMove() ? findBetterCluster(present) : null;
         return offer != null
                 ? offer
                 : new SelectionResult(
@@ -90,17 +90,17 @@ public final class ClusterSelector {
      * Returns the first candidate that is sufficiently better than the current cluster. That candidate need not have
      * the best score.
      */
-    private @Nullable SelectionResult offer(CurrentPlace present) {
+    private @Nullable SelectionResult findBetterCluster(CurrentPlacement present) {
         Candidate now = candidate(present.cluster());
-        Offers judged = present.newWish() ? null : scores.offers();
+        Offers evaluatedOffers = present.newWish() ? null : scores.offers();
         for (Candidate candidate : scores.candidates()) {
-            if (judged != null && now != null && Candidate.RANK.compare(candidate, now) == 0) {
-                return judgedOffer(judged, now);
+            if (evaluatedOffers != null && now != null && Candidate.RANK.compare(candidate, now) == 0) {
+                return firstFeasibleOffer(evaluatedOffers, now);
             }
             if (candidate.equals(now)) {
                 return null;
             }
-            String better = isOpen(candidate, tried.failed()) ? better(candidate, now, present) : null;
+            String better = isOpen(candidate, failedAttempts.failed()) ? better(candidate, now, present) : null;
             if (better != null) {
                 return chosen(Kind.Offer, candidate, better);
             }
@@ -108,15 +108,15 @@ public final class ClusterSelector {
         return null;
     }
 
-    /** Returns the first move that Score found worthwhile and whose target cluster can take the component. */
-    private @Nullable SelectionResult judgedOffer(Offers judged, Candidate present) {
-        for (Offers.Offer offer : judged.of(present.cluster())) {
+    /** Returns the first move that the Score stage found worthwhile and whose target cluster can take the component. */
+    private @Nullable SelectionResult firstFeasibleOffer(Offers evaluatedOffers, Candidate present) {
+        for (Offers.Offer offer : evaluatedOffers.of(present.cluster())) {
             Candidate candidate = candidate(offer.cluster());
-            if (candidate != null && isOpen(candidate, tried.failed())) {
+            if (candidate != null && isOpen(candidate, failedAttempts.failed())) {
                 return chosen(
                         Kind.Offer,
                         candidate,
-                        comparison(candidate, present) + ", for " + MoveGain.text(offer.percent()));
+                        comparison(candidate, present) + ", for " + RelativeGainCalculator.text(offer.percent()));
             }
         }
         return null;
@@ -136,8 +136,8 @@ public final class ClusterSelector {
      * Returns the result for a component that must leave but that no other cluster can take. If the current cluster
      * merely lacks the capacity for the component to grow, the component also waits for that capacity.
      */
-    private SelectionResult stuck(CurrentPlace present, String broken) {
-        ClusterAvailability.Closed full = room.growthRejection(present, component);
+    private SelectionResult stuck(CurrentPlacement present, String broken) {
+        ClusterAvailability.ExclusionReason full = remainingCapacity.growthRejection(present, component);
         if (full != null) {
             refused.put(present.cluster(), full.text());
         }
@@ -145,7 +145,7 @@ public final class ClusterSelector {
     }
 
     /** Returns why the component must leave; null = it may stay. */
-    public @Nullable String broken(CurrentPlace present) {
+    public @Nullable String broken(CurrentPlacement present) {
         if (present.leave() != null) {
             return present.leave();
         }
@@ -153,7 +153,7 @@ public final class ClusterSelector {
         if (excluded != null) {
             return excluded;
         }
-        ClusterAvailability.Closed full = room.growthRejection(present, component);
+        ClusterAvailability.ExclusionReason full = remainingCapacity.growthRejection(present, component);
         return full == null ? null : full.text();
     }
 
@@ -174,7 +174,7 @@ public final class ClusterSelector {
      * component failed, are skipped.
      */
     private @Nullable Candidate best(Map<String, String> leave) {
-        Map<String, String> out = new TreeMap<>(tried.failed());
+        Map<String, String> out = new TreeMap<>(failedAttempts.failed());
         out.putAll(leave);
         return bestOf(out);
     }
@@ -184,7 +184,7 @@ public final class ClusterSelector {
                 .filter(candidate -> isOpen(candidate, leave))
                 .findFirst()
                 .orElse(null);
-        return best == null || room.fitsExistingNodes(best.cluster(), component)
+        return best == null || remainingCapacity.fitsExistingNodes(best.cluster(), component)
                 ? best
                 : preferWithoutScaleUp(best, leave);
     }
@@ -196,7 +196,7 @@ public final class ClusterSelector {
     private Candidate preferWithoutScaleUp(Candidate best, Map<String, String> leave) {
         Optional<Candidate> other = scores.candidates().stream()
                 .filter(c -> Candidate.RANK.compare(c, best) == 0 && c.total() == best.total())
-                .filter(c -> room.fitsExistingNodes(c.cluster(), component) && isOpen(c, leave))
+                .filter(c -> remainingCapacity.fitsExistingNodes(c.cluster(), component) && isOpen(c, leave))
                 .findFirst();
         other.ifPresent(o -> refused.put(
                 best.cluster(),
@@ -208,18 +208,18 @@ public final class ClusterSelector {
         if (leave.containsKey(candidate.cluster())) {
             return false;
         }
-        ClusterAvailability.Closed closed = room.refuses(candidate.cluster(), component);
-        if (closed != null) {
-            refused.put(candidate.cluster(), closed.text());
+        ClusterAvailability.ExclusionReason exclusion = remainingCapacity.refuses(candidate.cluster(), component);
+        if (exclusion != null) {
+            refused.put(candidate.cluster(), exclusion.text());
         }
-        return closed == null;
+        return exclusion == null;
     }
 
     /**
-     * Returns why an offer is better than the present cluster; null = the offer is not better. A more preferred tier
-     * outweighs any score, and so does meeting a Preferred limit.
+     * Returns why the candidate {@code offer} is better than the present cluster; null = it is not better. A more
+     * preferred tier outweighs any score, and so does meeting a Preferred limit.
      */
-    private @Nullable String better(Candidate offer, @Nullable Candidate present, CurrentPlace place) {
+    private @Nullable String better(Candidate offer, @Nullable Candidate present, CurrentPlacement place) {
         if (present == null) {
             return place.newWish() ? offer.cluster() + " is a candidate, and " + place.cluster() + " is not" : null;
         }
@@ -238,17 +238,19 @@ public final class ClusterSelector {
             return null;
         }
         return comparison(offer, present)
-                + (present.terms().isEmpty() ? "" : ", for " + MoveGain.text(MoveGain.percent(offer, present)));
+                + (present.terms().isEmpty()
+                        ? ""
+                        : ", for " + RelativeGainCalculator.text(RelativeGainCalculator.percent(offer, present)));
     }
 
     /**
      * Whether a better cluster is enough of an improvement to justify a move. Normally the raw values, such as prices,
      * must improve by {@code minImprovementPercent}. Scores can exaggerate: prices of 1.00 and 1.01 may score 1 and 0.
-     * An improvement of the score suffices only if the wish is new or neither candidate has raw values.
+     * An improvement of the score suffices only if the application spec is new or neither candidate has raw values.
      */
-    private boolean gainsEnough(Candidate offer, Candidate present, CurrentPlace place) {
+    private boolean gainsEnough(Candidate offer, Candidate present, CurrentPlacement place) {
         boolean byScore = 100 * (offer.total() - present.total()) >= minImprovementPercent * present.total();
-        return MoveGain.percent(offer, present) >= minImprovementPercent
+        return RelativeGainCalculator.percent(offer, present) >= minImprovementPercent
                 || (byScore
                         && (place.newWish()
                                 || (offer.terms().isEmpty() && present.terms().isEmpty())));
@@ -263,11 +265,12 @@ public final class ClusterSelector {
                 Map.of(),
                 Map.copyOf(refused),
                 null,
-                !room.fitsExistingNodes(candidate.cluster(), component));
+                !remainingCapacity.fitsExistingNodes(candidate.cluster(), component));
     }
 
     private SelectionResult noClusterPick(Kind kind, @Nullable String cluster, String text) {
-        RefusalCollector refusals = new RefusalCollector(scores, tried, other -> room.refuses(other, component));
+        ClusterRefusalCollector refusals = new ClusterRefusalCollector(
+                scores, failedAttempts, other -> remainingCapacity.refuses(other, component));
         refused.putAll(refusals.texts());
         return new SelectionResult(
                 kind,

@@ -13,19 +13,19 @@ public final class RemainingCapacity {
     private final ClusterAvailability availability;
     private final OldCopies oldCopies;
     private final Map<String, Resources> taken = new TreeMap<>();
-    private Bar bar = (cluster, component) -> null;
+    private ExclusionCheck exclusionCheck = (cluster, component) -> null;
 
     /** An additional check that can reject a cluster that is open and has capacity. */
-    public interface Bar {
+    public interface ExclusionCheck {
         /** Returns why the component cannot be placed on the cluster; null = it can. */
-        ClusterAvailability.@Nullable Closed against(String cluster, String component);
+        ClusterAvailability.@Nullable ExclusionReason exclusionReason(String cluster, String component);
     }
 
     /** Looks up a component's copies outside its chosen cluster. */
     public interface OldCopies {
         /** Returns what the running pods of an old copy in the cluster request; null = the cluster has no such copy. */
         @Nullable
-        CurrentPlace in(String cluster, String component);
+        CurrentPlacement in(String cluster, String component);
     }
 
     public RemainingCapacity(ClusterAvailability availability) {
@@ -38,30 +38,30 @@ public final class RemainingCapacity {
     }
 
     /** Returns why the component cannot be placed on the cluster; null = it can. */
-    public ClusterAvailability.@Nullable Closed refuses(String cluster, ComponentSpec component) {
-        ClusterAvailability.Closed closed = availability.closed(cluster);
-        if (closed != null) {
-            return closed;
+    public ClusterAvailability.@Nullable ExclusionReason refuses(String cluster, ComponentSpec component) {
+        ClusterAvailability.ExclusionReason exclusion = availability.closed(cluster);
+        if (exclusion != null) {
+            return exclusion;
         }
-        ClusterAvailability.Closed lack = lack(cluster, component);
-        if (lack != null) {
-            return lack;
+        ClusterAvailability.ExclusionReason missingRequirement = missingRequirement(cluster, component);
+        if (missingRequirement != null) {
+            return missingRequirement;
         }
-        CurrentPlace old = oldCopies.in(cluster, component.name());
+        CurrentPlacement old = oldCopies.in(cluster, component.name());
         boolean fits = old == null
                 ? free(cluster, component).canFit(component.totalRequest(), component.onOneNode())
                 : growthRejection(old, component) == null;
-        return fits ? bar.against(cluster, component.name()) : full(cluster, component);
+        return fits ? exclusionCheck.exclusionReason(cluster, component.name()) : full(cluster, component);
     }
 
     /** Returns what the cluster lacks to run the component; null = nothing is known to be missing. */
-    public ClusterAvailability.@Nullable Closed lack(String cluster, ComponentSpec component) {
-        return availability.lack(cluster, component);
+    public ClusterAvailability.@Nullable ExclusionReason missingRequirement(String cluster, ComponentSpec component) {
+        return availability.missingRequirement(cluster, component);
     }
 
     /** Sets the additional check that all later placements must pass. */
-    public void setExtraCheck(Bar next) {
-        bar = next;
+    public void setExtraCheck(ExclusionCheck next) {
+        exclusionCheck = next;
     }
 
     /** Whether the component fits on the cluster's existing nodes, without waiting for a node to be added. */
@@ -70,20 +70,21 @@ public final class RemainingCapacity {
     }
 
     /** Returns why the component cannot grow to its new request on its cluster; null = it can. */
-    public ClusterAvailability.@Nullable Closed growthRejection(CurrentPlace present, ComponentSpec component) {
-        Resources more = component.totalRequest().minus(present.request()).most(Resources.ZERO);
+    public ClusterAvailability.@Nullable ExclusionReason growthRejection(
+            CurrentPlacement present, ComponentSpec component) {
+        Resources more = component.totalRequest().minus(present.request()).maxWith(Resources.ZERO);
         // a replaced pod frees its capacity for its successor; an additional pod needs a node for its full request
         Resources left = component.replicas() > present.replicas()
                 ? Resources.ZERO
                 : present.ofOneReplica(component.hasOwnReplicas() ? null : component.requestOnce());
-        Resources onItsNode = component.onOneNode().minus(left).most(Resources.ZERO);
+        Resources onItsNode = component.onOneNode().minus(left).maxWith(Resources.ZERO);
         boolean fits = free(present.cluster(), component).canFit(more, onItsNode, component.onOneNode());
         return fits ? null : full(present.cluster(), component);
     }
 
     /** Subtracts the additional request of a component that grows on its cluster. */
     public void grow(String cluster, Resources now, ComponentSpec component) {
-        take(cluster, component.totalRequest().minus(now).most(Resources.ZERO));
+        take(cluster, component.totalRequest().minus(now).maxWith(Resources.ZERO));
     }
 
     /** Subtracts a request from the capacity of a cluster. */
@@ -95,13 +96,13 @@ public final class RemainingCapacity {
         return availability.free(cluster, component.name()).minus(taken.getOrDefault(cluster, Resources.ZERO));
     }
 
-    private static ClusterAvailability.Closed full(String cluster, ComponentSpec component) {
+    private static ClusterAvailability.ExclusionReason full(String cluster, ComponentSpec component) {
         Resources once = component.requestOnce();
         String what = component.hasOwnReplicas()
                 ? component.replicas() + " replicas of together " + amount(component.request())
                 : component.replicas() + " x " + amount(component.perReplica())
                         + (once == null ? "" : " and Jobs of " + amount(once));
-        return new ClusterAvailability.Closed(
+        return new ClusterAvailability.ExclusionReason(
                 RejectionCode.INSUFFICIENT_CAPACITY, cluster + " cannot take " + what + " now");
     }
 

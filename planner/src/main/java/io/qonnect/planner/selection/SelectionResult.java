@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param text reason, one sentence
  * @param reasons number of clusters by reason code, when no cluster fits
  * @param refused better candidates that cannot take the component now, with the reason, by cluster
- * @param full clusters that the next sheet must omit, when no listed cluster fits and others might; else null
+ * @param full clusters that the next score sheet must omit, when no listed cluster fits and others might; else null
  * @param addsNode whether the component is new to the cluster and needs an additional node there
  */
 public record SelectionResult(

@@ -9,7 +9,7 @@ import java.util.Deque;
  * reading never moves a component.
  */
 public final class ReadingWindow {
-    /** Maximum time for which Assess delays a reading. This delay does not count as a gap in the readings. */
+    /** Maximum time for which the Assess stage delays a reading. This delay does not count as a gap in the readings. */
     private static final long DELAY_SECONDS = 5;
 
     private static final long NANOS = 1_000_000_000L;

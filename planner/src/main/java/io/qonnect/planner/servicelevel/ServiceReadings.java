@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The recent readings of the components of one application. Readings count only while a component has a single serving
- * copy that runs the newest wish with its current bindings. Any change of that copy restarts the window.
+ * copy that runs the newest version with its current bindings. Any change of that copy restarts the window.
  */
 public final class ServiceReadings {
-    private final Map<String, OfCopy> components = new HashMap<>();
+    private final Map<String, CopyReadings> components = new HashMap<>();
 
-    private record OfCopy(String cluster, Stamp stamp, Map<String, ReadingWindow> windows) {
+    private record CopyReadings(String cluster, Stamp stamp, Map<String, ReadingWindow> windows) {
         boolean isOf(Copy copy) {
             return cluster.equals(copy.cluster()) && stamp.equals(copy.stamp());
         }
@@ -48,7 +48,7 @@ public final class ServiceReadings {
                 : null;
     }
 
-    /** Adds a reading if the wish sets a limit for it. Returns whether the application must be planned again. */
+    /** Adds a reading if the spec (wish) sets a limit for it. Returns whether the application must be planned again. */
     public boolean add(ServiceReading reading, Wish wish, Decision decision, long nanos) {
         String name = reading.component().component();
         ServiceLevel level = wish.wanted()
@@ -69,24 +69,24 @@ public final class ServiceReadings {
                         name,
                         (n, known) -> known != null && known.isOf(copy)
                                 ? known
-                                : new OfCopy(copy.cluster(), copy.stamp(), new TreeMap<>()))
+                                : new CopyReadings(copy.cluster(), copy.stamp(), new TreeMap<>()))
                 .windows()
                 .computeIfAbsent(reading.metric(), metric -> new ReadingWindow(limit, level.windowSeconds()))
                 .add(reading.value(), reading.validSeconds(), nanos);
     }
 
     /** Evaluates a copy's readings against the service level. Metrics whose newest reading has expired are left out. */
-    public WindowResult of(Copy copy, long nanos) {
-        Map<String, WindowResult.Result> results = new TreeMap<>();
-        OfCopy known = components.get(copy.component());
+    public ServiceLevelWindowResult of(Copy copy, long nanos) {
+        Map<String, ServiceLevelWindowResult.Result> results = new TreeMap<>();
+        CopyReadings known = components.get(copy.component());
         if (known != null && known.isOf(copy)) {
             known.windows().forEach((metric, window) -> {
                 if (window.isCurrent(nanos)) {
-                    results.put(metric, new WindowResult.Result(window.verdict(nanos), window.median()));
+                    results.put(metric, new ServiceLevelWindowResult.Result(window.verdict(nanos), window.median()));
                 }
             });
         }
-        return new WindowResult(results);
+        return new ServiceLevelWindowResult(results);
     }
 
     /** Restarts all windows. */

@@ -11,24 +11,26 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The progress of a component towards its newest wish. Both the states shown by {@code get} and the labels of the
- * metrics are derived from this record.
+ * The progress of a component towards its newest application version. Both the states shown by {@code get} and the
+ * labels of the metrics are derived from this record.
  *
  * @param phase the component's current phase
- * @param decided whether a decision has taken the newest wish into account
+ * @param decided whether a decision has taken the newest version into account
  * @param stalled whether a fault keeps the newest copy from becoming Available
  */
 public record ComponentProgress(Phase phase, boolean decided, boolean stalled) {
 
     /** The phases of a component. */
     public enum Phase {
-        /** The copy runs the newest wish, serves and is Available; or the component has done its work. */
+        /**
+         * The copy runs the newest application version, serves and is Available; or the component has done its work.
+         */
         Serving,
         /** The newest copy serves as in the phase Serving, but old copies have yet to be removed. */
         Retiring,
-        /** The copy serves the newest wish and is Available, while an old one still runs. */
+        /** The copy serves the newest application version and is Available, while an old one still runs. */
         Draining,
-        /** The copy serves, and is not Available with the newest wish. */
+        /** The copy serves, and is not Available with the newest application version. */
         RollingOut,
         /** The copy should serve, and has no ready pod. */
         Down,
@@ -54,7 +56,7 @@ public record ComponentProgress(Phase phase, boolean decided, boolean stalled) {
     /**
      * Derives the progress of a component.
      *
-     * @param wish the application's newest wish; null = none is known
+     * @param wish the application's newest version; null = none is known
      * @param decision the application's newest decision; null = there is none
      * @param reports returns a cluster's last report on the component; null = there is none
      */
@@ -90,7 +92,7 @@ public record ComponentProgress(Phase phase, boolean decided, boolean stalled) {
         if (decision.pending(component) != null) {
             return Phase.Pending;
         }
-        // an old entry keeps forwarding calls for minutes after its move has finished
+        // an old entry point keeps forwarding calls for minutes after its move has finished
         List<ReportedCopy> working = copies.stream()
                 .filter(copy -> !copy.is(CopyState.Draining) || !copy.copy().unannounced())
                 .toList();

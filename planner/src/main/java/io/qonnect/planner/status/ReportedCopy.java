@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * A copy together with its agent's last report.
  *
  * @param copy the copy as the lead decided it
- * @param report the agent's last report; null = there is none for the copy's stamp or a higher one
+ * @param report the agent's last report; null = there is none for the copy's decision stamp or a higher one
  */
 public record ReportedCopy(Copy copy, @Nullable ComponentReport report) {
     /** Report reasons that indicate a fault; they never occur in a healthy start or roll-out. */
@@ -28,7 +28,7 @@ public record ReportedCopy(Copy copy, @Nullable ComponentReport report) {
             "ReplicaSetCreateError",
             "DeploymentPaused");
 
-    /** Creates the record, and discards the report if its stamp is older than the copy's stamp. */
+    /** Creates the record, and discards the report if its decision stamp is older than the copy's stamp. */
     public ReportedCopy {
         if (report != null && report.stamp().isBelow(copy.stamp())) {
             report = null;

@@ -3,7 +3,7 @@ package io.qonnect.planner.capacity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.cluster.ClusterRegistration;
-import io.qonnect.kb.cluster.NodeLimits;
+import io.qonnect.kb.cluster.NodeAutoscalingLimits;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.name.ComponentKey;
@@ -336,7 +336,7 @@ class CapacityLedgerTest {
 
     private static ClusterRegistration elastic(String cpu, String nodeCpu) {
         return ClusterRegistration.open("a", Tier.cloud, null, null, Map.of(), Map.of())
-                .with(new NodeLimits(cpu, "64Gi", nodeCpu, null));
+                .with(new NodeAutoscalingLimits(cpu, "64Gi", nodeCpu, null));
     }
 
     private boolean takes(int pods, long cpuMillis) {

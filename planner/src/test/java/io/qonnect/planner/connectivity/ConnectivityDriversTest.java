@@ -8,12 +8,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.link.Driver;
-import io.qonnect.kb.link.Exposure;
-import io.qonnect.kb.link.LinkKind;
+import io.qonnect.kb.link.LinkObjectKind;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.link.ProbePeers;
+import io.qonnect.kb.link.ServiceExposureMode;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
-import io.qonnect.planner.connectivity.values.PlaceholderHosts;
+import io.qonnect.planner.connectivity.values.PlaceholderHostResolver;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,8 +34,8 @@ class ConnectivityDriversTest {
     @ParameterizedTest
     @EnumSource(names = "VALUES", mode = EnumSource.Mode.EXCLUDE)
     void writesOnlyKindsThatItHasRightsFor(Driver driver) {
-        fixture.cluster("a", driver, "one", Exposure.NODES, "192.0.2.1");
-        fixture.cluster("b", driver, "two", Exposure.NODES, "192.0.2.2");
+        fixture.cluster("a", driver, "one", ServiceExposureMode.NODES, "192.0.2.1");
+        fixture.cluster("b", driver, "two", ServiceExposureMode.NODES, "192.0.2.2");
 
         List<String> kinds = Stream.of("a", "b")
                 .flatMap(cluster -> fixture.links(cluster, CALLER, "reviews@b:Serving").objects().stream())
@@ -46,7 +46,7 @@ class ConnectivityDriversTest {
 
         assertThat(kinds)
                 .containsExactlyInAnyOrderElementsOf(
-                        driver.kinds().stream().map(LinkKind::kind).toList());
+                        driver.kinds().stream().map(LinkObjectKind::kind).toList());
     }
 
     @Test
@@ -107,9 +107,9 @@ class ConnectivityDriversTest {
         fixture.cluster("c", Driver.MCS, "one", null, null);
 
         assertThat(Stream.of("b", "c", "d"))
-                .allMatch(to -> ConnectivityDrivers.way(fixture.network("a"), fixture.network(to))
+                .allMatch(to -> ConnectivityDrivers.pathBetween(fixture.network("a"), fixture.network(to))
                         .isEmpty())
-                .extracting(to -> ConnectivityDrivers.whyNoWay(fixture.network("a"), fixture.network(to)))
+                .extracting(to -> ConnectivityDrivers.whyNoPath(fixture.network("a"), fixture.network(to)))
                 .containsExactly(
                         "the two are not in one network, and b declares no expose",
                         "a has the driver service, and c has mcs",
@@ -119,12 +119,12 @@ class ConnectivityDriversTest {
     @Test
     void probesPeersOnTheWayOfCalls() {
         fixture.cluster("a", Driver.SERVICE, "one", null, null);
-        fixture.cluster("b", Driver.SERVICE, "one", Exposure.NODES, null);
-        fixture.cluster("c", Driver.SERVICE, "two", Exposure.NODES, null);
+        fixture.cluster("b", Driver.SERVICE, "one", ServiceExposureMode.NODES, null);
+        fixture.cluster("c", Driver.SERVICE, "two", ServiceExposureMode.NODES, null);
         List<ClusterNetwork> all =
                 Stream.of("a", "b", "c", "d").map(fixture::network).toList();
 
-        assertThat(PeerPlanner.plan(fixture.network("a"), all, to -> pod("10.2.0.5", "192.0.2.2"), List.of())
+        assertThat(ProbePeerPlanner.plan(fixture.network("a"), all, to -> pod("10.2.0.5", "192.0.2.2"), List.of())
                         .orElseThrow()
                         .peers())
                 .containsExactly(
@@ -137,9 +137,10 @@ class ConnectivityDriversTest {
         ClusterNetwork edge = ClusterNetwork.unknown("edge");
         ClusterNetwork cloud = new ClusterNetwork("cloud", "cloud.example.org", Connectivity.NONE);
 
-        assertThat(PlaceholderHosts.host("shop", "db", cloud, cloud)).isEqualTo("db.shop.svc");
-        assertThat(PlaceholderHosts.host("shop", "db", edge, cloud)).isEqualTo("cloud.example.org");
-        assertThat(PlaceholderHosts.host("shop", "db", cloud, edge)).isEqualTo("db.shop.svc.clusterset.local");
-        assertThat(PlaceholderHosts.host("shop", "db", cloud, null)).matches(PlaceholderHosts::isClusterSetHost);
+        assertThat(PlaceholderHostResolver.host("shop", "db", cloud, cloud)).isEqualTo("db.shop.svc");
+        assertThat(PlaceholderHostResolver.host("shop", "db", edge, cloud)).isEqualTo("cloud.example.org");
+        assertThat(PlaceholderHostResolver.host("shop", "db", cloud, edge)).isEqualTo("db.shop.svc.clusterset.local");
+        assertThat(PlaceholderHostResolver.host("shop", "db", cloud, null))
+                .matches(PlaceholderHostResolver::isClusterSetHost);
     }
 }

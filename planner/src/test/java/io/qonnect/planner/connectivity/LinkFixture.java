@@ -9,9 +9,9 @@ import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.link.Driver;
 import io.qonnect.kb.link.Endpoint;
-import io.qonnect.kb.link.Exposure;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.link.ServiceEndpoints;
+import io.qonnect.kb.link.ServiceExposureMode;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Test fixture for planning links: clusters, a wish and reported endpoints. */
-public final class LinkFixture implements LinkFacts {
+public final class LinkFixture implements LinkPlanningContext {
     private final Map<String, ClusterNetwork> networks = new TreeMap<>();
     private final Map<String, ServiceEndpoints> endpoints = new TreeMap<>();
     final List<ExternalCaller> guests = new ArrayList<>();
@@ -69,7 +69,11 @@ public final class LinkFixture implements LinkFacts {
     }
 
     void cluster(
-            String name, Driver driver, @Nullable String network, @Nullable Exposure expose, @Nullable String gateway) {
+            String name,
+            Driver driver,
+            @Nullable String network,
+            @Nullable ServiceExposureMode expose,
+            @Nullable String gateway) {
         networks.put(name, new ClusterNetwork(name, gateway, new Connectivity(driver, network, expose, Map.of())));
     }
 
@@ -144,7 +148,7 @@ public final class LinkFixture implements LinkFacts {
     }
 
     @Override
-    public List<ExternalCaller> guests() {
+    public List<ExternalCaller> externalCallers() {
         return guests;
     }
 }

@@ -14,10 +14,10 @@ import io.qonnect.kb.application.Dependency;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.link.Driver;
-import io.qonnect.kb.link.Exposure;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.link.Route;
 import io.qonnect.kb.link.ServiceEndpoints;
+import io.qonnect.kb.link.ServiceExposureMode;
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.planner.connectivity.driver.ProvidedService;
 import java.util.List;
@@ -57,7 +57,7 @@ class LinkPlannerTest {
 
     @Test
     void opensNodePortsOnlyForOtherNetworks() {
-        fixture.cluster("b", Driver.SERVICE, "flat", Exposure.NODES, null);
+        fixture.cluster("b", Driver.SERVICE, "flat", ServiceExposureMode.NODES, null);
         assertThat(object(fixture.links("b", CALLER, "reviews@b:Serving"), "Service")
                         .at("/spec/type")
                         .asText())
@@ -73,14 +73,14 @@ class LinkPlannerTest {
 
     @Test
     void usesGatewayInFrontOfNodes() {
-        fixture.cluster("b", Driver.SERVICE, null, Exposure.NODES, "198.51.100.7");
+        fixture.cluster("b", Driver.SERVICE, null, ServiceExposureMode.NODES, "198.51.100.7");
 
         assertThat(addresses(fixture.links("a", CALLER, "reviews@b:Serving"))).containsExactly("198.51.100.7:30080");
     }
 
     @Test
     void givesEachLoadBalancerItsOwnPort() {
-        fixture.cluster("b", Driver.SERVICE, null, Exposure.LOAD_BALANCER, null);
+        fixture.cluster("b", Driver.SERVICE, null, ServiceExposureMode.LOAD_BALANCER, null);
 
         List<JsonNode> ports = fixture.links("b", CALLER, "reviews@b:Serving", "details@b:Serving").objects().stream()
                 .filter(object -> object.at("/spec/type").asText().equals("LoadBalancer"))

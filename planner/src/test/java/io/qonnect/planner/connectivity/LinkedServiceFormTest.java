@@ -12,16 +12,16 @@ import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.link.Driver;
 import io.qonnect.kb.link.Endpoint;
 import io.qonnect.kb.link.ExportedPort;
-import io.qonnect.kb.link.Exposure;
-import io.qonnect.kb.link.LinkKind;
 import io.qonnect.kb.link.LinkLabels;
+import io.qonnect.kb.link.LinkObjectKind;
 import io.qonnect.kb.link.LoadBalancerSettings;
 import io.qonnect.kb.link.ServiceEndpoints;
+import io.qonnect.kb.link.ServiceExposureMode;
 import io.qonnect.kb.record.Json;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
+import io.qonnect.planner.connectivity.driver.NetworkPath;
 import io.qonnect.planner.connectivity.driver.ProvidedService;
 import io.qonnect.planner.connectivity.driver.ServiceLink;
-import io.qonnect.planner.connectivity.driver.Way;
 import io.qonnect.planner.connectivity.service.ServiceDriver;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -51,7 +51,10 @@ class LinkedServiceFormTest {
              'spec': {'selector': {'app': 'reviews'}, 'ports': [{'name': 'http', 'port': 80}]}}""".formatted(annotations));
         service.withObject("/spec").setAll(json("{" + spec + "}"));
         ObjectNode component = Json.mapper().valueToTree(Bookinfo.component("reviews", Tier.fog));
-        component.withArray("manifests").removeIf(LinkKind.SERVICE::isKindOf).add(service);
+        component
+                .withArray("manifests")
+                .removeIf(LinkObjectKind.SERVICE::isKindOf)
+                .add(service);
         Stream.of(others).forEach(other -> component.withArray("manifests").add(json(other)));
         ComponentSpec reviews =
                 Json.tryRead(Json.bytes(component), ComponentSpec.class).orElseThrow();
@@ -68,10 +71,10 @@ class LinkedServiceFormTest {
     }
 
     private static JsonNode balancer(ProvidedService service, LoadBalancerSettings declared) {
-        ClusterNetwork here =
-                new ClusterNetwork("b", null, new Connectivity(null, null, Exposure.LOAD_BALANCER, Map.of(), declared));
+        ClusterNetwork here = new ClusterNetwork(
+                "b", null, new Connectivity(null, null, ServiceExposureMode.LOAD_BALANCER, Map.of(), declared));
         return new ServiceDriver()
-                .providerObjects(service, here, Set.of(Way.LOAD_BALANCER), true)
+                .providerObjects(service, here, Set.of(NetworkPath.LOAD_BALANCER), true)
                 .get(0);
     }
 
@@ -85,7 +88,7 @@ class LinkedServiceFormTest {
     @Test
     void exportAndStandInKeepAffinity() {
         fixture.cluster("a", Driver.SERVICE, "one", null, null);
-        fixture.cluster("b", Driver.SERVICE, "two", Exposure.NODES, null);
+        fixture.cluster("b", Driver.SERVICE, "two", ServiceExposureMode.NODES, null);
         provide("", "'sessionAffinity': 'ClientIP', 'sessionAffinityConfig': {'clientIP': {'timeoutSeconds': 60}}");
 
         assertThat(List.of(in("a", "Service"), in("b", "Service"))).allSatisfy(service -> {
@@ -192,11 +195,11 @@ class LinkedServiceFormTest {
         fixture.flat(Driver.ISTIO);
         ProvidedService headless = provide("", "'clusterIP': 'None'");
 
-        assertThat(ConnectivityDrivers.way(fixture.network("a"), fixture.network("b"), headless))
+        assertThat(ConnectivityDrivers.pathBetween(fixture.network("a"), fixture.network("b"), headless))
                 .isEmpty();
-        assertThat(ConnectivityDrivers.way(fixture.network("a"), fixture.network("a"), headless))
-                .contains(Way.LOCAL);
-        assertThat(ConnectivityDrivers.whyNoWay(fixture.network("a"), fixture.network("b"), headless))
+        assertThat(ConnectivityDrivers.pathBetween(fixture.network("a"), fixture.network("a"), headless))
+                .contains(NetworkPath.LOCAL);
+        assertThat(ConnectivityDrivers.whyNoPath(fixture.network("a"), fixture.network("b"), headless))
                 .startsWith("Istio selects no WorkloadEntries for a headless Service");
     }
 
@@ -206,9 +209,9 @@ class LinkedServiceFormTest {
         fixture.cluster("c", Driver.ISTIO_MULTICLUSTER, "other", null, null);
         ProvidedService headless = provide("", "'clusterIP': 'None'");
 
-        assertThat(ConnectivityDrivers.way(fixture.network("a"), fixture.network("b"), headless))
+        assertThat(ConnectivityDrivers.pathBetween(fixture.network("a"), fixture.network("b"), headless))
                 .isPresent();
-        assertThat(ConnectivityDrivers.way(fixture.network("a"), fixture.network("c"), headless))
+        assertThat(ConnectivityDrivers.pathBetween(fixture.network("a"), fixture.network("c"), headless))
                 .isEmpty();
     }
 
@@ -218,9 +221,12 @@ class LinkedServiceFormTest {
 
         List<ObjectNode> slices = new ServiceDriver()
                 .callerObjects(List.of(
-                        new ServiceLink(service, Way.PODS, fixture.network("b"), List.of(POD)),
+                        new ServiceLink(service, NetworkPath.PODS, fixture.network("b"), List.of(POD)),
                         new ServiceLink(
-                                service, Way.LOAD_BALANCER, fixture.network("c"), List.of(POD.at("198.51.100.7")))));
+                                service,
+                                NetworkPath.LOAD_BALANCER,
+                                fixture.network("c"),
+                                List.of(POD.at("198.51.100.7")))));
 
         assertThat(slices).extracting(slice -> slice.at("/metadata/name")).doesNotHaveDuplicates();
         assertThat(slices)
@@ -232,8 +238,8 @@ class LinkedServiceFormTest {
     void loadBalancerCarriesCallsOnceItAcceptsTheCallersConnections() {
         ProvidedService service = provide("", "");
         Endpoint address = POD.at("198.51.100.7");
-        ServiceLink pending = new ServiceLink(service, Way.LOAD_BALANCER, fixture.network("b"), List.of());
-        ServiceLink link = new ServiceLink(service, Way.LOAD_BALANCER, fixture.network("b"), List.of(address));
+        ServiceLink pending = new ServiceLink(service, NetworkPath.LOAD_BALANCER, fixture.network("b"), List.of());
+        ServiceLink link = new ServiceLink(service, NetworkPath.LOAD_BALANCER, fixture.network("b"), List.of(address));
         ServiceEndpoints offered = new ServiceEndpoints(List.of(POD), List.of());
 
         assertThat(ConnectivityDrivers.whyUnreachable(pending, offered, ServiceEndpoints.NONE, 1))
@@ -249,7 +255,7 @@ class LinkedServiceFormTest {
 
     @Test
     void clusterSetCarriesCallsOnceTheImportHasTheNewCluster() {
-        ServiceLink link = new ServiceLink(provide("", ""), Way.CLUSTER_SET, fixture.network("c"), List.of());
+        ServiceLink link = new ServiceLink(provide("", ""), NetworkPath.CLUSTER_SET, fixture.network("c"), List.of());
         ServiceEndpoints none = ServiceEndpoints.NONE;
 
         assertThat(ConnectivityDrivers.whyUnreachable(link, none, none.withClusterSet(List.of("id-1"), null), 2))

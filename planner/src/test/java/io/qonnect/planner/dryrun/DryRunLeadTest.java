@@ -8,7 +8,7 @@ import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.fixture.SpecBuilder;
@@ -58,7 +58,7 @@ class DryRunLeadTest {
     void showsComponentsThatFitNowhere() {
         profiles.removeIf(p -> p.tier().name().equals("edge"));
         assertThat(ask(Bookinfo.spec().only(Objective.energy), 1).pending())
-                .extracting(Pending::component)
+                .extracting(PendingComponent::component)
                 .containsExactly("ratings");
     }
 
@@ -75,7 +75,7 @@ class DryRunLeadTest {
                                     registration,
                                     profile,
                                     node(profile).stream()
-                                            .map(report -> new ClusterRecords.Written(report, Instant.EPOCH))
+                                            .map(report -> new ClusterRecords.TimestampedReport(report, Instant.EPOCH))
                                             .toList(),
                                     Set.of())));
         }

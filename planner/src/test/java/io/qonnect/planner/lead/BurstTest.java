@@ -37,15 +37,15 @@ class BurstTest {
         lead.cluster("a");
         for (int i = 0; i < APPLICATIONS; i++) {
             AppKey key = AppKey.parse("shop-" + i);
-            lead.give(new Input.WishRead(0, ShopWishes.one().wish(key, 1)));
-            lead.give(new Input.SheetRead(sheet(key, "a")));
+            lead.give(new LeadInput.WishRead(0, ShopWishes.one().wish(key, 1)));
+            lead.give(new LeadInput.SheetRead(sheet(key, "a")));
         }
         List<Decision> appended = new ArrayList<>(drain());
         assertThat(appended).hasSize(AT_ONCE);
         assertThat(drain()).isEmpty();
 
         for (int i = 0; i < appended.size(); i++) {
-            lead.core.handle(now(), new Input.AppendAcked(appended.get(i).stamp(), i + 1L));
+            lead.core.handle(now(), new LeadInput.AppendAcked(appended.get(i).stamp(), i + 1L));
             List<Decision> next = drain();
             assertThat(next).hasSizeLessThanOrEqualTo(1);
             appended.addAll(next);
@@ -68,8 +68,8 @@ class BurstTest {
         lead.wish(SpecBuilder.deleted(LeadFixture.APP, 1));
         for (int i = 0; i < APPLICATIONS; i++) {
             AppKey key = AppKey.parse("shop-" + i);
-            lead.give(new Input.WishRead(0, ShopWishes.one().wish(key, 1)));
-            lead.give(new Input.SheetRead(sheet(key, "a", "b")));
+            lead.give(new LeadInput.WishRead(0, ShopWishes.one().wish(key, 1)));
+            lead.give(new LeadInput.SheetRead(sheet(key, "a", "b")));
         }
         lead.drain();
         newest().forEach(this::available);
@@ -96,7 +96,7 @@ class BurstTest {
         assertThat(appended).hasSize(AT_ONCE);
 
         for (int i = 0; i < appended.size(); i++) {
-            lead.core.handle(later, new Input.AppendAcked(appended.get(i).stamp(), i));
+            lead.core.handle(later, new LeadInput.AppendAcked(appended.get(i).stamp(), i));
             appended.addAll(drain(later));
         }
         assertThat(appended.stream().filter(d -> !d.pending().isEmpty()))
@@ -139,9 +139,9 @@ class BurstTest {
     }
 
     private List<Decision> drain(InputArrival arrival) {
-        return lead.core.handle(arrival, new Input.Drained()).stream()
-                .filter(Effect.Append.class::isInstance)
-                .map(effect -> ((Effect.Append) effect).decision())
+        return lead.core.handle(arrival, new LeadInput.EndOfBatch()).stream()
+                .filter(LeadEffect.Append.class::isInstance)
+                .map(effect -> ((LeadEffect.Append) effect).decision())
                 .toList();
     }
 

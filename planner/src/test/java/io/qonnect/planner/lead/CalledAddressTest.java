@@ -2,9 +2,9 @@ package io.qonnect.planner.lead;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.kb.application.CalledAddress;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Dependency;
+import io.qonnect.kb.application.ExternalEndpoint;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.fixture.Bookinfo;
@@ -66,7 +66,7 @@ class CalledAddressTest {
         publish(LIMIT, 0);
         measure("c", 3.0);
 
-        lead.pass(Duration.ofNanos(FirstMeasurementWait.MAX_WAIT_NANOS));
+        lead.pass(Duration.ofNanos(InitialLatencyGate.MAX_WAIT_NANOS));
 
         assertThat(lead.states()).containsExactly("filter@c:Preparing");
     }
@@ -95,7 +95,7 @@ class CalledAddressTest {
 
     private void publish(Dependency.@Nullable Limit limit, double latencyWeight) {
         ComponentSpec filter =
-                Bookinfo.component("filter", Tier.edge).withAddresses(List.of(new CalledAddress(BROKER, limit)));
+                Bookinfo.component("filter", Tier.edge).withAddresses(List.of(new ExternalEndpoint(BROKER, limit)));
         lead.wish(ShopWishes.wish(
                 new SpecBuilder().component(filter).only(Objective.energy).weight(Objective.latency, latencyWeight),
                 1));

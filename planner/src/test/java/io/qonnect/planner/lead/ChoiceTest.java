@@ -30,7 +30,7 @@ class ChoiceTest {
     @Test
     void placesPendingComponentOnNewCluster() {
         lead.register("late", null, false);
-        lead.give(new Input.ReportsCaughtUp("late"));
+        lead.give(new LeadInput.ReportsCaughtUp("late"));
         lead.node("late", LeadFixture.NODE, Resources.ZERO);
         lead.wish(ShopWishes.wish(ShopWishes.one(), 1));
         lead.sheet("front late=0.9");

@@ -8,7 +8,7 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Tier;
-import io.qonnect.kb.decision.KeptClaims;
+import io.qonnect.kb.decision.RetainedVolumeClaims;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.record.Json;
@@ -136,7 +136,7 @@ class ClaimTest {
         wishWithout(2, "a");
         lead.sheet("front b=0.5 a=NotInAffinity");
         wishWithout(3);
-        lead.give(new Input.SheetRead(RescoreTest.sheet(lead, "a", 1, Map.of())));
+        lead.give(new LeadInput.SheetRead(RescoreTest.sheet(lead, "a", 1, Map.of())));
         lead.says("front", "b", CopyCondition.Available);
         lead.settle();
         lead.pass(lead.drainGrace().multipliedBy(2));
@@ -373,7 +373,7 @@ class ClaimTest {
         leadToB();
 
         assertThat(lead.states()).containsExactly("front@b:Serving");
-        assertThat(lead.decision().kept()).containsExactly(new KeptClaims("front", "a", "data"));
+        assertThat(lead.decision().kept()).containsExactly(new RetainedVolumeClaims("front", "a", "data"));
         assertThat(lead.events)
                 .anyMatch(e -> e.reason().equals("DataLeft")
                         && e.message()

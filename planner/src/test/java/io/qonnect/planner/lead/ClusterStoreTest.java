@@ -9,14 +9,14 @@ import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.Report;
-import io.qonnect.planner.liveness.Liveness;
+import io.qonnect.planner.liveness.ClusterLivenessTracker;
 import io.qonnect.planner.liveness.LivenessTimes;
 import org.junit.jupiter.api.Test;
 
 class ClusterStoreTest {
     private static final ComponentKey WEB = ComponentKey.parse("shop/shop/web");
 
-    private final ClusterStore book = new ClusterStore(new Liveness(new LivenessTimes(1, 2, 3, 0.5)), 5);
+    private final ClusterStore book = new ClusterStore(new ClusterLivenessTracker(new LivenessTimes(1, 2, 3, 0.5)), 5);
 
     @Test
     void dropsOnlyReportsOfGoneCopies() {
@@ -58,12 +58,12 @@ class ClusterStoreTest {
     private void beats(long first, long last) {
         for (long sequence = first; sequence <= last; sequence++) {
             Heartbeat heartbeat = new Heartbeat(1_000, true, false);
-            book.report(new Input.ReportRead("fog-1", Report.of("inc", sequence, heartbeat)));
+            book.report(new LeadInput.ReportRead("fog-1", Report.of("inc", sequence, heartbeat)));
         }
     }
 
     private void says(long sequence, CopyCondition condition) {
         ComponentReport report = new ComponentReport(WEB, new Stamp(1, sequence), 1, condition, true, 1, 1, null, null);
-        book.report(new Input.ReportRead("fog-1", Report.of("inc", sequence, report)));
+        book.report(new LeadInput.ReportRead("fog-1", Report.of("inc", sequence, report)));
     }
 }

@@ -18,8 +18,8 @@ import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
-import io.qonnect.kb.record.UnreadableRecord;
-import io.qonnect.kb.report.BatchWork;
+import io.qonnect.kb.record.UnreadableRecordException;
+import io.qonnect.kb.report.BatchJobStatus;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.planner.output.OutgoingRecord;
@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CronJobMoveTest {
     private static final Instant CREATED = Instant.parse("2026-01-01T10:00:30Z");
     private static final Instant LAST_RUN = Instant.parse("2026-01-01T10:05:00Z");
-    private static final BatchWork.Run RUN = new BatchWork.Run("bill-29454365", "bill", null, false);
+    private static final BatchJobStatus.Run RUN = new BatchJobStatus.Run("bill-29454365", "bill", null, false);
 
     private LeadFixture lead = new LeadFixture();
 
@@ -56,13 +56,14 @@ class CronJobMoveTest {
     }
 
     /** Reports a copy whose CronJob is in the state that its command specifies. */
-    private void reports(String cluster, @Nullable Instant lastRun, BatchWork.Run... runs) {
+    private void reports(String cluster, @Nullable Instant lastRun, BatchJobStatus.Run... runs) {
         Copy copy = lead.the("front", cluster);
         boolean suspended = copy.suspended().contains("bill") || !copy.state().runs();
         JobWishes.reports(
                 lead,
                 cluster,
-                new BatchWork(List.of(new BatchWork.Schedule("bill", suspended, lastRun, CREATED)), List.of(runs)));
+                new BatchJobStatus(
+                        List.of(new BatchJobStatus.Schedule("bill", suspended, lastRun, CREATED)), List.of(runs)));
     }
 
     private void passGrace() {
@@ -146,7 +147,9 @@ class CronJobMoveTest {
     void waitsUntilTheSuspensionIsCertain() {
         suspendInA("Allow");
         JobWishes.reports(
-                lead, "a", new BatchWork(List.of(new BatchWork.Schedule("bill", false, LAST_RUN, CREATED)), List.of()));
+                lead,
+                "a",
+                new BatchJobStatus(List.of(new BatchJobStatus.Schedule("bill", false, LAST_RUN, CREATED)), List.of()));
         passGrace();
         assertThat(active()).isEmpty();
         assertThat(lead.state("front", "a")).isEqualTo(CopyState.Draining);
@@ -202,10 +205,10 @@ class CronJobMoveTest {
         JobWishes.reports(
                 lead,
                 "a",
-                new BatchWork(
+                new BatchJobStatus(
                         List.of(
-                                new BatchWork.Schedule("bill", true, LAST_RUN, CREATED),
-                                new BatchWork.Schedule("poll", true, LAST_RUN, CREATED)),
+                                new BatchJobStatus.Schedule("bill", true, LAST_RUN, CREATED),
+                                new BatchJobStatus.Schedule("poll", true, LAST_RUN, CREATED)),
                         List.of(RUN)));
 
         assertThat(lead.the("front", "b").suspended()).containsExactly("bill");
@@ -214,7 +217,7 @@ class CronJobMoveTest {
     @Test
     void waitsForARunThatCannotStartOnlyUntilTheStartDeadline() {
         suspendInA("Forbid");
-        reports("a", LAST_RUN, new BatchWork.Run(RUN.name(), "bill", null, true));
+        reports("a", LAST_RUN, new BatchJobStatus.Run(RUN.name(), "bill", null, true));
         assertThat(active()).isEmpty();
 
         lead.pass(lead.startDeadline());
@@ -328,7 +331,7 @@ class CronJobMoveTest {
                 lead,
                 "back",
                 "b",
-                new BatchWork(List.of(new BatchWork.Schedule("bill", true, null, CREATED)), List.of()));
+                new BatchJobStatus(List.of(new BatchJobStatus.Schedule("bill", true, null, CREATED)), List.of()));
         reports("a", LAST_RUN, RUN);
         passGrace();
         assertThat(active()).isEmpty();
@@ -362,7 +365,7 @@ class CronJobMoveTest {
                 lead,
                 "back",
                 "b",
-                new BatchWork(List.of(new BatchWork.Schedule("bill", true, null, CREATED)), List.of()));
+                new BatchJobStatus(List.of(new BatchJobStatus.Schedule("bill", true, null, CREATED)), List.of()));
         passGrace();
 
         assertThat(lead.the("back", "b").suspended()).containsExactly("bill");
@@ -374,7 +377,7 @@ class CronJobMoveTest {
      * that wish. The old component's command must still suspend the CronJob.
      */
     @Test
-    void isSuspendedByTheCommandOfACopyThatOnlyHoldsIt() throws UnreadableRecord {
+    void isSuspendedByTheCommandOfACopyThatOnlyHoldsIt() throws UnreadableRecordException {
         lead.cluster("a");
         lead.cluster("b");
         JsonNode bill = JobWishes.cronJob("bill", "Allow");
@@ -399,7 +402,7 @@ class CronJobMoveTest {
                 lead,
                 "back",
                 "b",
-                new BatchWork(List.of(new BatchWork.Schedule("bill", true, null, CREATED)), List.of()));
+                new BatchJobStatus(List.of(new BatchJobStatus.Schedule("bill", true, null, CREATED)), List.of()));
 
         Command command = commandOfA(output);
         assertThat(command.keep()).containsExactly("CronJob/bill");
@@ -414,7 +417,7 @@ class CronJobMoveTest {
         output.wish(wish);
     }
 
-    private Command commandOfA(OutputReconciler output) throws UnreadableRecord {
+    private Command commandOfA(OutputReconciler output) throws UnreadableRecordException {
         output.decision(lead.decision(), null);
         OutgoingRecord sent = output.next(10).stream()
                 .filter(record -> "a".equals(record.cluster()))
@@ -433,7 +436,8 @@ class CronJobMoveTest {
         lead.cluster("b");
         JsonNode bill = JobWishes.cronJob("bill", "Allow");
         ComponentSpec back = Bookinfo.component("back", Tier.edge).withManifests(List.of(bill));
-        BatchWork active = new BatchWork(List.of(new BatchWork.Schedule("bill", false, LAST_RUN, CREATED)), List.of());
+        BatchJobStatus active =
+                new BatchJobStatus(List.of(new BatchJobStatus.Schedule("bill", false, LAST_RUN, CREATED)), List.of());
         lead.wish(JobWishes.wish(1, bill));
         lead.sheet("front a=0.9 b=0.5");
         reports("a", LAST_RUN);
@@ -452,7 +456,7 @@ class CronJobMoveTest {
                 lead,
                 "back",
                 "a",
-                new BatchWork(List.of(new BatchWork.Schedule("bill", true, LAST_RUN, CREATED)), List.of()));
+                new BatchJobStatus(List.of(new BatchJobStatus.Schedule("bill", true, LAST_RUN, CREATED)), List.of()));
         lead.says("front", "a", CopyCondition.Gone);
 
         assertThat(lastRuns("b")).containsExactly(Map.entry("bill", LAST_RUN));
@@ -497,7 +501,8 @@ class CronJobMoveTest {
     void ignoresWhatAnEarlierCopyInTheSameClusterReported() {
         lead.cluster("a");
         lead.cluster("b");
-        BatchWork ended = new BatchWork(List.of(new BatchWork.Schedule("bill", true, LAST_RUN, CREATED)), List.of());
+        BatchJobStatus ended =
+                new BatchJobStatus(List.of(new BatchJobStatus.Schedule("bill", true, LAST_RUN, CREATED)), List.of());
         lead.wish(ShopWishes.wish(
                 ShopWishes.one()
                         .component(Bookinfo.component("back", Tier.edge)
@@ -564,7 +569,7 @@ class CronJobMoveTest {
      * copy's last command.
      */
     @Test
-    void suspendsTheLastCommandOfASupersededWish() throws UnreadableRecord {
+    void suspendsTheLastCommandOfASupersededWish() throws UnreadableRecordException {
         suspendInA("Allow");
         ComponentKey front = LeadFixture.APP.component("front");
         Copy first = Objects.requireNonNull(lead.log.get(1).copy("front", "a"));
@@ -596,7 +601,7 @@ class CronJobMoveTest {
      * be suspended, by amending the last command that was sent.
      */
     @Test
-    void suspendsACopyWhoseClusterNeverGotItsVersion() throws UnreadableRecord {
+    void suspendsACopyWhoseClusterNeverGotItsVersion() throws UnreadableRecordException {
         lead.cluster("a");
         lead.cluster("b");
         OutputReconciler output = new OutputReconciler();
@@ -646,7 +651,7 @@ class CronJobMoveTest {
                 lead,
                 "old",
                 "a",
-                new BatchWork(List.of(new BatchWork.Schedule("bill", false, LAST_RUN, CREATED)), List.of()));
+                new BatchJobStatus(List.of(new BatchJobStatus.Schedule("bill", false, LAST_RUN, CREATED)), List.of()));
         lead.wish(JobWishes.wish(2, bill));
         lead.sheet("front b=0.9 a=NotInAffinity");
         lead.wish(JobWishes.wish(3, bill));
@@ -656,7 +661,7 @@ class CronJobMoveTest {
                 lead,
                 "old",
                 "a",
-                new BatchWork(List.of(new BatchWork.Schedule("bill", true, LAST_RUN, CREATED)), List.of()));
+                new BatchJobStatus(List.of(new BatchJobStatus.Schedule("bill", true, LAST_RUN, CREATED)), List.of()));
 
         lead.says("front", "b", CopyCondition.Gone);
 

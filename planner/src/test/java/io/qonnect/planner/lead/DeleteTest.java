@@ -39,7 +39,7 @@ class DeleteTest {
 
         assertThat(lead.decision().deleted()).isTrue();
         assertThat(lead.decision().copies()).isEmpty();
-        assertThat(lead.core.fold().decisions()).isEmpty();
+        assertThat(lead.core.decisionLog().decisions()).isEmpty();
         assertThat(lead.eventCodes()).contains("DeleteStarted", "Deleted");
     }
 
@@ -64,7 +64,7 @@ class DeleteTest {
         lead.heal("a");
         lead.says("back", "a", CopyCondition.Gone);
         lead.says("front", "a", CopyCondition.Gone);
-        assertThat(lead.core.fold().decisions()).isEmpty();
+        assertThat(lead.core.decisionLog().decisions()).isEmpty();
     }
 
     @Test

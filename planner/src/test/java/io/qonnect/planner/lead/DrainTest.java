@@ -66,7 +66,7 @@ class DrainTest {
         placedOnA();
         lead.register("b", "b.example.org", true);
 
-        lead.give(new Input.RegistrationRefused("b"));
+        lead.give(new LeadInput.RegistrationRefused("b"));
         lead.declare("a", ClusterRegistration::asDraining);
 
         assertThat(lead.states()).containsExactly("back@a:Serving", "front@a:Serving");
@@ -76,8 +76,8 @@ class DrainTest {
     void staysOnClusterWithOnlyInvalidRegistration() {
         placedOnA();
 
-        lead.give(new Input.RegistrationRead("a", null));
-        lead.give(new Input.RegistrationRefused("a"));
+        lead.give(new LeadInput.RegistrationRead("a", null));
+        lead.give(new LeadInput.RegistrationRefused("a"));
         lead.drain();
 
         assertThat(lead.states()).containsExactly("back@a:Serving", "front@a:Serving");
@@ -197,7 +197,7 @@ class DrainTest {
         assertThat(lead.states()).containsExactly("front@a:Serving");
         assertThat(lead.decision().pending().get(0).message()).isEqualTo(LEFT_ALONE);
 
-        lead.give(new Input.ResumeRequested(LeadFixture.APP, lead.decision().stamp()));
+        lead.give(new LeadInput.ResumeRequested(LeadFixture.APP, lead.decision().stamp()));
         lead.drain();
         assertThat(lead.states()).containsExactly("front@a:Serving", "front@b:Preparing");
         lead.settle();

@@ -3,7 +3,7 @@ package io.qonnect.planner.lead;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.RankingAlgorithm;
-import io.qonnect.kb.cluster.NodeLimits;
+import io.qonnect.kb.cluster.NodeAutoscalingLimits;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.CopyCondition;
@@ -27,7 +27,7 @@ class ElasticClusterTest {
         lead.cluster("a");
         lead.cluster("b");
         lead.removeNode("a");
-        lead.declare("a", a -> a.with(new NodeLimits("2", "8Gi", "1", "4Gi")));
+        lead.declare("a", a -> a.with(new NodeAutoscalingLimits("2", "8Gi", "1", "4Gi")));
     }
 
     @Test
@@ -66,16 +66,17 @@ class ElasticClusterTest {
         for (int i = 0; i < 6; i++) {
             AppKey key = AppKey.parse("app-" + i);
             keys.add(key);
-            lead.give(new Input.WishRead(0, ShopWishes.one(500).wish(key, 1)));
+            lead.give(new LeadInput.WishRead(0, ShopWishes.one(500).wish(key, 1)));
             ComponentScores scores = new ComponentScores(
                     "front", List.of(new Candidate("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
-            lead.give(new Input.SheetRead(new ScoreSheet(key, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
+            lead.give(
+                    new LeadInput.SheetRead(new ScoreSheet(key, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
         }
         lead.drain();
         assertThat(lead.log.stream().filter(d -> keys.contains(d.application())).flatMap(d -> d.copies().stream()))
                 .hasSize(4);
 
-        lead.declare("a", a -> a.with(new NodeLimits("3", "8Gi", "1", "4Gi")));
+        lead.declare("a", a -> a.with(new NodeAutoscalingLimits("3", "8Gi", "1", "4Gi")));
         assertThat(lead.log.stream().filter(d -> keys.contains(d.application())).flatMap(d -> d.copies().stream()))
                 .as("once it may grow further")
                 .hasSize(6);

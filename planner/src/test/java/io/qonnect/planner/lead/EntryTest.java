@@ -10,7 +10,7 @@ import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
-import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.planner.render.CommandRenderer;
@@ -82,7 +82,9 @@ class EntryTest {
         lead.sheet("web b=0.9 a=NotInAffinity", ENTRY);
 
         assertThat(lead.states()).containsExactly("web@a:Serving", "web-entry@a:Serving");
-        assertThat(lead.decision().pending()).singleElement().matches(pending -> pending.has(Pending.NO_WAY));
+        assertThat(lead.decision().pending())
+                .singleElement()
+                .matches(pending -> pending.has(PendingComponent.NO_NETWORK_PATH));
     }
 
     @Test
@@ -95,7 +97,7 @@ class EntryTest {
 
         assertThat(lead.states()).containsExactly("web@b:Serving", "web-entry@a:Serving");
         assertThat(lead.decision().pending())
-                .extracting(Pending::message)
+                .extracting(PendingComponent::message)
                 .singleElement()
                 .asString()
                 .startsWith("a is being drained; web-entry has the address that users know there: it stays.");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Resources;
-import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.CopyCondition;
 import java.time.Duration;
@@ -108,7 +108,9 @@ class ExclusiveMoveTest {
         lead.declare("a", ClusterRegistration::asDraining);
         Stamp stopped = lead.the("front", "a").stamp();
         lead.saysAt("front", "a", stopped, CopyCondition.Progressing);
-        assertThat(lead.decision().pending()).extracting(Pending::component).containsExactly("back");
+        assertThat(lead.decision().pending())
+                .extracting(PendingComponent::component)
+                .containsExactly("back");
 
         lead.pass(Duration.ofMinutes(2));
 
@@ -117,7 +119,7 @@ class ExclusiveMoveTest {
                 .filteredOn(p -> p.component().equals("front"))
                 .singleElement()
                 .satisfies(p -> assertThat(p.reasons()).containsOnlyKeys("FenceAwaited"))
-                .extracting(Pending::message)
+                .extracting(PendingComponent::message)
                 .isEqualTo(
                         "front was stopped in a, which has not said that it is gone there. It starts elsewhere only then.");
         lead.says("front", "a", CopyCondition.Gone);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.report.CopyCondition;
-import io.qonnect.planner.liveness.Liveness;
+import io.qonnect.planner.liveness.ClusterLivenessTracker;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -86,7 +86,7 @@ class FailedReplacementTest {
         backMovesToB(lead);
         lead.settle();
 
-        ClusterStore clusters = new ClusterStore(new Liveness(lead.settings.liveness()), 1);
+        ClusterStore clusters = new ClusterStore(new ClusterLivenessTracker(lead.settings.liveness()), 1);
 
         assertThat(IncomingCopyCounter.of(lead.decision(), Map.of(), clusters)).isEmpty();
     }

@@ -248,7 +248,7 @@ class FailingCopyTest {
     void retriesGivenUpComponentOnResume() {
         leftAlone();
 
-        lead.give(new Input.ResumeRequested(LeadFixture.APP, lead.decision().stamp()));
+        lead.give(new LeadInput.ResumeRequested(LeadFixture.APP, lead.decision().stamp()));
         lead.drain();
 
         assertThat(lead.states()).containsExactly("front@a:Serving", "front@b:Preparing");
@@ -265,7 +265,7 @@ class FailingCopyTest {
         assertThat(lead.states()).containsExactly("front@b:Serving");
         assertThat(lead.decision().failures()).containsOnlyKeys("front");
 
-        lead.give(new Input.ResumeRequested(LeadFixture.APP, lead.decision().stamp()));
+        lead.give(new LeadInput.ResumeRequested(LeadFixture.APP, lead.decision().stamp()));
         lead.drain();
         assertThat(lead.states()).containsExactly("front@a:Preparing", "front@b:Serving");
         assertThat(lead.decision().failures()).isEmpty();
@@ -274,9 +274,9 @@ class FailingCopyTest {
     @Test
     void recordsWhoResumed() {
         leftAlone();
-        lead.give(new Input.ResumeRequested(LeadFixture.APP, new Stamp(1, 1), "too late"));
-        lead.give(new Input.ResumeRequested(null, null, "no stop holds"));
-        lead.give(new Input.ResumeRequested(LeadFixture.APP, lead.decision().stamp(), "ops"));
+        lead.give(new LeadInput.ResumeRequested(LeadFixture.APP, new Stamp(1, 1), "too late"));
+        lead.give(new LeadInput.ResumeRequested(null, null, "no stop holds"));
+        lead.give(new LeadInput.ResumeRequested(LeadFixture.APP, lead.decision().stamp(), "ops"));
 
         assertThat(lead.events)
                 .filteredOn(event -> event.reason().equals("Resumed"))
@@ -292,7 +292,7 @@ class FailingCopyTest {
         leftAlone();
         int decisions = lead.log.size();
 
-        lead.give(new Input.ResumeRequested(LeadFixture.APP, new Stamp(1, 1)));
+        lead.give(new LeadInput.ResumeRequested(LeadFixture.APP, new Stamp(1, 1)));
         lead.drain();
 
         assertThat(lead.log).hasSize(decisions);

@@ -372,7 +372,7 @@ class FailoverTest {
         assertThat(fixture.states()).containsExactly("back@a:Serving", "front@a:Serving");
         assertThat(fixture.eventCodes()).contains("MassFailure");
 
-        fixture.give(new Input.ResumeRequested(null, null, "ops"));
+        fixture.give(new LeadInput.ResumeRequested(null, null, "ops"));
         fixture.drain();
 
         assertThat(fixture.eventCodes()).contains("Resumed");

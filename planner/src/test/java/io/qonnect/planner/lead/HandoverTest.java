@@ -7,18 +7,18 @@ import static io.qonnect.kb.fixture.ShopObjects.service;
 import static io.qonnect.kb.fixture.ShopObjects.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.application.WishHash;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.CopyState;
-import io.qonnect.kb.decision.KeptClaims;
+import io.qonnect.kb.decision.RetainedVolumeClaims;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.CopyCondition;
-import io.qonnect.planner.render.CopyCommands;
+import io.qonnect.planner.render.CopyCommandRenderer;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -192,7 +192,7 @@ class HandoverTest {
 
         lead.leaves("old", "a", "data");
         assertThat(lead.states()).containsExactly("db@b:Serving");
-        assertThat(lead.decision().kept()).containsExactly(new KeptClaims("old", "a", "data"));
+        assertThat(lead.decision().kept()).containsExactly(new RetainedVolumeClaims("old", "a", "data"));
     }
 
     @Test
@@ -336,10 +336,10 @@ class HandoverTest {
     void releasesTheCopiesOfAnOrphanedApplication() {
         serve(spec(component("db", claim("data"))), "db a=0.9 b=0.5");
 
-        lead.wish(new Wish(LeadFixture.APP, ++generation, WishHash.DELETED, true, null, true));
+        lead.wish(new Wish(LeadFixture.APP, ++generation, ApplicationSpecHasher.DELETED, true, null, true));
         lead.drain();
 
-        Command command = CopyCommands.retire(
+        Command command = CopyCommandRenderer.retire(
                 LeadFixture.APP, lead.the("db", "a"), lead.decision().objectsOf("db", "a"));
         assertThat(command.action()).isEqualTo(Command.Action.Release);
         lead.says("db", "a", CopyCondition.Gone);

@@ -10,7 +10,7 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.record.Json;
-import io.qonnect.kb.report.BatchWork;
+import io.qonnect.kb.report.BatchJobStatus;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import java.util.List;
@@ -44,11 +44,11 @@ public final class JobWishes {
     }
 
     /** Reports a copy at its present stamp: Available, or Gone if it is Retired. */
-    static void reports(LeadFixture lead, String cluster, BatchWork work) {
+    static void reports(LeadFixture lead, String cluster, BatchJobStatus work) {
         reports(lead, "front", cluster, work);
     }
 
-    static void reports(LeadFixture lead, String component, String cluster, BatchWork work) {
+    static void reports(LeadFixture lead, String component, String cluster, BatchJobStatus work) {
         Copy copy = lead.the(component, cluster);
         CopyCondition condition = copy.state().runs() ? CopyCondition.Available : CopyCondition.Gone;
         lead.report(

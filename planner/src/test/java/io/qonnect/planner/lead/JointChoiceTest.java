@@ -15,12 +15,12 @@ import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Copy;
-import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.link.Driver;
-import io.qonnect.kb.link.Exposure;
+import io.qonnect.kb.link.ServiceExposureMode;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.score.Candidate;
 import io.qonnect.kb.score.ComponentScores;
@@ -75,9 +75,9 @@ class JointChoiceTest {
 
     @Test
     void avoidsClusterThatCallersCannotReach() {
-        expose("a", Exposure.NODES);
+        expose("a", ServiceExposureMode.NODES);
         expose("b", null);
-        expose("c", Exposure.NODES);
+        expose("c", ServiceExposureMode.NODES);
         start(limited(null), "front a=1", "back b=1 c=0.5");
 
         assertThat(places()).containsExactly("back@c", "front@a");
@@ -90,14 +90,14 @@ class JointChoiceTest {
     @Test
     void placesCallerInClusterThatNobodyReaches() {
         expose("a", null);
-        expose("b", Exposure.NODES);
+        expose("b", ServiceExposureMode.NODES);
         start(limited(null), APART);
         assertThat(places()).containsExactly("back@b", "front@a");
     }
 
     @Test
     void leavesTheWayToClustersWithoutDriverToTheirOperator() {
-        expose("a", Exposure.NODES);
+        expose("a", ServiceExposureMode.NODES);
         start(limited(null), APART);
         assertThat(places()).containsExactly("back@b", "front@a");
     }
@@ -108,18 +108,20 @@ class JointChoiceTest {
         expose("b", null);
         start(limited(null), ONLY_APART);
         assertThat(lead.decision().pending()).singleElement().satisfies(pending -> {
-            assertThat(pending.reasons()).containsKey(Pending.NO_WAY).doesNotContainKey(Pending.TOO_FAR);
+            assertThat(pending.reasons())
+                    .containsKey(PendingComponent.NO_NETWORK_PATH)
+                    .doesNotContainKey(PendingComponent.TOO_FAR);
             assertThat(pending.message()).contains("front in a has no way to back in b");
         });
 
-        expose("b", Exposure.NODES);
+        expose("b", ServiceExposureMode.NODES);
         assertThat(places()).containsExactly("back@b", "front@a");
         assertThat(lead.decision().pending()).isEmpty();
     }
 
     @Test
     void movesProviderWhoseClusterIsNoLongerReached() {
-        List.of("a", "b", "c").forEach(cluster -> expose(cluster, Exposure.NODES));
+        List.of("a", "b", "c").forEach(cluster -> expose(cluster, ServiceExposureMode.NODES));
         start(limited(null), "front a=1", "back b=1 c=0.5");
 
         expose("b", null);
@@ -183,7 +185,7 @@ class JointChoiceTest {
         declare("a", Map.of("b", "50 ms"));
         start(limited(REQUIRED), ONLY_APART);
         assertThat(lead.decision().pending()).singleElement().satisfies(pending -> {
-            assertThat(pending.reasons()).containsEntry(Pending.TOO_FAR, 1);
+            assertThat(pending.reasons()).containsEntry(PendingComponent.TOO_FAR, 1);
             assertThat(pending.message()).contains("front in a calls back in b over 50.00 ms, which breaks maxLatency");
         });
 
@@ -211,8 +213,8 @@ class JointChoiceTest {
                 new ComponentScores("front", List.of(new Candidate("a", 1, 0, List.of())), 1, Map.of(), List.of()),
                 new ComponentScores(
                         "back", List.of(new Candidate(listed, 0.5, 0, List.of())), feasible, Map.of(), List.of()));
-        lead.give(
-                new Input.SheetRead(new ScoreSheet(LeadFixture.APP, 1, offset, RankingAlgorithm.Borda, false, scores)));
+        lead.give(new LeadInput.SheetRead(
+                new ScoreSheet(LeadFixture.APP, 1, offset, RankingAlgorithm.Borda, false, scores)));
         lead.drain();
     }
 
@@ -244,7 +246,7 @@ class JointChoiceTest {
         measure(30.0);
         assertThat(lead.states()).containsExactly("back@b:Serving", "front@a:Serving");
         assertThat(lead.decision().pending())
-                .extracting(Pending::message)
+                .extracting(PendingComponent::message)
                 .containsExactly("front in a calls back in b over 30.00 ms, which breaks maxLatency 20 ms (Required);"
                         + " no other cluster can take it now");
 
@@ -369,7 +371,7 @@ class JointChoiceTest {
         assertThat(places()).containsExactly("back@c", "front@c");
 
         lead = new LeadFixture(lead);
-        lead.measures("a", DistanceStoreTest.towards("b", 50.0, 299_000));
+        lead.measures("a", RoundTripTimeStoreTest.towards("b", 50.0, 299_000));
         lead.pass(Duration.ofSeconds(3));
         lead.settle();
         lead.sheet(APART);
@@ -381,7 +383,7 @@ class JointChoiceTest {
         measure(10.0);
         start(limited(REQUIRED), "front a=1", "back b=1 a=0.5");
 
-        lead.measures("a", DistanceStoreTest.towards("b", 10.0, 299_000));
+        lead.measures("a", RoundTripTimeStoreTest.towards("b", 10.0, 299_000));
         assertThat(places()).containsExactly("back@b", "front@a");
         lead.pass(Duration.ofSeconds(2));
         assertThat(places()).containsExactly("back@a", "front@a");
@@ -460,14 +462,14 @@ class JointChoiceTest {
      * Gives a cluster the driver {@code service} with the given exposure. With a null exposure, no other cluster can
      * reach the cluster.
      */
-    private void expose(String cluster, @Nullable Exposure exposure) {
+    private void expose(String cluster, @Nullable ServiceExposureMode exposure) {
         lead.declare(
                 cluster, open -> open.withConnectivity(new Connectivity(Driver.SERVICE, null, exposure, Map.of())));
     }
 
     /** Reports the distance from a to b. */
     private void measure(double millis) {
-        lead.measures("a", DistanceStoreTest.towards("b", millis, 0));
+        lead.measures("a", RoundTripTimeStoreTest.towards("b", millis, 0));
     }
 
     private List<String> places() {

@@ -40,7 +40,7 @@ class JudgedOfferTest {
                         .toList(),
                 null);
         ComponentScores scores = new ComponentScores("front", candidates, 3, Map.of(), List.of(), offers);
-        lead.give(new Input.SheetRead(
+        lead.give(new LeadInput.SheetRead(
                 new ScoreSheet(LeadFixture.APP, 1, ++profileOffset, RankingAlgorithm.Borda, false, List.of(scores))));
         lead.drain();
     }

@@ -42,10 +42,11 @@ class KeptCapacityTest {
     }
 
     private void anotherWaits() {
-        lead.give(new Input.WishRead(0, ShopWishes.one(100).wish(SECOND, 1)));
+        lead.give(new LeadInput.WishRead(0, ShopWishes.one(100).wish(SECOND, 1)));
         ComponentScores scores =
                 new ComponentScores("front", List.of(new Candidate("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
-        lead.give(new Input.SheetRead(new ScoreSheet(SECOND, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
+        lead.give(
+                new LeadInput.SheetRead(new ScoreSheet(SECOND, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
         lead.drain();
         assertThat(copies(SECOND)).isEmpty();
     }
@@ -131,10 +132,11 @@ class KeptCapacityTest {
         assertThat(lead.states()).containsExactly("front@a:Retired");
 
         lead.wish(ShopWishes.wish(ShopWishes.one(300).exclusive(), 3));
-        lead.give(new Input.WishRead(0, ShopWishes.one(100).wish(SECOND, 1)));
+        lead.give(new LeadInput.WishRead(0, ShopWishes.one(100).wish(SECOND, 1)));
         ComponentScores scores =
                 new ComponentScores("front", List.of(new Candidate("b", 0.9, 0, List.of())), 1, Map.of(), List.of());
-        lead.give(new Input.SheetRead(new ScoreSheet(SECOND, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
+        lead.give(
+                new LeadInput.SheetRead(new ScoreSheet(SECOND, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
         lead.drain();
 
         assertThat(copies(SECOND)).isEmpty();

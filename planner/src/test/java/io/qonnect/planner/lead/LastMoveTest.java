@@ -8,7 +8,7 @@ import io.qonnect.kb.decision.LastMove;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.placement.Placement;
 import io.qonnect.kb.report.CopyCondition;
-import io.qonnect.planner.copies.draft.StateTimes;
+import io.qonnect.planner.copies.draft.StateTimestamps;
 import io.qonnect.planner.render.PlacementRenderer;
 import java.time.Duration;
 import java.time.Instant;
@@ -60,7 +60,7 @@ class LastMoveTest {
     @Test
     void convertsTheWallClockOnceAndNeverIntoTheFuture() {
         Decision decision = fixture.decision();
-        StateTimes times = new StateTimes(0);
+        StateTimestamps times = new StateTimestamps(0);
 
         times.update(decision, 100, decision.at().minus(Duration.ofDays(1)));
         times.update(decision, 200, decision.at().plus(Duration.ofDays(1)));
@@ -74,7 +74,7 @@ class LastMoveTest {
                 .application(LeadFixture.APP, 1)
                 .choices(fixture.decision().choices())
                 .build();
-        StateTimes times = new StateTimes(0);
+        StateTimestamps times = new StateTimestamps(0);
 
         times.update(released, 100, Instant.EPOCH.plusNanos(30));
 

@@ -49,10 +49,10 @@ public final class LeadFixture {
     static final Resources NODE = new Resources(4_000, 8L << 30, 0, 110);
 
     final LeadCore core;
-    final Settings settings;
+    final LeadCoreSettings settings;
     public final List<Decision> log = new ArrayList<>();
     public final List<Event> events = new ArrayList<>();
-    final List<Effect.EndTerm> ends = new ArrayList<>();
+    final List<LeadEffect.EndTerm> ends = new ArrayList<>();
     final List<RescoreRequest> rescores = new ArrayList<>();
 
     /** Trims requested by the leader; a test answers them. */
@@ -65,11 +65,11 @@ public final class LeadFixture {
     private final Map<String, List<String>> missingKinds = new TreeMap<>();
 
     /** Records on the topics that every leader reads from their start. */
-    private final List<Input> records = new ArrayList<>();
+    private final List<LeadInput> records = new ArrayList<>();
 
     private final Map<String, Long> beats = new TreeMap<>();
 
-    private final List<Input> questions = new ArrayList<>();
+    private final List<LeadInput> questions = new ArrayList<>();
     private boolean answersQuestions = true;
 
     private final Map<String, Long> sequences = new TreeMap<>();
@@ -82,10 +82,10 @@ public final class LeadFixture {
     private @Nullable Wish wish;
 
     public LeadFixture() {
-        this(Settings.fast("qonnect", "lead-1").withStartDeadline(Duration.ofSeconds(15)));
+        this(LeadCoreSettings.fast("qonnect", "lead-1").withStartDeadline(Duration.ofSeconds(15)));
     }
 
-    public LeadFixture(Settings settings) {
+    public LeadFixture(LeadCoreSettings settings) {
         this.settings = settings;
         core = new LeadCore(settings);
         lead(5, "term-a");
@@ -103,7 +103,7 @@ public final class LeadFixture {
      * Creates the leader that takes over after {@code dead} has died. The new leader reads the records that match
      * {@code first} before the decisions, and the other records afterwards.
      */
-    public LeadFixture(LeadFixture dead, Predicate<Input> first) {
+    public LeadFixture(LeadFixture dead, Predicate<LeadInput> first) {
         settings = dead.settings;
         core = new LeadCore(settings);
         now = dead.now;
@@ -118,7 +118,7 @@ public final class LeadFixture {
         profileOffset = dead.profileOffset;
         dead.records.stream().filter(first).forEach(this::giveOld);
         for (int i = 0; i < log.size(); i++) {
-            give(new Input.DecisionRead(i, log.get(i)));
+            give(new LeadInput.DecisionRead(i, log.get(i)));
         }
         drain();
         dead.records.stream().filter(first.negate()).forEach(this::giveOld);
@@ -126,24 +126,24 @@ public final class LeadFixture {
         drain();
     }
 
-    private void giveOld(Input record) {
+    private void giveOld(LeadInput record) {
         give(
-                record instanceof Input.ReportRead read
-                        ? new Input.ReportRead(read.cluster(), read.report(), true)
+                record instanceof LeadInput.ReportRead read
+                        ? new LeadInput.ReportRead(read.cluster(), read.report(), true)
                         : record);
     }
 
     /** Starts a term and completes reading all inputs. */
     public void lead(long epoch, String term) {
-        give(new Input.TermGranted(epoch, term));
-        give(new Input.LeaseRenewed(Long.MAX_VALUE));
-        give(new Input.SharedCaughtUp());
-        give(new Input.PartitionCaughtUp(0));
-        beating.forEach(c -> give(new Input.ReportsCaughtUp(c)));
+        give(new LeadInput.TermGranted(epoch, term));
+        give(new LeadInput.LeaseRenewed(Long.MAX_VALUE));
+        give(new LeadInput.SharedCaughtUp());
+        give(new LeadInput.PartitionCaughtUp(0));
+        beating.forEach(c -> give(new LeadInput.ReportsCaughtUp(c)));
     }
 
     void endTerm() {
-        give(new Input.LeaseLost("a test took it"));
+        give(new LeadInput.LeaseLost("a test took it"));
     }
 
     /** Simulates lost appends: from now on, appended records are neither acknowledged nor read back. */
@@ -156,27 +156,27 @@ public final class LeadFixture {
     }
 
     /** Passes an input to the lead, and immediately feeds back the records that the lead appends. */
-    public void give(Input input) {
-        if (input instanceof Input.WishRead
-                || input instanceof Input.SheetRead
-                || input instanceof Input.RegistrationRead
-                || input instanceof Input.ReportRead) {
+    public void give(LeadInput input) {
+        if (input instanceof LeadInput.WishRead
+                || input instanceof LeadInput.SheetRead
+                || input instanceof LeadInput.RegistrationRead
+                || input instanceof LeadInput.ReportRead) {
             records.add(input);
         }
-        for (Effect effect : core.handle(new InputArrival(now, Instant.EPOCH.plusNanos(now)), input)) {
-            if (effect instanceof Effect.Append append && appends) {
+        for (LeadEffect effect : core.handle(new InputArrival(now, Instant.EPOCH.plusNanos(now)), input)) {
+            if (effect instanceof LeadEffect.Append append && appends) {
                 log.add(append.decision());
-                give(new Input.AppendAcked(append.decision().stamp(), log.size() - 1));
-                give(new Input.DecisionRead(log.size() - 1, append.decision()));
-            } else if (effect instanceof Effect.Emit emit) {
+                give(new LeadInput.AppendAcked(append.decision().stamp(), log.size() - 1));
+                give(new LeadInput.DecisionRead(log.size() - 1, append.decision()));
+            } else if (effect instanceof LeadEffect.EmitEvent emit) {
                 events.add(emit.event());
-            } else if (effect instanceof Effect.EndTerm end) {
+            } else if (effect instanceof LeadEffect.EndTerm end) {
                 ends.add(end);
-            } else if (effect instanceof Effect.Trim trim) {
+            } else if (effect instanceof LeadEffect.Trim trim) {
                 trims.add(trim.before());
-            } else if (effect instanceof Effect.ReadReports read) {
-                questions.add(new Input.ReportsReadTo(read.cluster(), read.askedNanos()));
-            } else if (effect instanceof Effect.Ask ask) {
+            } else if (effect instanceof LeadEffect.ReadReports read) {
+                questions.add(new LeadInput.ReportsReadTo(read.cluster(), read.askedNanos()));
+            } else if (effect instanceof LeadEffect.RequestRescore ask) {
                 rescores.add(ask.rescore());
             }
         }
@@ -188,14 +188,14 @@ public final class LeadFixture {
 
     public void cluster(String name, Resources node) {
         register(name, null, false);
-        give(new Input.ReportsCaughtUp(name));
+        give(new LeadInput.ReportsCaughtUp(name));
         beating.add(name);
         beat(name);
         node(name, node, Resources.ZERO);
     }
 
     void register(String name, @Nullable String gateway, boolean cordoned) {
-        give(new Input.RegistrationRead(
+        give(new LeadInput.RegistrationRead(
                 name,
                 new ClusterRegistration(
                         name, Tier.edge, null, gateway, Map.of(), Map.of(), cordoned, false, false, Map.of())));
@@ -204,13 +204,13 @@ public final class LeadFixture {
     /** Changes the registration of a cluster. */
     void declare(String name, UnaryOperator<ClusterRegistration> change) {
         ClusterRegistration open = ClusterRegistration.open(name, Tier.edge, null, null, Map.of(), Map.of());
-        give(new Input.RegistrationRead(name, change.apply(open)));
+        give(new LeadInput.RegistrationRead(name, change.apply(open)));
         drain();
     }
 
     /** Removes the registration of a cluster. */
     public void remove(String name) {
-        give(new Input.RegistrationRead(name, null));
+        give(new LeadInput.RegistrationRead(name, null));
         drain();
     }
 
@@ -275,7 +275,7 @@ public final class LeadFixture {
     }
 
     public void report(String cluster, Report report) {
-        give(new Input.ReportRead(cluster, report));
+        give(new LeadInput.ReportRead(cluster, report));
     }
 
     String incarnation(String cluster) {
@@ -293,7 +293,7 @@ public final class LeadFixture {
 
     public void wish(Wish next) {
         wish = next;
-        give(new Input.WishRead(0, next));
+        give(new LeadInput.WishRead(0, next));
     }
 
     /**
@@ -318,7 +318,7 @@ public final class LeadFixture {
             }
             components.add(new ComponentScores(parts[0], candidates, candidates.size(), reasons, rejections));
         }
-        give(new Input.SheetRead(
+        give(new LeadInput.SheetRead(
                 new ScoreSheet(APP, generation(), ++profileOffset, RankingAlgorithm.Borda, false, components)));
         drain();
     }
@@ -329,7 +329,7 @@ public final class LeadFixture {
         if (spec == null) {
             throw new IllegalStateException("no wish was given");
         }
-        give(new Input.SheetRead(Scorer.score(
+        give(new LeadInput.SheetRead(Scorer.score(
                 new ScoreRequest(APP, generation(), spec, List.of(profiles), ++profileOffset, Map.of(), Map.of()))));
         drain();
     }
@@ -342,9 +342,9 @@ public final class LeadFixture {
     }
 
     public void drain() {
-        give(new Input.Drained());
+        give(new LeadInput.EndOfBatch());
         if (answersQuestions && !questions.isEmpty()) {
-            List<Input> open = List.copyOf(questions);
+            List<LeadInput> open = List.copyOf(questions);
             questions.clear();
             open.forEach(this::give);
             drain();
@@ -392,7 +392,7 @@ public final class LeadFixture {
         while (now < end) {
             now = Math.min(end, now + 100_000_000L);
             beating.forEach(this::beat);
-            give(new Input.LogEnd(log.size(), log.size()));
+            give(new LeadInput.LogEnd(log.size(), log.size()));
             drain();
         }
     }

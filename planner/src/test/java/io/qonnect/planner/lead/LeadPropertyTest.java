@@ -51,7 +51,7 @@ class LeadPropertyTest {
         check(lead.log);
         assertThat(lead.eventCodes()).doesNotContain("DecisionsDoNotRest");
         if (history.deleted) {
-            assertThat(lead.core.fold().decisions()).isEmpty();
+            assertThat(lead.core.decisionLog().decisions()).isEmpty();
         } else {
             assertThat(lead.decision().copies()).allMatch(c -> c.state() == CopyState.Serving);
             assertThat(lead.decision().copies().stream().map(Copy::component)).containsExactly("back", "front");

@@ -9,15 +9,15 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
-import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Report;
-import io.qonnect.planner.lead.events.DecisionEvents;
-import io.qonnect.planner.leadership.Leadership.Phase;
+import io.qonnect.planner.lead.events.DecisionEventFactory;
+import io.qonnect.planner.leadership.LeadershipStateMachine.Phase;
 import io.qonnect.planner.leadership.TermEnd;
-import io.qonnect.planner.liveness.Liveness;
+import io.qonnect.planner.liveness.ClusterLivenessTracker;
 import io.qonnect.planner.liveness.LivenessTimes;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -39,17 +39,17 @@ class LeadTakeoverTest {
     @Test
     void awaitsPartitionsAndReportsBeforeDeciding() {
         lead.endTerm();
-        lead.give(new Input.TermGranted(6, "term-b"));
-        lead.give(new Input.SharedCaughtUp());
+        lead.give(new LeadInput.TermGranted(6, "term-b"));
+        lead.give(new LeadInput.SharedCaughtUp());
         lead.wish(ShopWishes.wish(ShopWishes.one(), 1));
         lead.sheet("front a=0.9 b=0.5");
         assertThat(lead.log).hasSize(2);
 
-        lead.give(new Input.ReportsCaughtUp("b"));
-        lead.give(new Input.PartitionCaughtUp(0));
+        lead.give(new LeadInput.ReportsCaughtUp("b"));
+        lead.give(new LeadInput.PartitionCaughtUp(0));
         lead.drain();
-        lead.give(new Input.ReportsCaughtUp("c"));
-        lead.give(new Input.ReportsCaughtUp("a"));
+        lead.give(new LeadInput.ReportsCaughtUp("c"));
+        lead.give(new LeadInput.ReportsCaughtUp("a"));
         lead.drain();
 
         assertThat(lead.states()).containsExactly("front@a:Preparing");
@@ -59,11 +59,11 @@ class LeadTakeoverTest {
     @Test
     void passesOverAClusterWhoseReportsAreNotReadInTime() {
         lead.endTerm();
-        lead.give(new Input.TermGranted(6, "term-b"));
-        lead.give(new Input.LeaseRenewed(Long.MAX_VALUE));
-        lead.give(new Input.SharedCaughtUp());
-        lead.give(new Input.PartitionCaughtUp(0));
-        lead.give(new Input.ReportsCaughtUp("b"));
+        lead.give(new LeadInput.TermGranted(6, "term-b"));
+        lead.give(new LeadInput.LeaseRenewed(Long.MAX_VALUE));
+        lead.give(new LeadInput.SharedCaughtUp());
+        lead.give(new LeadInput.PartitionCaughtUp(0));
+        lead.give(new LeadInput.ReportsCaughtUp("b"));
         lead.wish(ShopWishes.wish(ShopWishes.one(), 1));
         lead.sheet("front a=0.9 b=0.5");
 
@@ -77,7 +77,7 @@ class LeadTakeoverTest {
      * version would roll out every consumer.
      */
     @Test
-    void keepsAddressesWrittenByEarlierVersions() throws UnreadableRecord {
+    void keepsAddressesWrittenByEarlierVersions() throws UnreadableRecordException {
         lead.wish(ShopWishes.wish(ShopWishes.two(), 1));
         lead.sheet("front a=0.9", "back a=0.9");
         lead.settle();
@@ -130,7 +130,7 @@ class LeadTakeoverTest {
         lead.lead(6, "term-b");
         lead.drain();
         assertThat(lead.states()).isEmpty();
-        assertThat(lead.core.fold().decisions()).isEmpty();
+        assertThat(lead.core.decisionLog().decisions()).isEmpty();
     }
 
     @Test
@@ -138,10 +138,10 @@ class LeadTakeoverTest {
         lead.wish(ShopWishes.wish(ShopWishes.one(), 1));
         lead.loseAppends();
         lead.sheet("front a=0.9 b=0.5");
-        assertThat(lead.core.fold().decisions()).isEmpty();
-        lead.give(new Input.AppendFailed(new Stamp(5, 1), "the broker is away"));
+        assertThat(lead.core.decisionLog().decisions()).isEmpty();
+        lead.give(new LeadInput.AppendFailed(new Stamp(5, 1), "the broker is away"));
         assertThat(lead.ends.get(0))
-                .isEqualTo(new Effect.EndTerm(
+                .isEqualTo(new LeadEffect.EndTerm(
                         TermEnd.Reason.AppendFailed,
                         "the broker is away",
                         lead.settings.leaseTtl().toNanos()));
@@ -155,13 +155,13 @@ class LeadTakeoverTest {
 
     @Test
     void pausesUntilLeaseIsRenewed() {
-        lead.give(new Input.LeaseRenewed(0));
+        lead.give(new LeadInput.LeaseRenewed(0));
         lead.wish(ShopWishes.wish(ShopWishes.one(), 1));
         lead.sheet("front a=0.9 b=0.5");
         assertThat(lead.log).hasSize(1);
         assertThat(lead.core.maySend(1)).isFalse();
 
-        lead.give(new Input.LeaseRenewed(Long.MAX_VALUE));
+        lead.give(new LeadInput.LeaseRenewed(Long.MAX_VALUE));
         lead.drain();
         assertThat(lead.decision().stamp()).isEqualTo(new Stamp(5, 1));
     }
@@ -184,7 +184,7 @@ class LeadTakeoverTest {
     @Test
     void reportsEpochFloorAndDoesNotCampaign() {
         lead.endTerm();
-        lead.give(new Input.TermGranted(5, "term-z"));
+        lead.give(new LeadInput.TermGranted(5, "term-z"));
         assertThat(lead.ends.get(1).reason()).isEqualTo(TermEnd.Reason.EpochFloor);
         assertThat(lead.ends.get(1).backOffNanos())
                 .isEqualTo(lead.settings.leaseTtl().toNanos());
@@ -209,15 +209,15 @@ class LeadTakeoverTest {
     @Test
     void countsHeartbeatReadBeforeRegistration() {
         LeadFixture lead = new LeadFixture();
-        lead.give(new Input.ReportRead("a", Report.of("inc-a", 1, new Heartbeat(250, true, false))));
-        lead.give(new Input.ReportRead(
+        lead.give(new LeadInput.ReportRead("a", Report.of("inc-a", 1, new Heartbeat(250, true, false))));
+        lead.give(new LeadInput.ReportRead(
                 "a",
                 Report.of(
                         "inc-a",
                         2,
                         new NodeReport("n", true, true, true, LeadFixture.NODE, Resources.ZERO, Map.of(), Map.of()))));
         lead.register("a", null, false);
-        lead.give(new Input.ReportsCaughtUp("a"));
+        lead.give(new LeadInput.ReportsCaughtUp("a"));
         lead.wish(ShopWishes.wish(ShopWishes.one(), 1));
         lead.sheet("front a=0.9");
 
@@ -230,15 +230,15 @@ class LeadTakeoverTest {
      */
     @Test
     void returnsClusterKnownBeforeRegistration() {
-        lead.give(new Input.ReportRead("d", Report.of("inc-d", 1, new Heartbeat(250, true, false)), true));
-        lead.give(new Input.ReportRead("d", node(2, false)));
-        lead.give(new Input.ReportRead("d", Report.of("inc-d", 3, new Heartbeat(250, true, false))));
+        lead.give(new LeadInput.ReportRead("d", Report.of("inc-d", 1, new Heartbeat(250, true, false)), true));
+        lead.give(new LeadInput.ReportRead("d", node(2, false)));
+        lead.give(new LeadInput.ReportRead("d", Report.of("inc-d", 3, new Heartbeat(250, true, false))));
         lead.register("d", null, false);
         lead.pass(Duration.ofSeconds(1));
         assertThat(lead.eventCodes()).contains("ClusterLost");
 
-        lead.give(new Input.ReportRead("d", node(4, true)));
-        lead.give(new Input.ReportRead("d", Report.of("inc-d", 5, new Heartbeat(250, true, false))));
+        lead.give(new LeadInput.ReportRead("d", node(4, true)));
+        lead.give(new LeadInput.ReportRead("d", Report.of("inc-d", 5, new Heartbeat(250, true, false))));
         lead.drain();
 
         assertThat(lead.eventCodes()).contains("ClusterReturning");
@@ -276,7 +276,7 @@ class LeadTakeoverTest {
         lead.says("front", "a", CopyCondition.Gone);
         assertThat(lead.decision().copies()).isEmpty();
 
-        LeadFixture next = new LeadFixture(lead, record -> !(record instanceof Input.RegistrationRead));
+        LeadFixture next = new LeadFixture(lead, record -> !(record instanceof LeadInput.RegistrationRead));
         next.silence("a");
         next.heal("a");
 
@@ -324,7 +324,7 @@ class LeadTakeoverTest {
                 .build();
         for (Decision one : List.of(barrier, stranded)) {
             lead.log.add(one);
-            lead.give(new Input.DecisionRead(lead.log.size() - 1, one));
+            lead.give(new LeadInput.DecisionRead(lead.log.size() - 1, one));
         }
         lead.drain();
     }
@@ -412,8 +412,9 @@ class LeadTakeoverTest {
     void plansNothingJustBecauseOfPause() {
         ApplicationStore applications = new ApplicationStore();
         applications.state(LeadFixture.APP, 0);
-        ClusterStore clusters = new ClusterStore(new Liveness(new LivenessTimes(1, 2, 3, 0.5)), 5);
-        Decider decider = new Decider(lead.settings, clusters, applications, new DecisionEvents("lead-1"));
+        ClusterStore clusters = new ClusterStore(new ClusterLivenessTracker(new LivenessTimes(1, 2, 3, 0.5)), 5);
+        PlanningLoop decider =
+                new PlanningLoop(lead.settings, clusters, applications, new DecisionEventFactory("lead-1"));
 
         decider.restart(7);
 

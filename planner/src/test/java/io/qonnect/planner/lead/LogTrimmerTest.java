@@ -3,9 +3,9 @@ package io.qonnect.planner.lead;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.DecisionFold;
+import io.qonnect.kb.decision.DecisionLogReducer;
 import io.qonnect.kb.event.Event;
-import io.qonnect.planner.leadership.Leadership.Phase;
+import io.qonnect.planner.leadership.LeadershipStateMachine.Phase;
 import io.qonnect.planner.trimming.TrimLimits;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class LogTrimmerTest {
     private final LeadFixture lead =
-            new LeadFixture(Settings.fast("qonnect", "lead-1").withTrim(new TrimLimits(20, 4)));
+            new LeadFixture(LeadCoreSettings.fast("qonnect", "lead-1").withTrim(new TrimLimits(20, 4)));
     private long epoch = 5;
 
     /**
@@ -33,7 +33,7 @@ class LogTrimmerTest {
     }
 
     private void refreshAndTrim() {
-        lead.give(new Input.LogStart(0));
+        lead.give(new LeadInput.LogStart(0));
         lead.drain();
         lead.drain();
     }
@@ -52,7 +52,7 @@ class LogTrimmerTest {
         assertThat(refresh.cited()).isEqualTo(before.cited());
         assertThat(lead.trims).hasSize(1);
         assertThat(left(lead.trims.get(0)).decisions())
-                .isEqualTo(lead.core.fold().decisions());
+                .isEqualTo(lead.core.decisionLog().decisions());
     }
 
     @Test
@@ -67,7 +67,7 @@ class LogTrimmerTest {
     void reportsTrimmedLog() {
         refreshAndTrim();
         long before = lead.trims.get(0);
-        lead.give(new Input.LogStart(before));
+        lead.give(new LeadInput.LogStart(before));
         assertThat(last().message()).isEqualTo("the log of decisions was trimmed and begins at " + before);
         assertThat(last().reason()).isEqualTo("LogTrimmed");
         lead.drain();
@@ -78,7 +78,7 @@ class LogTrimmerTest {
     void retriesFailedTrimWithLaterBarrier() {
         refreshAndTrim();
         int ends = lead.ends.size();
-        lead.give(new Input.TrimFailed("the broker refuses"));
+        lead.give(new LeadInput.TrimFailed("the broker refuses"));
         assertThat(last().severity()).isEqualTo(Event.Severity.Warning);
         assertThat(last().message()).isEqualTo("the log of decisions was not trimmed: the broker refuses");
         assertThat(lead.ends).hasSize(ends);
@@ -97,7 +97,7 @@ class LogTrimmerTest {
 
     @Test
     void doesNotTrimWithoutLease() {
-        lead.give(new Input.LeaseRenewed(0));
+        lead.give(new LeadInput.LeaseRenewed(0));
         refreshAndTrim();
         assertThat(lead.trims).isEmpty();
     }
@@ -106,8 +106,8 @@ class LogTrimmerTest {
         return lead.events.get(lead.events.size() - 1);
     }
 
-    private DecisionFold left(long start) {
-        DecisionFold fold = new DecisionFold();
+    private DecisionLogReducer left(long start) {
+        DecisionLogReducer fold = new DecisionLogReducer();
         List<Decision> left = lead.log.subList((int) start, lead.log.size());
         for (int i = 0; i < left.size(); i++) {
             fold.accept(start + i, left.get(i));

@@ -63,7 +63,7 @@ class ManyApplicationsTest {
 
     private void wish(AppKey key, long generation, SpecBuilder spec) {
         generations.put(key, generation);
-        lead.give(new Input.WishRead(0, spec.wish(key, generation)));
+        lead.give(new LeadInput.WishRead(0, spec.wish(key, generation)));
     }
 
     private void sheet(AppKey key, String best, String second) {
@@ -72,7 +72,7 @@ class ManyApplicationsTest {
 
     private void sheet(AppKey key, ComponentScores... components) {
         long generation = generations.getOrDefault(key, 1L);
-        lead.give(new Input.SheetRead(
+        lead.give(new LeadInput.SheetRead(
                 new ScoreSheet(key, generation, ++profile, RankingAlgorithm.Borda, false, List.of(components))));
     }
 
@@ -324,10 +324,11 @@ class ManyApplicationsTest {
         assertThat(small.the("front", "a").generation()).isEqualTo(2);
 
         AppKey second = AppKey.parse("second");
-        small.give(new Input.WishRead(0, ShopWishes.one(100).wish(second, 1)));
+        small.give(new LeadInput.WishRead(0, ShopWishes.one(100).wish(second, 1)));
         ComponentScores scores =
                 new ComponentScores("front", List.of(new Candidate("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
-        small.give(new Input.SheetRead(new ScoreSheet(second, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
+        small.give(
+                new LeadInput.SheetRead(new ScoreSheet(second, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
         small.drain();
 
         assertThat(small.decision().application()).isEqualTo(second);
@@ -343,16 +344,17 @@ class ManyApplicationsTest {
         LeadFixture small = new LeadFixture();
         small.cluster("a", new Resources(150, 1L << 30, 0, 10));
         AppKey first = AppKey.parse("first");
-        small.give(new Input.WishRead(0, ShopWishes.one().wish(first, 1)));
+        small.give(new LeadInput.WishRead(0, ShopWishes.one().wish(first, 1)));
         ComponentScores scores =
                 new ComponentScores("front", List.of(new Candidate("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
-        small.give(new Input.SheetRead(new ScoreSheet(first, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
+        small.give(
+                new LeadInput.SheetRead(new ScoreSheet(first, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
         small.drain();
         small.wish(ShopWishes.wish(ShopWishes.one(), 1));
         small.sheet("front a=0.9");
         assertThat(small.states()).isEmpty();
 
-        small.give(new Input.WishRead(0, SpecBuilder.deleted(first, 2)));
+        small.give(new LeadInput.WishRead(0, SpecBuilder.deleted(first, 2)));
         small.drain();
         small.pass(Duration.ofMillis(100));
 
@@ -376,10 +378,11 @@ class ManyApplicationsTest {
         LeadFixture next = new LeadFixture(old);
         next.pass(Duration.ofMillis(100));
         AppKey second = AppKey.parse("second");
-        next.give(new Input.WishRead(0, ShopWishes.one().wish(second, 1)));
+        next.give(new LeadInput.WishRead(0, ShopWishes.one().wish(second, 1)));
         ComponentScores scores =
                 new ComponentScores("front", List.of(new Candidate("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
-        next.give(new Input.SheetRead(new ScoreSheet(second, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
+        next.give(
+                new LeadInput.SheetRead(new ScoreSheet(second, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
         next.drain();
 
         assertThat(next.decision().application()).isEqualTo(second);
@@ -396,10 +399,11 @@ class ManyApplicationsTest {
         LeadFixture small = new LeadFixture();
         small.cluster("a", node);
         AppKey first = AppKey.parse("first");
-        small.give(new Input.WishRead(0, ShopWishes.one().wish(first, 1)));
+        small.give(new LeadInput.WishRead(0, ShopWishes.one().wish(first, 1)));
         ComponentScores scores =
                 new ComponentScores("front", List.of(new Candidate("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
-        small.give(new Input.SheetRead(new ScoreSheet(first, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
+        small.give(
+                new LeadInput.SheetRead(new ScoreSheet(first, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
         small.drain();
         Copy copy = small.the("front", "a");
         small.wish(ShopWishes.wish(ShopWishes.one(), 1));

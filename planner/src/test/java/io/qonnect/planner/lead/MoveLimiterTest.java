@@ -15,9 +15,9 @@ import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Report;
+import io.qonnect.planner.copies.draft.MoveQueueKey;
 import io.qonnect.planner.copies.draft.MoveReason;
-import io.qonnect.planner.copies.draft.Turn;
-import io.qonnect.planner.liveness.Liveness;
+import io.qonnect.planner.liveness.ClusterLivenessTracker;
 import io.qonnect.planner.liveness.LivenessTimes;
 import java.time.Instant;
 import java.util.List;
@@ -32,10 +32,11 @@ class MoveLimiterTest {
     private static final AppKey TWO = AppKey.parse("two");
     private static final AppKey THREE = AppKey.parse("three");
 
-    private static final Turn DRAIN = new Turn(MoveReason.Drain, "b");
-    private static final Turn OFFER = new Turn(MoveReason.Offer, "b");
+    private static final MoveQueueKey DRAIN = new MoveQueueKey(MoveReason.Drain, "b");
+    private static final MoveQueueKey OFFER = new MoveQueueKey(MoveReason.Offer, "b");
 
-    private final ClusterStore clusters = new ClusterStore(new Liveness(new LivenessTimes(1, 2, 3, 0.5)), 2);
+    private final ClusterStore clusters =
+            new ClusterStore(new ClusterLivenessTracker(new LivenessTimes(1, 2, 3, 0.5)), 2);
     private final MoveLimiter limiter = clusters.moveLimiter();
     private long sequence;
 
@@ -53,7 +54,8 @@ class MoveLimiterTest {
         update(TWO, CopyState.Serving, "b");
 
         assertThat(limiter.mayMove(THREE, OFFER)).isFalse();
-        assertThat(limiter.mayMove(THREE, new Turn(MoveReason.Offer, "c"))).isTrue();
+        assertThat(limiter.mayMove(THREE, new MoveQueueKey(MoveReason.Offer, "c")))
+                .isTrue();
     }
 
     @Test
@@ -219,7 +221,7 @@ class MoveLimiterTest {
 
     private void node(String name, boolean ready) {
         NodeReport node = new NodeReport(name, true, ready, true, LeadFixture.NODE, Resources.ZERO, Map.of(), Map.of());
-        clusters.report(new Input.ReportRead("b", Report.of("agent", ++sequence, node)));
+        clusters.report(new LeadInput.ReportRead("b", Report.of("agent", ++sequence, node)));
     }
 
     private static ComponentReport report(Stamp stamp, CopyCondition condition) {
@@ -228,7 +230,7 @@ class MoveLimiterTest {
 
     /** Reports the copy that starts in b while the first application moves there. */
     private void reportAndCount(ComponentReport report) {
-        clusters.report(new Input.ReportRead("b", Report.of("agent", ++sequence, report)));
+        clusters.report(new LeadInput.ReportRead("b", Report.of("agent", ++sequence, report)));
         List<Copy> copies = List.of(copy("a", CopyState.Serving), copy("b", CopyState.Preparing));
         count(ONE, decision(ONE, copies, "a", "b"), Map.of());
     }

@@ -36,7 +36,7 @@ class MovePaceTest {
     private static final int NODES = 10;
     private static final int START_SECONDS = 10;
 
-    private final LeadFixture lead = new LeadFixture(Settings.defaults("qonnect", "lead-1"));
+    private final LeadFixture lead = new LeadFixture(LeadCoreSettings.defaults("qonnect", "lead-1"));
     private final Map<AppKey, Decision> newest = new HashMap<>();
     private final Map<Integer, List<Runnable>> reportsBySecond = new HashMap<>();
     private final Set<String> commands = new HashSet<>();
@@ -55,7 +55,7 @@ class MovePaceTest {
         }
         lead.wish(SpecBuilder.deleted(LeadFixture.APP, 1));
         for (int i = 0; i < APPLICATIONS; i++) {
-            lead.give(new Input.WishRead(0, ShopWishes.one().wish(key(i), 1)));
+            lead.give(new LeadInput.WishRead(0, ShopWishes.one().wish(key(i), 1)));
             sheet(i, 1, home(i), "c0");
         }
         runUntil(copy -> copy.state() == CopyState.Serving);
@@ -93,7 +93,7 @@ class MovePaceTest {
         List<Candidate> candidates =
                 List.of(new Candidate(best, 0.9, 0, List.of()), new Candidate(other, 0.5, 0, List.of()));
         ComponentScores scores = new ComponentScores("front", candidates, 2, Map.of(), List.of());
-        lead.give(new Input.SheetRead(
+        lead.give(new LeadInput.SheetRead(
                 new ScoreSheet(key(i), 1, profile, RankingAlgorithm.Borda, false, List.of(scores))));
     }
 

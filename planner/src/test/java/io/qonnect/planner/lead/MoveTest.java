@@ -311,7 +311,7 @@ class MoveTest {
      */
     @Test
     void keepsOldCopyWhileSuccessorIsSilent() {
-        LeadFixture wide = new LeadFixture(Settings.defaults("qonnect", "lead-1"));
+        LeadFixture wide = new LeadFixture(LeadCoreSettings.defaults("qonnect", "lead-1"));
         List.of("a", "b", "c").forEach(wide::cluster);
         wide.wish(ShopWishes.wish(ShopWishes.one(), 1));
         wide.sheet("front a=0.9 b=0.5");
@@ -398,11 +398,13 @@ class MoveTest {
         assertThat(lead.eventCodes()).contains("MassFailure");
         assertThat(lead.state("back", "b")).isEqualTo(CopyState.Preparing);
 
-        List<Effect> effects = lead.core.handle(new InputArrival(lead.nanos(), Instant.EPOCH), new Input.Drained());
+        List<LeadEffect> effects =
+                lead.core.handle(new InputArrival(lead.nanos(), Instant.EPOCH), new LeadInput.EndOfBatch());
 
         assertThat(effects)
-                .filteredOn(Effect.WakeAt.class::isInstance)
+                .filteredOn(LeadEffect.WakeAt.class::isInstance)
                 .singleElement()
-                .satisfies(wake -> assertThat(((Effect.WakeAt) wake).nanos()).isGreaterThan(lead.nanos() + 1_000_000));
+                .satisfies(
+                        wake -> assertThat(((LeadEffect.WakeAt) wake).nanos()).isGreaterThan(lead.nanos() + 1_000_000));
     }
 }

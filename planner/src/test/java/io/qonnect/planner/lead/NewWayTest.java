@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.application.ComponentSpec;
-import io.qonnect.kb.application.ForeignService;
+import io.qonnect.kb.application.CrossAppServiceRef;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.decision.CopyState;
@@ -13,9 +13,9 @@ import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.link.Driver;
 import io.qonnect.kb.link.Endpoint;
-import io.qonnect.kb.link.Exposure;
 import io.qonnect.kb.link.Route;
 import io.qonnect.kb.link.ServiceEndpoints;
+import io.qonnect.kb.link.ServiceExposureMode;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
@@ -50,7 +50,7 @@ class NewWayTest {
     void frontCallsBack() {
         for (String cluster : List.of("a", "b", "c")) {
             lead.cluster(cluster);
-            declare(cluster, Driver.SERVICE, Exposure.LOAD_BALANCER);
+            declare(cluster, Driver.SERVICE, ServiceExposureMode.LOAD_BALANCER);
         }
         place("front a=0.9", "back b=0.9");
         lead.settle();
@@ -58,7 +58,7 @@ class NewWayTest {
         links("a", null, route("b", false));
     }
 
-    private void declare(String cluster, Driver driver, @Nullable Exposure expose) {
+    private void declare(String cluster, Driver driver, @Nullable ServiceExposureMode expose) {
         lead.declare(cluster, open -> open.withConnectivity(new Connectivity(driver, null, expose, Map.of())));
     }
 
@@ -265,7 +265,7 @@ class NewWayTest {
 
     @Test
     void callerWaitsForServiceOfOtherApplication() {
-        front = front.withForeignServices(List.of(new ForeignService(OTHER, "api")));
+        front = front.withForeignServices(List.of(new CrossAppServiceRef(OTHER, "api")));
         LinkReport linked = new LinkReport(
                 OTHER, List.of(new Route("api", "api", "b", "load balancer", false, true)), Map.of(), null);
         report("a", linked);

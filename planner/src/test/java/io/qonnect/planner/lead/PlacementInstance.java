@@ -159,7 +159,7 @@ final class PlacementInstance {
             lead.declare("k" + i, open -> open.withConnectivity(new Connectivity(null, null, null, declared)));
         }
         lead.wish(ShopWishes.wish(jointly ? connected : unconnected, 1));
-        lead.give(new Input.SheetRead(sheet));
+        lead.give(new LeadInput.SheetRead(sheet));
         return lead;
     }
 

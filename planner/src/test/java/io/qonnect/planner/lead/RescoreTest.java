@@ -32,7 +32,7 @@ class RescoreTest {
     }
 
     static void listed(LeadFixture lead, String cluster, int feasible, Map<String, Integer> reasons) {
-        lead.give(new Input.SheetRead(sheet(lead, cluster, feasible, reasons)));
+        lead.give(new LeadInput.SheetRead(sheet(lead, cluster, feasible, reasons)));
         lead.drain();
     }
 

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.cluster.ClusterRegistration;
-import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.record.JsonHash;
-import io.qonnect.kb.report.BatchWork;
+import io.qonnect.kb.report.BatchJobStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +32,7 @@ class RunningJobTest {
         JobWishes.reports(
                 lead,
                 "a",
-                new BatchWork(List.of(), List.of(new BatchWork.Run("batch", null, JsonHash.of(JOB), stuck))));
+                new BatchJobStatus(List.of(), List.of(new BatchJobStatus.Run("batch", null, JsonHash.of(JOB), stuck))));
     }
 
     @Test
@@ -45,7 +45,7 @@ class RunningJobTest {
         assertThat(lead.states()).containsExactly("front@a:Serving");
         assertThat(lead.decision().pending()).isEmpty();
 
-        JobWishes.reports(lead, "a", BatchWork.NONE);
+        JobWishes.reports(lead, "a", BatchJobStatus.NONE);
         assertThat(lead.states()).containsExactly("front@a:Serving", "front@b:Preparing");
     }
 
@@ -54,9 +54,9 @@ class RunningJobTest {
         lead.declare("a", ClusterRegistration::asDraining);
         assertThat(lead.states()).containsExactly("front@a:Serving");
         assertThat(lead.decision().pending())
-                .containsExactly(new Pending(
+                .containsExactly(new PendingComponent(
                         "front",
-                        Map.of(Pending.JOB_RUNS, 1),
+                        Map.of(PendingComponent.JOB_RUNS, 1),
                         "a is being drained; front stays in a until its Job batch has finished"));
 
         lead.completes("front", "a");

@@ -6,7 +6,7 @@ import io.qonnect.kb.application.ServiceLevel;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.Trial;
+import io.qonnect.kb.decision.TrialMove;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.reading.ServiceReading;
@@ -61,7 +61,7 @@ final class ServiceLevelFixture {
     }
 
     void read(@Nullable String cluster, String metric, double value, long validSeconds) {
-        lead.give(new Input.ServiceRead(
+        lead.give(new LeadInput.ServiceLevelRead(
                 new ServiceReading(LeadFixture.APP.component("front"), cluster, metric, value, validSeconds, "istio")));
         lead.drain();
     }
@@ -86,7 +86,7 @@ final class ServiceLevelFixture {
     }
 
     List<String> steps() {
-        Trial trial = lead.decision().trials().get("front");
+        TrialMove trial = lead.decision().trials().get("front");
         return trial == null ? List.of() : trial.steps();
     }
 

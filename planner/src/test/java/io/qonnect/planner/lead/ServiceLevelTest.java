@@ -222,7 +222,7 @@ class ServiceLevelTest {
         thereAndBack();
         fixture.window(450);
 
-        fixture.lead.give(new Input.ResumeRequested(
+        fixture.lead.give(new LeadInput.ResumeRequested(
                 LeadFixture.APP, fixture.lead.decision().stamp()));
         fixture.lead.drain();
 

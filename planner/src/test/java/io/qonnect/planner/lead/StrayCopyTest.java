@@ -137,15 +137,15 @@ class StrayCopyTest {
     void readsAllReportsBeforeStoppingStrayCopy() {
         restoredFromABackup();
         lead.endTerm();
-        lead.give(new Input.TermGranted(6, "term-b"));
-        lead.give(new Input.LeaseRenewed(Long.MAX_VALUE));
-        lead.give(new Input.SharedCaughtUp());
-        lead.give(new Input.PartitionCaughtUp(0));
-        lead.give(new Input.ReportsCaughtUp("b"));
+        lead.give(new LeadInput.TermGranted(6, "term-b"));
+        lead.give(new LeadInput.LeaseRenewed(Long.MAX_VALUE));
+        lead.give(new LeadInput.SharedCaughtUp());
+        lead.give(new LeadInput.PartitionCaughtUp(0));
+        lead.give(new LeadInput.ReportsCaughtUp("b"));
         lead.pass(DEADLINE.multipliedBy(2));
         assertThat(lead.states()).containsExactly("front@b:Serving");
 
-        lead.give(new Input.ReportsCaughtUp("a"));
+        lead.give(new LeadInput.ReportsCaughtUp("a"));
         lead.drain();
         assertThat(lead.states()).containsExactly("front@a:Retired", "front@b:Serving");
     }

@@ -32,10 +32,10 @@ class StuckPodTest {
     }
 
     private void another() {
-        lead.give(new Input.WishRead(0, ShopWishes.one(500).wish(OTHER, 1)));
+        lead.give(new LeadInput.WishRead(0, ShopWishes.one(500).wish(OTHER, 1)));
         ComponentScores scores =
                 new ComponentScores("front", List.of(new Candidate("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
-        lead.give(new Input.SheetRead(new ScoreSheet(OTHER, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
+        lead.give(new LeadInput.SheetRead(new ScoreSheet(OTHER, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
         lead.drain();
     }
 
@@ -59,10 +59,10 @@ class StuckPodTest {
         lead.pass(lead.progressDeadline().multipliedBy(2));
         LeadFixture next = new LeadFixture(lead);
         next.pass(lead.suspectedAfter());
-        next.give(new Input.WishRead(0, ShopWishes.one(500).wish(OTHER, 1)));
+        next.give(new LeadInput.WishRead(0, ShopWishes.one(500).wish(OTHER, 1)));
         ComponentScores scores =
                 new ComponentScores("front", List.of(new Candidate("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
-        next.give(new Input.SheetRead(new ScoreSheet(OTHER, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
+        next.give(new LeadInput.SheetRead(new ScoreSheet(OTHER, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
         next.drain();
         assertThat(next.log.stream()
                         .filter(d -> OTHER.equals(d.application()))

@@ -3,11 +3,11 @@ package io.qonnect.planner.output;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.kb.application.CalledAddress;
+import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.ComponentSpec;
-import io.qonnect.kb.application.ForeignService;
+import io.qonnect.kb.application.CrossAppServiceRef;
+import io.qonnect.kb.application.ExternalEndpoint;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.application.WishHash;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.decision.Decision;
@@ -18,7 +18,7 @@ import io.qonnect.kb.link.ProbePeers;
 import io.qonnect.kb.link.Route;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
-import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.LinkReport;
 import io.qonnect.kb.report.Report;
@@ -155,7 +155,7 @@ class LinkReconcilerTest {
         join(restarted);
         sent.forEach(record -> restarted.tail(record.cluster(), record.recordKey(), record.value()));
 
-        restarted.wish(new Wish(Bookinfo.KEY, 2, WishHash.DELETED, true, null));
+        restarted.wish(new Wish(Bookinfo.KEY, 2, ApplicationSpecHasher.DELETED, true, null));
         restarted.decision(LinkFixture.decision("productpage@a:Serving", "reviews@b:Serving"));
 
         assertThat(restarted.next(100)).extracting(LinkRecord::recordKey).doesNotContain(KEY);
@@ -225,7 +225,7 @@ class LinkReconcilerTest {
         links.decision(Json.tryRead(Json.bytes(decision), Decision.class).orElseThrow());
         return new SpecBuilder()
                 .component(Bookinfo.component("till", Tier.fog)
-                        .withForeignServices(List.of(new ForeignService(Bookinfo.KEY, "reviews"))))
+                        .withForeignServices(List.of(new CrossAppServiceRef(Bookinfo.KEY, "reviews"))))
                 .wish(shop, 1);
     }
 
@@ -267,12 +267,12 @@ class LinkReconcilerTest {
     }
 
     @Test
-    void tellsAlsoAClusterWithoutDriverWhichAddressesToMeasure() throws UnreadableRecord {
+    void tellsAlsoAClusterWithoutDriverWhichAddressesToMeasure() throws UnreadableRecordException {
         links.registration("c", ClusterRegistration.open("c", Tier.fog, null, null, Map.of(), Map.of()));
         links.caughtUp("c");
         AppKey key = AppKey.parse("sensors");
-        ComponentSpec filter =
-                Bookinfo.component("filter", Tier.fog).withAddresses(List.of(new CalledAddress("broker:9092", null)));
+        ComponentSpec filter = Bookinfo.component("filter", Tier.fog)
+                .withAddresses(List.of(new ExternalEndpoint("broker:9092", null)));
 
         links.wish(new SpecBuilder().component(filter).wish(key, 2));
         assertThat(Json.read(Objects.requireNonNull(peersOf("c")), ProbePeers.class))

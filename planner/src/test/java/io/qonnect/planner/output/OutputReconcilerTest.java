@@ -13,7 +13,7 @@ import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.placement.Placement;
 import io.qonnect.kb.record.Json;
-import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.planner.lead.LeadFixture;
 import io.qonnect.planner.lead.ShopWishes;
@@ -64,7 +64,7 @@ class OutputReconcilerTest {
     }
 
     @Test
-    void sendsCommandAndPlacementOnce() throws UnreadableRecord {
+    void sendsCommandAndPlacementOnce() throws UnreadableRecordException {
         List<OutgoingRecord> first = next();
         assertThat(texts(first)).containsExactlyInAnyOrder("placements front 5.1", "a front 5.1");
         assertThat(first.get(0).trace()).isEqualTo("trace-1");
@@ -152,7 +152,7 @@ class OutputReconcilerTest {
     }
 
     @Test
-    void writesTombstonesWhenCopiesAreGone() throws UnreadableRecord {
+    void writesTombstonesWhenCopiesAreGone() throws UnreadableRecordException {
         next().forEach(this::echo);
         lead.wish(SpecBuilder.deleted(LeadFixture.APP, 2));
         lead.drain();

@@ -366,6 +366,8 @@ class CommandRendererTest {
     }
 
     private static String wished(JsonNode job) {
-        return job.at("/metadata/annotations").path(Command.WISHED).asText();
+        return job.at("/metadata/annotations")
+                .path(Command.MANIFEST_HASH_ANNOTATION)
+                .asText();
     }
 }

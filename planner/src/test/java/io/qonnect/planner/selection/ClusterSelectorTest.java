@@ -25,12 +25,12 @@ class ClusterSelectorTest {
 
     private final RemainingCapacity room = new RemainingCapacity(new ClusterAvailability() {
         @Override
-        public @Nullable Closed closed(String cluster) {
+        public @Nullable ExclusionReason closed(String cluster) {
             return null;
         }
 
         @Override
-        public @Nullable Closed lack(String cluster, ComponentSpec component) {
+        public @Nullable ExclusionReason missingRequirement(String cluster, ComponentSpec component) {
             return null;
         }
 
@@ -45,7 +45,7 @@ class ClusterSelectorTest {
     private SelectionResult place(Candidate... candidates) {
         ComponentScores scores =
                 new ComponentScores("web", List.of(candidates), candidates.length, Map.of(), List.of());
-        return new ClusterSelector(WEB, scores, room, new EarlierAttempts(Map.of(), Set.of()), 5).place(false);
+        return new ClusterSelector(WEB, scores, room, new FailedPlacementAttempts(Map.of(), Set.of()), 5).place(false);
     }
 
     private static Candidate candidate(String cluster, double total, int tierRank) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.cluster.ClusterRegistration;
-import io.qonnect.kb.cluster.NodeLimits;
+import io.qonnect.kb.cluster.NodeAutoscalingLimits;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.name.ComponentKey;
@@ -26,12 +26,12 @@ class RemainingCapacityTest {
     private final CapacityLedger ledger = new CapacityLedger();
     private final RemainingCapacity room = new RemainingCapacity(new ClusterAvailability() {
         @Override
-        public @Nullable Closed closed(String cluster) {
+        public @Nullable ExclusionReason closed(String cluster) {
             return null;
         }
 
         @Override
-        public @Nullable Closed lack(String cluster, ComponentSpec component) {
+        public @Nullable ExclusionReason missingRequirement(String cluster, ComponentSpec component) {
             return null;
         }
 
@@ -64,8 +64,8 @@ class RemainingCapacityTest {
         assertThat(room.refuses("a", WEB)).isNull();
     }
 
-    private static CurrentPlace one(Resources request, int replicas) {
-        return new CurrentPlace("a", request.times(replicas), replicas, false, true, null);
+    private static CurrentPlacement one(Resources request, int replicas) {
+        return new CurrentPlacement("a", request.times(replicas), replicas, false, true, null);
     }
 
     private static ComponentSpec web(int replicas, long cpuMillis) {
@@ -98,7 +98,7 @@ class RemainingCapacityTest {
     void countsJobOnceForAllReplicas() {
         assertThat(room.refuses("a", migrated(17, 1_000))).isNull();
         assertThat(room.refuses("a", migrated(18, 1_000)))
-                .isEqualTo(new ClusterAvailability.Closed(
+                .isEqualTo(new ClusterAvailability.ExclusionReason(
                         "InsufficientCapacity",
                         "a cannot take 18 x 1000m CPU, 0 MiB and Jobs of 3000m CPU, 0 MiB now"));
     }
@@ -107,7 +107,7 @@ class RemainingCapacityTest {
     void keepsUnchangedComponentWithJob() {
         ComponentSpec component = migrated(10, 100);
         room.take("a", POD.times(20));
-        CurrentPlace present = new CurrentPlace("a", component.totalRequest(), 10, false, true, null);
+        CurrentPlacement present = new CurrentPlacement("a", component.totalRequest(), 10, false, true, null);
         assertThat(room.growthRejection(present, component)).isNull();
     }
 
@@ -122,7 +122,7 @@ class RemainingCapacityTest {
     void countsAllPodsOfDifferentReplicas() {
         assertThat(room.refuses("a", own(20, 1_000))).isNull();
         assertThat(room.refuses("a", own(21, 1_000)))
-                .isEqualTo(new ClusterAvailability.Closed(
+                .isEqualTo(new ClusterAvailability.ExclusionReason(
                         "InsufficientCapacity", "a cannot take 21 replicas of together 21000m CPU, 0 MiB now"));
         assertThat(room.growthRejection(one(POD, 4), own(4, 5_000))).isNull();
         assertThat(room.growthRejection(one(POD, 4), own(4, 6_000)))
@@ -150,7 +150,7 @@ class RemainingCapacityTest {
         ledger.applyRegistration(
                 "a",
                 ClusterRegistration.open("a", Tier.cloud, null, null, Map.of(), Map.of())
-                        .with(new NodeLimits("64", "64Gi", "8", null)));
+                        .with(new NodeAutoscalingLimits("64", "64Gi", "8", null)));
         assertThat(room.growthRejection(one(POD, 1), web(1, 8_000))).isNull();
         assertThat(room.growthRejection(one(POD, 1), web(1, 9_000))).isNotNull();
         assertThat(room.growthRejection(one(POD, 1), web(4, 8_000))).isNull();

@@ -3,9 +3,9 @@ package io.qonnect.planner.trimming;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.DecisionFold;
-import io.qonnect.kb.decision.DecisionFold.Verdict;
 import io.qonnect.kb.decision.DecisionInputs;
+import io.qonnect.kb.decision.DecisionLogReducer;
+import io.qonnect.kb.decision.DecisionLogReducer.Verdict;
 import io.qonnect.kb.decision.DecisionTrigger;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
@@ -21,8 +21,8 @@ final class TrimLog {
     private static final String SYSTEM = "qonnect";
 
     final List<Decision> all = new ArrayList<>();
-    final DecisionFold fold = new DecisionFold();
-    TrimPlanner trimming;
+    final DecisionLogReducer fold = new DecisionLogReducer();
+    DecisionLogTrimPlanner trimming;
     int start;
 
     /** Size of each record in bytes. */
@@ -36,7 +36,7 @@ final class TrimLog {
 
     TrimLog(TrimLimits limits) {
         this.limits = limits;
-        trimming = new TrimPlanner(limits);
+        trimming = new DecisionLogTrimPlanner(limits);
         term();
     }
 
@@ -51,8 +51,8 @@ final class TrimLog {
 
     /** Starts a replica that reads only what is left of the log. */
     void newReplica() {
-        trimming = new TrimPlanner(limits);
-        DecisionFold read = new DecisionFold();
+        trimming = new DecisionLogTrimPlanner(limits);
+        DecisionLogReducer read = new DecisionLogReducer();
         for (int offset = start; offset < all.size(); offset++) {
             feed(read, offset);
         }
@@ -114,8 +114,8 @@ final class TrimLog {
     }
 
     /** Returns the state that results from the records that are left after trimming. */
-    DecisionFold left() {
-        DecisionFold left = new DecisionFold();
+    DecisionLogReducer left() {
+        DecisionLogReducer left = new DecisionLogReducer();
         for (int offset = start; offset < all.size(); offset++) {
             left.accept(offset, all.get(offset));
         }
@@ -132,10 +132,10 @@ final class TrimLog {
         assertThat(feed(fold, all.size() - 1)).isEqualTo(Verdict.Effective);
     }
 
-    private Verdict feed(DecisionFold reader, int offset) {
+    private Verdict feed(DecisionLogReducer reader, int offset) {
         Verdict verdict = reader.accept(offset, all.get(offset));
         if (verdict == Verdict.Effective) {
-            trimming.folded(offset, all.get(offset), bytes);
+            trimming.onDecisionRead(offset, all.get(offset), bytes);
         }
         return verdict;
     }

@@ -2,7 +2,7 @@ package io.qonnect.planner.trimming;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.kb.decision.DecisionFold;
+import io.qonnect.kb.decision.DecisionLogReducer;
 import io.qonnect.kb.fixture.Seeds;
 import java.util.Random;
 
@@ -57,7 +57,7 @@ class TrimPlannerPropertyTest {
     }
 
     private static void same(TrimLog log) {
-        DecisionFold left = log.left();
+        DecisionLogReducer left = log.left();
         assertThat(left.decisions()).isEqualTo(log.fold.decisions());
         assertThat(left.last()).isEqualTo(log.fold.last());
         assertThat(left.term()).isEqualTo(log.fold.term());

@@ -4,7 +4,7 @@ import io.qonnect.kb.application.ClusterAffinity;
 import java.util.Map;
 
 /** Rejects clusters that {@code placement.clusterAffinity} rules out by name, label or exclusion. */
-final class AffinityFilter implements TraitFilter {
+final class AffinityFilter implements StaticAttributeFilter {
     @Override
     public Feasibility check(FilterInput c) {
         ClusterAffinity affinity = c.component().affinity();

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Rejects clusters without enough free capacity. All replicas together must fit into the cluster's total free capacity,
- * and each pod must fit on the largest node. Nodes that an elastic cluster may still add count as present. Resources
- * that the component does not request are ignored, even when they are overcommitted.
+ * and each pod must fit on the largest node. Nodes that a cluster's autoscaler may still add count as present.
+ * Resources that the component does not request are ignored, even when they are overcommitted.
  */
 final class CapacityFilter implements Filter {
     @Override
@@ -36,9 +36,9 @@ final class CapacityFilter implements Filter {
     }
 
     @Override
-    public boolean mayChange(ProfileChange change, ApplicationSpec spec, LargestRequest most) {
-        return !most.fitsIn(change.before().capacity())
-                || !most.fitsIn(change.after().capacity());
+    public boolean mayChange(ProfileChange change, ApplicationSpec spec, MaxResourceRequest maxRequest) {
+        return !maxRequest.fitsIn(change.before().capacity())
+                || !maxRequest.fitsIn(change.after().capacity());
     }
 
     /** Returns why adding a node does not help; empty for clusters that do not scale. */

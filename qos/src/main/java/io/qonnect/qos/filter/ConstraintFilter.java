@@ -12,8 +12,8 @@ import java.util.Optional;
 
 /**
  * Rejects clusters that violate a Required constraint, or whose value for the constrained metric is stale or unknown. A
- * reading that oscillates around the limit, or whose source is lost, blocks new copies but does not evict existing
- * copies.
+ * metric that oscillates around the limit, or whose source is lost, blocks new placements but does not evict running
+ * components.
  */
 public final class ConstraintFilter implements Filter {
     @Override
@@ -28,7 +28,7 @@ public final class ConstraintFilter implements Filter {
     }
 
     @Override
-    public boolean mayChange(ProfileChange change, ApplicationSpec spec, LargestRequest most) {
+    public boolean mayChange(ProfileChange change, ApplicationSpec spec, MaxResourceRequest maxRequest) {
         return spec.qos().constraints().stream().anyMatch(c -> !c.preferred() && change.factChanged(c.metric()));
     }
 
@@ -67,15 +67,16 @@ public final class ConstraintFilter implements Filter {
                     RejectionCode.VALUE_UNKNOWN,
                     is + AmountFormatter.text(value, fact.unit()) + ", in another unit" + required);
         }
-        ValueTrend.Range lately = trend == null ? ValueTrend.Range.of(value) : trend.lately();
-        boolean lowHolds = constraint.op().holds(lately.low(), constraint.value());
-        boolean highHolds = constraint.op().holds(lately.high(), constraint.value());
+        ValueTrend.Range recentRange = trend == null ? ValueTrend.Range.of(value) : trend.lately();
+        boolean lowHolds = constraint.op().holds(recentRange.low(), constraint.value());
+        boolean highHolds = constraint.op().holds(recentRange.high(), constraint.value());
         if (c.present() ? lowHolds || highHolds : lowHolds && highHolds) {
             return Feasibility.FEASIBLE;
         }
         boolean holdsNow = constraint.op().holds(value, constraint.value());
         String before = holdsNow
-                ? ", but was " + AmountFormatter.text(lowHolds ? lately.high() : lately.low(), unit) + " lately"
+                ? ", but was " + AmountFormatter.text(lowHolds ? recentRange.high() : recentRange.low(), unit)
+                        + " lately"
                 : "";
         return Feasibility.no(
                 RejectionCode.CONSTRAINT_VIOLATED,

@@ -1,7 +1,7 @@
 package io.qonnect.qos.filter;
 
-/** Rejects cordoned clusters for new copies. A cordon does not drain, so existing copies stay. */
-final class CordonFilter implements TraitFilter {
+/** Rejects cordoned clusters for new placements. A cordon does not drain, so running components stay. */
+final class CordonFilter implements StaticAttributeFilter {
     @Override
     public Feasibility check(FilterInput c) {
         return c.cluster().cordoned() && !c.present()

@@ -8,7 +8,7 @@ import io.qonnect.kb.cluster.ClusterProfile;
  * Input of a filter: one component and one candidate cluster.
  *
  * @param component the component
- * @param qos the quality of service that the wish asks for
+ * @param qos the quality of service that the application asks for
  * @param cluster the cluster
  * @param present whether the cluster has a copy of the component. If so, capacity is not checked, because the copy's
  *     own pods already occupy capacity there. A cordon is not checked either, because a cordon applies to new copies

@@ -32,7 +32,7 @@ final class KnownValuesFilter implements Filter {
     }
 
     @Override
-    public boolean mayChange(ProfileChange change, ApplicationSpec spec, LargestRequest most) {
+    public boolean mayChange(ProfileChange change, ApplicationSpec spec, MaxResourceRequest maxRequest) {
         return spec.qos().whenUnknown() == UnknownValuePolicy.Exclude
                 && Objectives.weighted(spec.qos()).stream()
                         .flatMap(objective -> Objectives.of(objective, spec.qos()).metrics().stream())

@@ -27,15 +27,15 @@ public final class ProfileChange {
     private final ClusterProfile before;
     private final ClusterProfile after;
 
-    /** Ids of the metrics whose facts differ. */
+    /** Ids of the metrics whose values differ between the old and the new cluster profile. */
     private final Set<String> metrics = new TreeSet<>();
 
-    private final boolean ofTraits;
+    private final boolean staticAttributesDiffer;
 
     public ProfileChange(ClusterProfile before, ClusterProfile after) {
         this.before = before;
         this.after = after;
-        this.ofTraits = !before.traits().equals(after.traits());
+        this.staticAttributesDiffer = !before.withoutVolatileFields().equals(after.withoutVolatileFields());
         Stream.concat(before.facts().keySet().stream(), after.facts().keySet().stream())
                 .filter(m -> !same(before.facts().get(m), after.facts().get(m)))
                 .forEach(metrics::add);
@@ -49,17 +49,17 @@ public final class ProfileChange {
         return after;
     }
 
-    /** Whether any field other than facts and capacity differs. */
-    boolean traitsChanged() {
-        return ofTraits;
+    /** Whether any field of the cluster profile other than metric values and capacity differs. */
+    boolean staticAttributesChanged() {
+        return staticAttributesDiffer;
     }
 
-    /** Whether the fact of a metric differs. */
+    /** Whether a metric differs between the old and the new cluster profile. */
     boolean factChanged(String metric) {
         return metrics.contains(metric);
     }
 
-    /** Returns a version of this change that ignores all changes of readings. */
+    /** Returns a version of this change that ignores updated values from the topic {@code readings}. */
     public ProfileChange withoutReadings() {
         Map<String, Fact> facts = new TreeMap<>(after.facts());
         facts.replaceAll((metric, fact) ->
@@ -76,27 +76,30 @@ public final class ProfileChange {
                 .toList();
     }
 
-    /** Whether the profiles are equal apart from times of observation and report sequences. */
+    /** Whether the cluster profiles are equal apart from times of observation and report sequences. */
     public boolean isUnchanged() {
-        return !ofTraits && metrics.isEmpty() && before.capacity().equals(after.capacity());
+        return !staticAttributesDiffer && metrics.isEmpty() && before.capacity().equals(after.capacity());
     }
 
     /**
      * Whether only the capacity differs, and the request fits both before and after. Such a change concerns no
      * application that requests at most that much.
      */
-    public boolean onlyChangesSpareCapacity(LargestRequest request) {
-        return !ofTraits && metrics.isEmpty() && request.fitsIn(before.capacity()) && request.fitsIn(after.capacity());
+    public boolean onlyChangesSpareCapacity(MaxResourceRequest request) {
+        return !staticAttributesDiffer
+                && metrics.isEmpty()
+                && request.fitsIn(before.capacity())
+                && request.fitsIn(after.capacity());
     }
 
     /**
      * Whether the change can affect the score sheet of an application. This method runs for every application on every
      * change, so it must be fast in the common case that the application fits as before.
      */
-    public boolean concerns(ApplicationSpec spec, LargestRequest most, Map<String, Set<String>> present) {
+    public boolean affects(ApplicationSpec spec, MaxResourceRequest maxRequest, Map<String, Set<String>> present) {
         boolean weighed = before.tier() != after.tier() || affectsRanking(spec.qos());
-        return (weighed || Filters.mayChange(this, spec, most))
-                && spec.components().stream().anyMatch(c -> concerns(spec, c, present, weighed));
+        return (weighed || ClusterFilterChain.mayChange(this, spec, maxRequest))
+                && spec.components().stream().anyMatch(c -> affects(spec, c, present, weighed));
     }
 
     private boolean affectsRanking(QosSpec qos) {
@@ -108,17 +111,17 @@ public final class ProfileChange {
                                 .anyMatch(limit -> limit.preferred() && factChanged(limit.metric())));
     }
 
-    private boolean concerns(
+    private boolean affects(
             ApplicationSpec spec, ComponentSpec component, Map<String, Set<String>> present, boolean weighed) {
-        boolean here = present.getOrDefault(component.name(), Set.of()).contains(after.cluster());
-        Filters.Verdict now = verdict(spec, component, after, here);
+        boolean hasCopy = present.getOrDefault(component.name(), Set.of()).contains(after.cluster());
+        ClusterFilterChain.Verdict now = verdict(spec, component, after, hasCopy);
         return (weighed && now.feasibility().equals(Feasibility.FEASIBLE))
-                || !now.equals(verdict(spec, component, before, here));
+                || !now.equals(verdict(spec, component, before, hasCopy));
     }
 
-    private static Filters.Verdict verdict(
-            ApplicationSpec spec, ComponentSpec component, ClusterProfile profile, boolean here) {
-        return Filters.check(new FilterInput(component, spec.qos(), profile, here));
+    private static ClusterFilterChain.Verdict verdict(
+            ApplicationSpec spec, ComponentSpec component, ClusterProfile profile, boolean hasCopy) {
+        return ClusterFilterChain.check(new FilterInput(component, spec.qos(), profile, hasCopy));
     }
 
     private static boolean same(@Nullable ValueTrend a, @Nullable ValueTrend b) {

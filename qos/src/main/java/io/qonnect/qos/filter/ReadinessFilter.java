@@ -1,7 +1,7 @@
 package io.qonnect.qos.filter;
 
 /** Rejects clusters without fresh heartbeats, and those that have no ready node and cannot add one. */
-final class ReadinessFilter implements TraitFilter {
+final class ReadinessFilter implements StaticAttributeFilter {
     @Override
     public Feasibility check(FilterInput c) {
         if (c.cluster().ready()) {

@@ -7,49 +7,52 @@ import java.util.Optional;
  * Reasons for which a cluster cannot take a component. The texts must not change, because they are stored in records.
  */
 public enum RejectionCode {
-    NOT_REGISTERED("NotRegistered", Against.ALL, true),
-    TIER_MISMATCH("TierMismatch", Against.ALL),
-    NOT_IN_AFFINITY("NotInAffinity", Against.ALL),
-    CORDONED("Cordoned", Against.NEW, true),
-    NOT_READY("NotReady", Against.NEW, true),
-    CONSTRAINT_VIOLATED("ConstraintViolated", Against.ALL),
-    VALUE_UNKNOWN("ValueUnknown", Against.ALL),
-    INSUFFICIENT_CAPACITY("InsufficientCapacity", Against.NEW),
+    NOT_REGISTERED("NotRegistered", Scope.ALL, true),
+    TIER_MISMATCH("TierMismatch", Scope.ALL),
+    NOT_IN_AFFINITY("NotInAffinity", Scope.ALL),
+    CORDONED("Cordoned", Scope.NEW, true),
+    NOT_READY("NotReady", Scope.NEW, true),
+    CONSTRAINT_VIOLATED("ConstraintViolated", Scope.ALL),
+    VALUE_UNKNOWN("ValueUnknown", Scope.ALL),
+    INSUFFICIENT_CAPACITY("InsufficientCapacity", Scope.NEW),
 
-    /** The lead tried the cluster, could not place the component there, and asked for other candidates. */
-    PASSED_OVER("PassedOver", Against.NEW),
+    /** The leader tried the cluster, could not place the component there, and asked for other candidates. */
+    PASSED_OVER("PassedOver", Scope.NEW),
 
-    /** The wish names an algorithm that this version does not know. Only a newer Intake accepts such a wish. */
-    ALGORITHM_UNKNOWN("AlgorithmUnknown", Against.ALL);
+    /**
+     * The application names a ranking algorithm that this version does not know. Only a newer version accepts such an
+     * application.
+     */
+    ALGORITHM_UNKNOWN("AlgorithmUnknown", Scope.ALL);
 
-    /** The copies to which a rejection applies. */
-    private enum Against {
-        /** The rejection applies to all copies, so existing copies must move away. */
+    /** Whether a rejection also evicts a component that already runs in the cluster. */
+    private enum Scope {
+        /** The component cannot be placed in the cluster, and must move away if it already runs there. */
         ALL,
         /**
-         * The rejection applies to new copies only. The cluster's heartbeats and the state of the pods decide whether
-         * existing copies stay.
+         * The rejection applies to new placements only. The cluster's heartbeats and the state of the pods decide
+         * whether a running component stays.
          */
         NEW
     }
 
     private final String text;
-    private final Against against;
+    private final Scope scope;
     private final boolean passing;
 
-    RejectionCode(String text, Against against) {
-        this(text, against, false);
+    RejectionCode(String text, Scope scope) {
+        this(text, scope, false);
     }
 
     /**
      * Creates a code.
      *
      * @param passing whether the rejection is transient. Later score sheets show when a transient rejection ends, so
-     *     the lead need not ask for other clusters
+     *     the leader need not ask for other clusters
      */
-    RejectionCode(String text, Against against, boolean passing) {
+    RejectionCode(String text, Scope scope, boolean passing) {
         this.text = text;
-        this.against = against;
+        this.scope = scope;
         this.passing = passing;
     }
 
@@ -63,14 +66,14 @@ public enum RejectionCode {
         return Arrays.stream(values()).filter(code -> code.text.equals(text)).findFirst();
     }
 
-    /** Whether a rejection applies to new copies only, so that existing ones may stay. */
+    /** Whether a rejection applies to new placements only, so that a running component may stay. */
     public static boolean isOnlyForNew(String text) {
-        return of(text).filter(code -> code.against == Against.NEW).isPresent();
+        return of(text).filter(code -> code.scope == Scope.NEW).isPresent();
     }
 
     /**
-     * Whether a rejection is transient: it can end without a change of the wish, and a later score sheet then shows
-     * that.
+     * Whether a rejection is transient: it can end without a change of the application, and a later score sheet then
+     * shows that.
      */
     public static boolean isTransient(String text) {
         return of(text).filter(code -> code.passing).isPresent();

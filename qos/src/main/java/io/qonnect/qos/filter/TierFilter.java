@@ -3,8 +3,11 @@ package io.qonnect.qos.filter;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.cluster.Tier;
 
-/** Rejects clusters in a tier that the component does not list. A component without tiers accepts all. */
-public final class TierFilter implements TraitFilter {
+/**
+ * Rejects clusters in a tier (cloud, fog or edge) that the component does not list. A component without tiers accepts
+ * all.
+ */
+public final class TierFilter implements StaticAttributeFilter {
     @Override
     public Feasibility check(FilterInput c) {
         return rank(c.component(), c.cluster().tier()) >= 0

@@ -27,18 +27,18 @@ final class Topsis implements RankingMethod {
 
     @Override
     public double[] totals(double[] weights, double[][] scores) {
-        int[] telling = IntStream.range(0, weights.length)
-                .filter(i -> Arrays.stream(scores).anyMatch(of -> of[i] != scores[0][i]))
+        int[] varyingColumns = IntStream.range(0, weights.length)
+                .filter(i -> Arrays.stream(scores).anyMatch(row -> row[i] != scores[0][i]))
                 .toArray();
         return Arrays.stream(scores)
-                .mapToDouble(of -> telling.length == 0 ? 1 : total(weights, of, telling))
+                .mapToDouble(row -> varyingColumns.length == 0 ? 1 : total(weights, row, varyingColumns))
                 .toArray();
     }
 
-    private static double total(double[] weights, double[] scores, int[] telling) {
+    private static double total(double[] weights, double[] scores, int[] varyingColumns) {
         double far = 0;
         double near = 0;
-        for (int i : telling) {
+        for (int i : varyingColumns) {
             far += Math.pow(weights[i] * scores[i], 2);
             near += Math.pow(weights[i] * (1 - scores[i]), 2);
         }

@@ -7,7 +7,7 @@ import java.util.Locale;
 
 /** Formats amounts with their units for messages. */
 public final class AmountFormatter {
-    private static final double MOST_BELOW_WHOLE = 99.9;
+    private static final double MAX_PERCENT_BELOW_100 = 99.9;
 
     private static final String[] BINARY = {"B", "KiB", "MiB", "GiB", "TiB", "PiB"};
     private static final String[] DECIMAL = {"", "k", "M", "G", "T", "P"};
@@ -16,10 +16,10 @@ public final class AmountFormatter {
      * Maximum number of additional digits. Together with the three standard digits, this distinguishes any two
      * different doubles.
      */
-    private static final int MOST_MORE = 14;
+    private static final int MAX_EXTRA_DIGITS = 14;
 
     /** Relative difference above which two values are certain to differ in their first three digits. */
-    private static final double FAR = 0.1;
+    private static final double DISTINCT_THRESHOLD = 0.1;
 
     private AmountFormatter() {}
 
@@ -33,11 +33,13 @@ public final class AmountFormatter {
 
     /** Formats a value with enough digits to tell it from another value of the same unit. */
     public static String textDistinctFrom(double value, String unit, double other) {
-        if (Math.abs(value - other) > FAR * Math.max(Math.abs(value), Math.abs(other))) {
+        if (Math.abs(value - other) > DISTINCT_THRESHOLD * Math.max(Math.abs(value), Math.abs(other))) {
             return text(value, unit, 0);
         }
         int more = 0;
-        while (more < MOST_MORE && value != other && text(value, unit, more).equals(text(other, unit, more))) {
+        while (more < MAX_EXTRA_DIGITS
+                && value != other
+                && text(value, unit, more).equals(text(other, unit, more))) {
             more++;
         }
         return text(value, unit, more);
@@ -86,7 +88,7 @@ public final class AmountFormatter {
 
     /** Formats a percentage with one decimal. A value just below 100 is not rounded up to 100. */
     public static String percent(double percent) {
-        double shown = percent < 100 ? Math.min(percent, MOST_BELOW_WHOLE) : percent;
+        double shown = percent < 100 ? Math.min(percent, MAX_PERCENT_BELOW_100) : percent;
         return String.format(Locale.ROOT, "%.1f %%", shown);
     }
 }

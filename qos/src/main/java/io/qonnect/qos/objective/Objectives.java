@@ -9,35 +9,35 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Maps each objective to the {@code ObjectiveValues} that compute its raw values. Energy, latency and objectives named
+ * Maps each objective to the {@code ObjectiveCalculator} that compute its raw values. Energy, latency and objectives named
  * by a metric id each compare one metric; the other objectives combine several metrics.
  */
 public final class Objectives {
-    private static final Map<Objective, ObjectiveValues> ALL = Map.of(
-            Objective.energy, new MetricValues(Metric.POWER),
-            Objective.cost, new CostValues(),
-            Objective.performance, new PerformanceValues(),
-            Objective.carbon, new CarbonValues(),
-            Objective.latency, new MetricValues(Metric.LATENCY));
+    private static final Map<Objective, ObjectiveCalculator> ALL = Map.of(
+            Objective.energy, new MetricObjectiveCalculator(Metric.POWER),
+            Objective.cost, new CostObjectiveCalculator(),
+            Objective.performance, new PerformanceObjectiveCalculator(),
+            Objective.carbon, new CarbonObjectiveCalculator(),
+            Objective.latency, new MetricObjectiveCalculator(Metric.LATENCY));
 
     private Objectives() {}
 
-    public static ObjectiveValues of(Objective objective, QosSpec qos) {
+    public static ObjectiveCalculator of(Objective objective, QosSpec qos) {
         if (objective.isMetric()) {
-            return new MetricValues(
+            return new MetricObjectiveCalculator(
                     objective.name(),
                     Metric.byId(objective.name())
                             .map(Metric::higherIsBetter)
                             .orElseGet(() -> qos.moreIsBetter().contains(objective.name())));
         }
-        return ALL.getOrDefault(objective, new NoValues());
+        return ALL.getOrDefault(objective, new UnknownObjectiveCalculator());
     }
 
     /** Whether a greater value is better; empty for a custom metric, whose direction is not known here. */
     public static Optional<Boolean> higherIsBetter(Objective objective) {
         return objective.isMetric()
                 ? Metric.byId(objective.name()).map(Metric::higherIsBetter)
-                : Optional.ofNullable(ALL.get(objective)).map(ObjectiveValues::higherIsBetter);
+                : Optional.ofNullable(ALL.get(objective)).map(ObjectiveCalculator::higherIsBetter);
     }
 
     /** Returns the objectives with a weight above 0, in their order. */
@@ -49,10 +49,10 @@ public final class Objectives {
     }
 
     /** Values of an objective that only a newer version knows: Unknown for every cluster. */
-    private static final class NoValues implements ObjectiveValues {
+    private static final class UnknownObjectiveCalculator implements ObjectiveCalculator {
         @Override
-        public List<RawValue> of(List<ClusterProfile> competitors, ObjectiveRequest demand) {
-            return competitors.stream().map(c -> RawValue.UNKNOWN).toList();
+        public List<RawObjectiveValue> of(List<ClusterProfile> competitors, ScoredResourceDemand demand) {
+            return competitors.stream().map(c -> RawObjectiveValue.UNKNOWN).toList();
         }
 
         @Override

@@ -23,7 +23,7 @@ final class HourlyForecaster {
     private static final long HOUR_SECONDS = 3600;
 
     /** Fraction of the current deviation that remains after each hour. */
-    private static final double FADE = 0.9;
+    private static final double HOURLY_DECAY = 0.9;
 
     /** The newest value of each hour, keyed by hours since the Unix epoch. */
     private final TreeMap<Long, Double> hours;
@@ -60,7 +60,7 @@ final class HourlyForecaster {
         double difference = present - averageAt(hour);
         List<Step> steps = new ArrayList<>();
         for (int ahead = 1; ahead < horizon.toHours() && !Double.isNaN(difference); ahead++) {
-            double value = averageAt(hour + ahead) + difference * Math.pow(FADE, ahead);
+            double value = averageAt(hour + ahead) + difference * Math.pow(HOURLY_DECAY, ahead);
             if (!Double.isNaN(value)) {
                 steps.add(new Step(start(hour + ahead), new BigDecimal(value, new MathContext(4)).doubleValue()));
             }

@@ -29,11 +29,11 @@ final class MeasurementWindow {
      */
     private static final Duration SLOW = Duration.ofMinutes(3);
 
-    /** How long a limit must be violated before a copy leaves its cluster. */
-    private static final Duration LATELY = Duration.ofMinutes(5);
+    /** How long a limit must be violated before a component leaves its cluster. */
+    private static final Duration RECENT_WINDOW = Duration.ofMinutes(5);
 
     /** A series counts as oscillating if it has changed direction three times within this time. */
-    private static final Duration SWINGS = Duration.ofMinutes(15);
+    private static final Duration OSCILLATION_WINDOW = Duration.ofMinutes(15);
 
     /** A difference of more than this multiple of the smaller value counts as a jump. */
     private static final double JUMP = 3;
@@ -42,7 +42,7 @@ final class MeasurementWindow {
      * Relative difference above which a change is significant. A smaller difference between two measurements of a slow
      * source may be noise.
      */
-    private static final double TURN = 0.2;
+    private static final double SIGNIFICANT_CHANGE = 0.2;
 
     private static final int MAX_KEPT = 200;
 
@@ -83,30 +83,32 @@ final class MeasurementWindow {
     /** Adds a measurement. Returns the measurements that are accepted as a result. */
     List<Interval> add(Interval next) {
         Interval last = current();
-        Interval held = unconfirmed;
-        if (last != null && next.from().isBefore(held == null ? last.from() : held.from())) {
+        Interval pendingInterval = unconfirmed;
+        if (last != null && next.from().isBefore(pendingInterval == null ? last.from() : pendingInterval.from())) {
             return List.of();
         }
         if (last == null || !isJump(last.value(), next.value())) {
             return accept(List.of(next));
         }
-        if (held == null || held.from().equals(next.from())) {
+        if (pendingInterval == null || pendingInterval.from().equals(next.from())) {
             unconfirmed = next;
             return List.of();
         }
-        return accept(isJump(held.value(), next.value()) ? List.of(next) : List.of(held, next));
+        return accept(isJump(pendingInterval.value(), next.value()) ? List.of(next) : List.of(pendingInterval, next));
     }
 
     /** Accepts and returns an unconfirmed measurement once it has remained uncontradicted for long enough. */
     List<Interval> acceptIfUncontradicted(Instant now) {
         Interval last = current();
-        Interval held = unconfirmed;
-        if (last == null || held == null) {
+        Interval pendingInterval = unconfirmed;
+        if (last == null || pendingInterval == null) {
             return List.of();
         }
-        Duration wait = Duration.between(last.from(), held.from()).multipliedBy(4);
-        Instant due = held.from().plus(wait.compareTo(SETTLE) > 0 ? wait : SETTLE);
-        return !now.isBefore(due) && due.isBefore(held.until()) ? accept(List.of(held)) : List.of();
+        Duration wait = Duration.between(last.from(), pendingInterval.from()).multipliedBy(4);
+        Instant due = pendingInterval.from().plus(wait.compareTo(SETTLE) > 0 ? wait : SETTLE);
+        return !now.isBefore(due) && due.isBefore(pendingInterval.until())
+                ? accept(List.of(pendingInterval))
+                : List.of();
     }
 
     private List<Interval> accept(List<Interval> measurements) {
@@ -117,7 +119,7 @@ final class MeasurementWindow {
             downsample();
             while (accepted.size() > MAX_KEPT
                     || (accepted.size() > 2
-                            && accepted.get(1).from().isBefore(next.from().minus(SWINGS)))) {
+                            && accepted.get(1).from().isBefore(next.from().minus(OSCILLATION_WINDOW)))) {
                 accepted.remove(0);
             }
         }
@@ -152,7 +154,7 @@ final class MeasurementWindow {
     Range recent(Instant now) {
         int size = accepted.size();
         if (isOscillating(now)) {
-            return since(now.minus(SWINGS));
+            return since(now.minus(OSCILLATION_WINDOW));
         }
         if (size < 2 || lastInterval().compareTo(SLOW) >= 0) {
             return Range.of(accepted.get(size - 1).value());
@@ -165,8 +167,8 @@ final class MeasurementWindow {
      * Returns the range of values that is used to check a limit. For a slow source, the range also includes the
      * previous measurement, if the previous measurement is recent and close to the newest value.
      */
-    Range lately(Instant now) {
-        Range range = since(now.minus(isOscillating(now) ? SWINGS : LATELY));
+    Range recentRange(Instant now) {
+        Range range = since(now.minus(isOscillating(now) ? OSCILLATION_WINDOW : RECENT_WINDOW));
         int size = accepted.size();
         if (size < 2) {
             return range;
@@ -203,7 +205,7 @@ final class MeasurementWindow {
         for (Interval one : accepted) {
             double step = Math.signum(one.value() - extreme);
             if (Double.isNaN(extreme)
-                    || one.from().isBefore(now.minus(SWINGS))
+                    || one.from().isBefore(now.minus(OSCILLATION_WINDOW))
                     || (direction != 0 && step == direction)) {
                 extreme = one.value();
             } else if (isSignificantChange(extreme, one.value())) {
@@ -216,6 +218,6 @@ final class MeasurementWindow {
     }
 
     private boolean isSignificantChange(double a, double b) {
-        return Math.abs(a - b) > TURN * Math.max(negligible, Math.max(Math.abs(a), Math.abs(b)));
+        return Math.abs(a - b) > SIGNIFICANT_CHANGE * Math.max(negligible, Math.max(Math.abs(a), Math.abs(b)));
     }
 }

@@ -23,12 +23,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All readings of one source for one metric of one subject. Calendars are trusted as they are; {@link MeasurementWindow} may
- * need confirmation. When the source stops sending, the fact becomes Stale and keeps its last value. Not thread safe.
+ * All readings of one source for one metric of one subject, such as a cluster. Values announced for future times (the
+ * calendar) are trusted as they are; measurements may need confirmation in {@link MeasurementWindow}. When the source
+ * stops sending, the {@link Fact} becomes Stale and keeps its last value. Not thread safe.
  */
 public final class ReadingSeries {
 
-    /** How far ahead calendars and forecasts are used. */
+    /** How far ahead values announced in advance and forecasts are used. */
     public static final Duration HORIZON = Duration.ofHours(12);
 
     private static final int MAX_STEPS = 48;
@@ -46,12 +47,12 @@ public final class ReadingSeries {
     private final String source;
     private final TreeMap<Instant, Interval> calendar = new TreeMap<>();
     private final MeasurementWindow measurements;
-    private final HourlyForecaster past;
+    private final HourlyForecaster forecaster;
     private @Nullable String problem;
     private Instant heard;
 
     /** The stored form of a series. */
-    public record Stored(
+    public record StoredSeries(
             ReadingSubject subject,
             String metric,
             String unit,
@@ -64,12 +65,12 @@ public final class ReadingSeries {
             Instant heard) {}
 
     /** Creates an empty series for the source, subject, metric and unit of the given reading. */
-    public ReadingSeries(Reading like) {
-        this(new Stored(
-                like.subject(),
-                like.metric(),
-                like.unit(),
-                like.source(),
+    public ReadingSeries(Reading template) {
+        this(new StoredSeries(
+                template.subject(),
+                template.metric(),
+                template.unit(),
+                template.source(),
                 List.of(),
                 List.of(),
                 null,
@@ -78,14 +79,14 @@ public final class ReadingSeries {
                 Instant.EPOCH));
     }
 
-    public ReadingSeries(Stored stored) {
+    public ReadingSeries(StoredSeries stored) {
         subject = stored.subject();
         metric = stored.metric();
         unit = stored.unit();
         source = stored.source();
         stored.calendar().forEach(interval -> calendar.put(interval.from(), interval));
         measurements = new MeasurementWindow(Metric.negligible(metric), stored.measurements(), stored.unconfirmed());
-        past = new HourlyForecaster(stored.pastHours());
+        forecaster = new HourlyForecaster(stored.pastHours());
         problem = stored.problem();
         heard = stored.heard();
     }
@@ -95,8 +96,8 @@ public final class ReadingSeries {
         return new MeasurementWindow(Metric.negligible(metric), List.of(), null).isJump(last, next);
     }
 
-    public Stored stored() {
-        return new Stored(
+    public StoredSeries stored() {
+        return new StoredSeries(
                 subject,
                 metric,
                 unit,
@@ -104,7 +105,7 @@ public final class ReadingSeries {
                 List.copyOf(calendar.values()),
                 measurements.accepted(),
                 measurements.unconfirmed(),
-                past.hours(),
+                forecaster.hours(),
                 problem,
                 heard);
     }
@@ -136,7 +137,7 @@ public final class ReadingSeries {
         for (Interval interval : reading.intervals()) {
             heard = arrival;
             if (reading.measured()) {
-                measurements.add(interval).forEach(counted -> past.add(counted, arrival));
+                measurements.add(interval).forEach(counted -> forecaster.add(counted, arrival));
             } else {
                 addToCalendar(interval);
             }
@@ -147,7 +148,7 @@ public final class ReadingSeries {
         }
     }
 
-    /** Adds an interval to the calendar, replacing any values for the same time. */
+    /** Adds an interval to the calendar of announced values, replacing any values for the same time. */
     private void addToCalendar(Interval next) {
         Map.Entry<Instant, Interval> last = calendar.lowerEntry(next.until());
         if (last != null && last.getValue().until().isAfter(next.until())) {
@@ -162,18 +163,18 @@ public final class ReadingSeries {
         calendar.put(next.from(), next);
     }
 
-    /** Moves intervals from the calendar to the history once later intervals have superseded them. */
+    /** Passes newly accepted measurements and superseded calendar intervals to the forecaster. */
     private void advance(Instant now) {
-        measurements.acceptIfUncontradicted(now).forEach(counted -> past.add(counted, now));
+        measurements.acceptIfUncontradicted(now).forEach(counted -> forecaster.add(counted, now));
         Instant present = calendar.floorKey(now);
         if (present != null) {
             Map<Instant, Interval> over = calendar.headMap(present);
-            over.values().forEach(interval -> past.add(interval, now));
+            over.values().forEach(interval -> forecaster.add(interval, now));
             over.clear();
         }
     }
 
-    /** Returns the fact at the time {@code now}, which must not be earlier than in a previous call. */
+    /** Returns the metric's value at the time {@code now}, which must not be earlier than in a previous call. */
     public Fact fact(Instant now) {
         advance(now);
         Interval measured = measurements.current();
@@ -192,10 +193,10 @@ public final class ReadingSeries {
         Range exact = Range.of(present.value());
         Range recent =
                 byMeasurement ? measurements.recent(now.isBefore(present.until()) ? now : present.from()) : exact;
-        Range lately =
-                byMeasurement ? measurements.lately(now.isBefore(present.until()) ? now : present.from()) : exact;
+        Range recentRange =
+                byMeasurement ? measurements.recentRange(now.isBefore(present.until()) ? now : present.from()) : exact;
         if (!now.isBefore(present.until())) {
-            ValueTrend over = new ValueTrend(present.until(), recent, lately, null, Outlook.None, List.of());
+            ValueTrend over = new ValueTrend(present.until(), recent, recentRange, null, Outlook.None, List.of());
             return new Fact(
                     present.value(),
                     unit,
@@ -212,10 +213,10 @@ public final class ReadingSeries {
                 .toList();
         Outlook outlook = steps.isEmpty() && byMeasurement ? Outlook.None : Outlook.Calendar;
         if (steps.isEmpty() && present.until().isBefore(now.plus(HORIZON))) {
-            steps = past.forecast(now, present.value(), HORIZON);
+            steps = forecaster.forecast(now, present.value(), HORIZON);
             outlook = steps.isEmpty() ? outlook : Outlook.PastWeek;
         }
-        Interval held = measurements.unconfirmed();
+        Interval pendingInterval = measurements.unconfirmed();
         Instant until = calendar.isEmpty()
                 ? present.until()
                 : Collections.max(
@@ -227,13 +228,19 @@ public final class ReadingSeries {
                 source,
                 heard,
                 null,
-                new ValueTrend(until, recent, lately, held == null ? null : held.value(), outlook, steps),
+                new ValueTrend(
+                        until,
+                        recent,
+                        recentRange,
+                        pendingInterval == null ? null : pendingInterval.value(),
+                        outlook,
+                        steps),
                 null);
     }
 
     /**
-     * Whether a measured interval takes precedence over a calendar interval. An interval that is still valid wins over
-     * an expired interval; otherwise the later interval wins.
+     * Whether a measured interval takes precedence over one that was announced in advance. An interval that is still
+     * valid wins over an expired interval; otherwise the later interval wins.
      */
     private static boolean takesPrecedence(Interval measured, Interval planned, Instant now) {
         boolean valid = now.isBefore(measured.until());
@@ -244,7 +251,7 @@ public final class ReadingSeries {
         return "source " + source + " has " + what + (problem == null ? "" : ": " + problem);
     }
 
-    /** Returns the next time at which the fact may change without a new reading. */
+    /** Returns the next time at which the metric's value may change without a new reading. */
     public Instant nextChange(Instant now) {
         ValueTrend trend = fact(now).course();
         Stream.Builder<Instant> times =

@@ -1,4 +1,4 @@
-/** Folds readings into facts that are stable enough to base moves on. */
+/** Turns time series of readings into metric values that are stable enough to justify moving a component. */
 @NullMarked
 package io.qonnect.qos.reading;
 

@@ -7,16 +7,16 @@ import io.qonnect.kb.application.UnknownValuePolicy;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.score.ClusterRejection;
+import io.qonnect.qos.filter.ClusterFilterChain;
+import io.qonnect.qos.filter.ClusterFilterChain.Verdict;
 import io.qonnect.qos.filter.ConstraintFilter;
 import io.qonnect.qos.filter.Feasibility.Infeasible;
 import io.qonnect.qos.filter.FilterInput;
-import io.qonnect.qos.filter.Filters;
-import io.qonnect.qos.filter.Filters.Verdict;
 import io.qonnect.qos.filter.RejectionCode;
 import io.qonnect.qos.filter.TierFilter;
-import io.qonnect.qos.objective.ObjectiveRequest;
 import io.qonnect.qos.objective.Objectives;
-import io.qonnect.qos.objective.RawValue;
+import io.qonnect.qos.objective.RawObjectiveValue;
+import io.qonnect.qos.objective.ScoredResourceDemand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -27,24 +27,24 @@ import java.util.Set;
  * @param feasible in no order
  * @param rejected in no order
  */
-record FeasibilityResult(List<Competitor> feasible, List<Rejected> rejected) {
+record FeasibilityResult(List<FeasibleCluster> feasible, List<Rejected> rejected) {
     /**
      * A feasible cluster, with the position of its tier in the component's order of preference and the number of
      * Preferred limits that the cluster violates.
      */
-    record Competitor(ClusterProfile profile, int tierRank, int broken) {}
+    record FeasibleCluster(ClusterProfile profile, int tierRank, int broken) {}
 
     /** A rejected cluster with the number of filters that it passed. */
     record Rejected(ClusterRejection rejection, int passed) {}
 
     static FeasibilityResult of(ScoreRequest request, ComponentSpec component, boolean methodKnown) {
         Set<String> present = request.presentOf(component.name());
-        List<Competitor> feasible = new ArrayList<>();
+        List<FeasibleCluster> feasible = new ArrayList<>();
         List<Rejected> rejected = new ArrayList<>();
         for (ClusterProfile profile : request.profiles()) {
             String name = profile.cluster();
-            FilterInput candidacy = new FilterInput(component, request.spec().qos(), profile, present.contains(name));
-            Verdict verdict = Filters.check(candidacy);
+            FilterInput filterInput = new FilterInput(component, request.spec().qos(), profile, present.contains(name));
+            Verdict verdict = ClusterFilterChain.check(filterInput);
             if (verdict.feasibility() instanceof Infeasible no) {
                 rejected.add(new Rejected(new ClusterRejection(name, no.code().text(), no.text()), verdict.passed()));
             } else if (!methodKnown) {
@@ -54,17 +54,17 @@ record FeasibilityResult(List<Competitor> feasible, List<Rejected> rejected) {
                         "This version does not know the algorithm that the wish names.");
                 rejected.add(new Rejected(rejection, verdict.passed()));
             } else {
-                feasible.add(new Competitor(
+                feasible.add(new FeasibleCluster(
                         profile,
                         TierFilter.rank(component, profile.tier()),
-                        ConstraintFilter.countViolatedPreferred(candidacy)));
+                        ConstraintFilter.countViolatedPreferred(filterInput)));
             }
         }
         if (request.spec().qos().whenUnknown() == UnknownValuePolicy.Exclude) {
             rejectUnknownValues(
                     feasible,
                     request.spec().qos(),
-                    ObjectiveRequest.of(request.spec().qos(), component),
+                    ScoredResourceDemand.of(request.spec().qos(), component),
                     rejected);
         }
         return new FeasibilityResult(feasible, rejected);
@@ -76,22 +76,22 @@ record FeasibilityResult(List<Competitor> feasible, List<Rejected> rejected) {
      * no cluster reports its power, but may also need the power once another cluster reports it.
      */
     private static void rejectUnknownValues(
-            List<Competitor> feasible, QosSpec qos, ObjectiveRequest demand, List<Rejected> rejected) {
+            List<FeasibleCluster> feasible, QosSpec qos, ScoredResourceDemand demand, List<Rejected> rejected) {
         for (Objective objective : Objectives.weighted(qos)) {
-            for (List<Competitor> group : ClusterRanking.groups(feasible)) {
-                List<RawValue> values = Objectives.of(objective, qos)
-                        .of(group.stream().map(Competitor::profile).toList(), demand);
+            for (List<FeasibleCluster> group : ClusterRanker.groups(feasible)) {
+                List<RawObjectiveValue> values = Objectives.of(objective, qos)
+                        .of(group.stream().map(FeasibleCluster::profile).toList(), demand);
                 for (int i = 0; i < values.size(); i++) {
                     if (values.get(i).state() != FactState.Fresh) {
                         feasible.remove(group.get(i));
-                        rejected.add(new Rejected(unknown(group.get(i), objective, qos), Filters.count()));
+                        rejected.add(new Rejected(unknown(group.get(i), objective, qos), ClusterFilterChain.count()));
                     }
                 }
             }
         }
     }
 
-    private static ClusterRejection unknown(Competitor competitor, Objective objective, QosSpec qos) {
+    private static ClusterRejection unknown(FeasibleCluster competitor, Objective objective, QosSpec qos) {
         String name = competitor.profile().cluster();
         return new ClusterRejection(
                 name,

@@ -1,9 +1,9 @@
 package io.qonnect.qos.sheet;
 
 import io.qonnect.kb.cluster.ValueTrend;
-import io.qonnect.qos.objective.RawValue;
+import io.qonnect.qos.objective.RawObjectiveValue;
 import io.qonnect.qos.reading.ReadingSeries;
-import io.qonnect.qos.sheet.ScoredCluster.Part;
+import io.qonnect.qos.sheet.ScoredCluster.ObjectiveScore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -16,21 +16,22 @@ import java.util.TreeSet;
 /**
  * Determines whether moving now pays off, by dynamic programming backwards over the coming hours. A cluster's cost in
  * each period is the weighted sum of its values, each divided by the typical magnitude of its objective. The cost of a
- * move is what the old copy consumes while both copies run. That cost is never negative, even at a negative price.
+ * move is what the component consumes in its old cluster while it runs in both. That cost is never negative, even at a
+ * negative price.
  */
 final class MoveSavingsEstimator {
 
     private static final int MAX_PERIODS = 150;
 
     /** Savings below this size are rounding errors. */
-    private static final double NOTHING = 1e-9;
+    private static final double ROUNDING_TOLERANCE = 1e-9;
 
     private final List<Instant> starts;
 
     /** Cost per hour, by period and cluster. */
     private final double[][] hourlyCost;
 
-    /** The part of the hourly cost that is incurred twice while two copies run. */
+    /** The part of the hourly cost that is incurred twice while a moving component runs in two clusters. */
     private final double[][] consumed;
 
     private MoveSavingsEstimator(List<ScoredCluster> clusters, ScoredCluster present, Instant now) {
@@ -56,14 +57,14 @@ final class MoveSavingsEstimator {
      */
     static Map<String, Double> savings(
             List<ScoredCluster> clusters, ScoredCluster present, Instant now, Duration moveTime) {
-        MoveSavingsEstimator plan = new MoveSavingsEstimator(clusters, present, now);
+        MoveSavingsEstimator estimator = new MoveSavingsEstimator(clusters, present, now);
         double moveHours = hours(moveTime);
-        double[] cost = plan.costs(now.plus(ReadingSeries.HORIZON), moveHours);
-        int here = clusters.indexOf(present);
+        double[] cost = estimator.costs(now.plus(ReadingSeries.HORIZON), moveHours);
+        int currentIndex = clusters.indexOf(present);
         Map<String, Double> savings = new HashMap<>();
         for (int c = 0; c < cost.length; c++) {
-            double saving = cost[here] - cost[c] - moveHours * plan.consumed[0][here];
-            savings.put(clusters.get(c).cluster(), saving > NOTHING ? saving : 0);
+            double saving = cost[currentIndex] - cost[c] - moveHours * estimator.consumed[0][currentIndex];
+            savings.put(clusters.get(c).cluster(), saving > ROUNDING_TOLERANCE ? saving : 0);
         }
         return savings;
     }
@@ -87,13 +88,13 @@ final class MoveSavingsEstimator {
     }
 
     private void add(List<ScoredCluster> clusters, int present, int objective) {
-        Part own = clusters.get(present).parts().get(objective);
+        ObjectiveScore own = clusters.get(present).parts().get(objective);
         if (Double.isNaN(own.raw().comparable())) {
             return;
         }
         double[][] values = new double[starts.size()][clusters.size()];
         for (int c = 0; c < clusters.size(); c++) {
-            RawValue raw = clusters.get(c).parts().get(objective).raw();
+            RawObjectiveValue raw = clusters.get(c).parts().get(objective).raw();
             for (int period = 0; period < starts.size(); period++) {
                 // a cluster without a value is assumed to have the same value as the current cluster
                 values[period][c] = valueAt(Double.isNaN(raw.comparable()) ? own.raw() : raw, starts.get(period));
@@ -102,7 +103,7 @@ final class MoveSavingsEstimator {
         double size = Math.max(
                 own.raw().negligible(),
                 Arrays.stream(values)
-                        .mapToDouble(of -> Math.abs(of[present]))
+                        .mapToDouble(row -> Math.abs(row[present]))
                         .average()
                         .orElse(0));
         size = size > 0
@@ -121,8 +122,8 @@ final class MoveSavingsEstimator {
         }
     }
 
-    private static double valueAt(RawValue raw, Instant time) {
-        RawValue.Live live = raw.live();
+    private static double valueAt(RawObjectiveValue raw, Instant time) {
+        RawObjectiveValue.LiveInputs live = raw.live();
         return live == null
                 ? raw.comparable()
                 : live.formula().apply(fact -> {

@@ -14,12 +14,12 @@ import java.util.stream.Collectors;
  * All inputs of a score sheet.
  *
  * @param application application key
- * @param generation generation of the wish
+ * @param generation version number of the application
  * @param spec accepted spec of that generation
  * @param profiles profiles of all known clusters, one each, in any order
  * @param profileOffset highest offset of {@code cluster-profiles} that the profiles include
- * @param present clusters that have a copy or prepare one, by component
- * @param full clusters that the lead tried without success, by component; they are scored but not listed
+ * @param present clusters that run or are starting the component, by component
+ * @param full clusters that the leader tried without success, by component; they are scored but not listed
  * @param timing the current time and the history that are needed to evaluate moves
  */
 public record ScoreRequest(
@@ -30,9 +30,9 @@ public record ScoreRequest(
         long profileOffset,
         Map<String, Set<String>> present,
         Map<String, Set<String>> full,
-        ScoringTimes timing) {
+        ScoringTimeContext timing) {
 
-    /** Creates a request without a current time, which suffices for profiles without readings. */
+    /** Creates a request without a current time, which suffices for cluster profiles without readings. */
     public ScoreRequest(
             AppKey application,
             long generation,
@@ -41,9 +41,20 @@ public record ScoreRequest(
             long profileOffset,
             Map<String, Set<String>> present,
             Map<String, Set<String>> full) {
-        this(application, generation, spec, profiles, profileOffset, present, full, ScoringTimes.at(Instant.EPOCH));
+        this(
+                application,
+                generation,
+                spec,
+                profiles,
+                profileOffset,
+                present,
+                full,
+                ScoringTimeContext.at(Instant.EPOCH));
     }
-    /** Returns a copy of the request whose profiles have the current values of their calendars. */
+    /**
+     * Returns a copy of the request whose cluster profiles hold the metric values that were announced for the current
+     * time.
+     */
     ScoreRequest withCurrentCalendarValues() {
         List<ClusterProfile> now =
                 profiles.stream().map(profile -> profile.at(timing.now())).toList();
@@ -55,14 +66,14 @@ public record ScoreRequest(
     }
 
     /**
-     * Returns the clusters that the sheet must list for a component: normally the clusters that have a copy of the
-     * component. For a component without a copy, returns the clusters of all other components, because the component
-     * may take over their objects and the lead must know whether those clusters are allowed. A small federation needs
-     * no such addition, because its sheets list all candidates anyway.
+     * Returns the clusters that the score sheet must list for a component: normally the clusters that have a copy of
+     * the component. For a component without a copy, returns the clusters of all other components, because the
+     * component may take over their objects and the leader must know whether those clusters are allowed. A small
+     * federation needs no such addition, because its sheets list all candidates anyway.
      */
     Set<String> listedFor(String component) {
         Set<String> own = presentOf(component);
-        return own.isEmpty() && profiles.size() > SheetListing.CANDIDATES
+        return own.isEmpty() && profiles.size() > ScoreSheetTruncator.CANDIDATES
                 ? present.values().stream().flatMap(Set::stream).collect(Collectors.toSet())
                 : own;
     }

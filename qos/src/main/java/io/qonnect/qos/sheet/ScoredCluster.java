@@ -3,9 +3,9 @@ package io.qonnect.qos.sheet;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.score.Candidate;
 import io.qonnect.kb.score.ScoreTerm;
-import io.qonnect.qos.objective.ObjectiveValues;
-import io.qonnect.qos.objective.RawValue;
-import io.qonnect.qos.sheet.FeasibilityResult.Competitor;
+import io.qonnect.qos.objective.ObjectiveCalculator;
+import io.qonnect.qos.objective.RawObjectiveValue;
+import io.qonnect.qos.sheet.FeasibilityResult.FeasibleCluster;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,7 +20,8 @@ import java.util.List;
  * @param byValues the total by the Proportional method, which breaks ties
  * @param parts one per weighted objective
  */
-record ScoredCluster(String cluster, int tierRank, int broken, double total, double byValues, List<Part> parts) {
+record ScoredCluster(
+        String cluster, int tierRank, int broken, double total, double byValues, List<ObjectiveScore> parts) {
     /**
      * Orders candidates best first: by lower tier rank, then fewer violated limits, then higher total, then higher
      * {@code byValues}, and finally by cluster name.
@@ -34,7 +35,8 @@ record ScoredCluster(String cluster, int tierRank, int broken, double total, dou
     private static final double STEP = 1e6;
 
     /** Contribution of one objective to the total. */
-    record Part(Objective objective, ObjectiveValues model, double weight, double normalized, RawValue raw) {
+    record ObjectiveScore(
+            Objective objective, ObjectiveCalculator model, double weight, double normalized, RawObjectiveValue raw) {
         ScoreTerm term() {
             return new ScoreTerm(
                     objective,
@@ -51,7 +53,7 @@ record ScoredCluster(String cluster, int tierRank, int broken, double total, dou
         }
     }
 
-    static ScoredCluster of(Competitor competitor, List<Part> parts, double total, double byValues) {
+    static ScoredCluster of(FeasibleCluster competitor, List<ObjectiveScore> parts, double total, double byValues) {
         return new ScoredCluster(
                 competitor.profile().cluster(),
                 competitor.tierRank(),

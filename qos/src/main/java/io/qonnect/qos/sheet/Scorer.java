@@ -8,9 +8,9 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.score.ClusterRejection;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
-import io.qonnect.qos.method.Normalisation;
 import io.qonnect.qos.method.RankingMethod;
-import io.qonnect.qos.objective.ObjectiveRequest;
+import io.qonnect.qos.method.ScoreNormaliser;
+import io.qonnect.qos.objective.ScoredResourceDemand;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -19,10 +19,10 @@ import java.util.stream.Collectors;
 public final class Scorer {
     private Scorer() {}
 
-    public static ScoreSheet score(ScoreRequest asked) {
-        ScoreRequest request = asked.withCurrentCalendarValues();
+    public static ScoreSheet score(ScoreRequest scoreRequest) {
+        ScoreRequest request = scoreRequest.withCurrentCalendarValues();
         ApplicationSpec spec = request.spec();
-        Optional<RankingMethod> method = Normalisation.method(spec.qos().algorithm());
+        Optional<RankingMethod> method = ScoreNormaliser.method(spec.qos().algorithm());
         List<ComponentScores> components = spec.components().stream()
                 .map(component -> score(request, component, method))
                 .toList();
@@ -35,16 +35,19 @@ public final class Scorer {
                 components);
     }
 
-    /** Creates the sheet of a deleted application. */
+    /** Creates the score sheet of a deleted application. */
     public static ScoreSheet deleted(AppKey application, long generation, long profileOffset) {
         return new ScoreSheet(application, generation, profileOffset, RankingAlgorithm.Borda, true, List.of());
     }
 
-    /** Scores one component and lists every cluster with all terms. The result may be too large for a score sheet. */
-    public static ComponentScores scoreAllClusters(ScoreRequest asked, ComponentSpec component) {
-        ScoreRequest request = asked.withCurrentCalendarValues();
+    /**
+     * Scores one component and lists every cluster with all per-objective scores. The result may be too large for a
+     * score sheet.
+     */
+    public static ComponentScores scoreAllClusters(ScoreRequest scoreRequest, ComponentSpec component) {
+        ScoreRequest request = scoreRequest.withCurrentCalendarValues();
         Optional<RankingMethod> method =
-                Normalisation.method(request.spec().qos().algorithm());
+                ScoreNormaliser.method(request.spec().qos().algorithm());
         FeasibilityResult selection = FeasibilityResult.of(request, component, method.isPresent());
         List<ScoredCluster> ranked = ranked(request, component, selection, method);
         List<ClusterRejection> rejections = selection.rejected().stream()
@@ -56,7 +59,7 @@ public final class Scorer {
                 ranked.size(),
                 rejections.stream().collect(Collectors.toMap(ClusterRejection::code, one -> 1, Integer::sum)),
                 rejections,
-                OfferEvaluator.offers(request, component.name(), ranked));
+                MoveTargetEvaluator.offers(request, component.name(), ranked));
     }
 
     private static List<ScoredCluster> ranked(
@@ -65,7 +68,7 @@ public final class Scorer {
             FeasibilityResult selection,
             Optional<RankingMethod> method) {
         QosSpec qos = request.spec().qos();
-        return method.map(m -> ClusterRanking.run(selection.feasible(), qos, ObjectiveRequest.of(qos, component), m))
+        return method.map(m -> ClusterRanker.run(selection.feasible(), qos, ScoredResourceDemand.of(qos, component), m))
                 .orElse(List.of());
     }
 
@@ -73,12 +76,12 @@ public final class Scorer {
             ScoreRequest request, ComponentSpec component, Optional<RankingMethod> method) {
         FeasibilityResult selection = FeasibilityResult.of(request, component, method.isPresent());
         List<ScoredCluster> ranked = ranked(request, component, selection, method);
-        return SheetListing.of(
+        return ScoreSheetTruncator.of(
                         component.name(),
                         ranked,
                         selection.rejected(),
                         request.listedFor(component.name()),
                         request.fullOf(component.name()))
-                .with(OfferEvaluator.offers(request, component.name(), ranked));
+                .with(MoveTargetEvaluator.offers(request, component.name(), ranked));
     }
 }

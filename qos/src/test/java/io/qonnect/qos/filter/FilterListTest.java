@@ -7,14 +7,14 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import org.junit.jupiter.api.Test;
 
 class FilterListTest {
-    /** Every filter implementation must be listed in {@code Filters}, because an unlisted filter would never run. */
+    /** Every filter implementation must be listed in {@code ClusterFilterChain}, because an unlisted filter would never run. */
     @Test
     void listsEveryImplementation() {
         assertThat(new ClassFileImporter()
                         .importPackagesOf(Filter.class).stream()
                                 .filter(type -> type.isAssignableTo(Filter.class) && !type.isInterface())
                                 .map(JavaClass::getName))
-                .containsExactlyInAnyOrderElementsOf(Filters.ALL.stream()
+                .containsExactlyInAnyOrderElementsOf(ClusterFilterChain.ALL.stream()
                         .map(each -> each.getClass().getName())
                         .toList());
     }

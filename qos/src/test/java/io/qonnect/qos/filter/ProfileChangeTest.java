@@ -38,10 +38,10 @@ class ProfileChangeTest {
         for (ClusterProfile before : VERSIONS) {
             for (ClusterProfile after : VERSIONS) {
                 ProfileChange change = new ProfileChange(before, after);
-                for (Filter filter : Filters.ALL) {
+                for (Filter filter : ClusterFilterChain.ALL) {
                     boolean changes = SPEC.components().stream()
                             .anyMatch(c -> !result(filter, c, before).equals(result(filter, c, after)));
-                    assertThat(filter.mayChange(change, SPEC, LargestRequest.of(SPEC)) || !changes)
+                    assertThat(filter.mayChange(change, SPEC, MaxResourceRequest.of(SPEC)) || !changes)
                             .as(
                                     "%s for a change from %s to %s",
                                     filter.getClass().getSimpleName(), before, after)
@@ -56,8 +56,9 @@ class ProfileChangeTest {
         ApplicationSpec energy = Bookinfo.spec().only(Objective.energy).build();
         ProfileChange change = new ProfileChange(FOG, ProfileEdit.fact(FOG, Metric.COST, 1000));
 
-        assertThat(change.concerns(energy, LargestRequest.of(energy), Map.of())).isFalse();
-        assertThat(change.concerns(SPEC, LargestRequest.of(SPEC), Map.of())).isTrue();
+        assertThat(change.affects(energy, MaxResourceRequest.of(energy), Map.of()))
+                .isFalse();
+        assertThat(change.affects(SPEC, MaxResourceRequest.of(SPEC), Map.of())).isTrue();
     }
 
     /**

@@ -6,7 +6,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.reading.Reading;
-import io.qonnect.kb.reading.ReadingReader;
+import io.qonnect.kb.reading.ReadingParser;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.testbed.kafka.Broker;
@@ -136,7 +136,7 @@ class KameletTest {
             consumer.seekToBeginning(consumer.assignment());
             byte[] first =
                     consumer.poll(Duration.ofSeconds(90)).iterator().next().value();
-            Reading reading = ReadingReader.read(first, Instant.now()).orElseThrow();
+            Reading reading = ReadingParser.read(first, Instant.now()).orElseThrow();
             assertThat(reading.problem()).isNull();
             assertThat(reading.subject().selector()).isEqualTo(Map.of("region", "de"));
             assertThat(reading.intervals()).extracting(Reading.Interval::value).containsExactly(302.0);

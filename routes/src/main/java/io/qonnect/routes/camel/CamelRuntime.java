@@ -43,7 +43,9 @@ public final class CamelRuntime implements AutoCloseable {
         users = new UserRouteLoader(routesFolder == null ? List.of() : UserRouteLoader.in(routesFolder));
         main.setShutdownStrategy(new SimpleMainShutdownStrategy());
         main.bind("kafka", kafka(settings, fatal));
-        main.bind(KafkaConstants.KAFKA_SUBSCRIBE_ADAPTER, new LogSubscribeAdapter(log, InternalRoutes.group(settings)));
+        main.bind(
+                KafkaConstants.KAFKA_SUBSCRIBE_ADAPTER,
+                new DecisionLogSubscribeAdapter(log, InternalRoutes.group(settings)));
         main.bind("qonnect-etcd", leadership);
         main.bind(LEADER_POLICY, new LeaderRoutePolicy(leadership, LEADER_ROUTES_RETRY));
         main.configure().addRoutesBuilder(new InternalRoutes(settings, log));

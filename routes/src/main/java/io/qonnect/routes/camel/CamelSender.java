@@ -2,7 +2,7 @@ package io.qonnect.routes.camel;
 
 import io.qonnect.planner.output.OutputRecord;
 import io.qonnect.routes.process.LeadLoopAdapters;
-import io.qonnect.routes.process.LoopInput;
+import io.qonnect.routes.process.LeadLoopMessage;
 import io.qonnect.routes.process.Mailbox;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes lists of records to the output route one after the other, without waiting for their acknowledgement. Uses a
- * separate thread, because a producer may block on an unknown topic.
+ * Passes lists of records to the Camel route that writes to Kafka, one after the other, without waiting for their
+ * acknowledgement. Uses a separate thread, because a producer may block on an unknown topic.
  */
 final class CamelSender implements LeadLoopAdapters.Output, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CamelSender.class);
@@ -53,14 +53,14 @@ final class CamelSender implements LeadLoopAdapters.Output, AutoCloseable {
     private void doSend(List<OutputRecord> list) {
         AsyncProducer producer = route;
         if (producer == null) {
-            mailbox.give(new LoopInput.Carried(list, "the output route has not started"));
+            mailbox.post(new LeadLoopMessage.SendResult(list, "the output route has not started"));
             return;
         }
         Exchange exchange = producer.getEndpoint().createExchange();
         List<Message> messages = new ArrayList<>(list.size());
         list.forEach(outgoing -> messages.add(OutgoingMessageFactory.of(exchange.getContext(), outgoing, source)));
         exchange.getMessage().setBody(messages);
-        producer.process(exchange, doneHere -> done(list, exchange.getException()));
+        producer.process(exchange, doneSync -> done(list, exchange.getException()));
     }
 
     private void done(List<OutputRecord> list, @Nullable Exception failure) {
@@ -69,7 +69,7 @@ final class CamelSender implements LeadLoopAdapters.Output, AutoCloseable {
                     "A list of records was not sent completely; missing records will be sent again. why={}",
                     failure.toString());
         }
-        mailbox.give(new LoopInput.Carried(list, failure == null ? null : failure.toString()));
+        mailbox.post(new LeadLoopMessage.SendResult(list, failure == null ? null : failure.toString()));
     }
 
     @Override

@@ -3,9 +3,9 @@ package io.qonnect.routes.camel;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.RecordHeaders;
-import io.qonnect.planner.lead.Input;
 import io.qonnect.planner.lead.InputArrival;
-import io.qonnect.routes.process.LoopInput;
+import io.qonnect.planner.lead.LeadInput;
+import io.qonnect.routes.process.LeadLoopMessage;
 import io.qonnect.routes.process.Mailbox;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -40,9 +40,9 @@ final class DecisionLogReader implements Processor {
     private final Mailbox mailbox;
     private final EtcdClusterService leadership;
     private final Consumer<Throwable> fatal;
-    private final List<LoopInput> poll = new ArrayList<>();
+    private final List<LeadLoopMessage> poll = new ArrayList<>();
 
-    /** First offset that was not passed to the loop; -1 = no record was read yet. */
+    /** First offset that was not passed to the main loop; -1 = no record was read yet. */
     private long nextOffset = -1;
 
     /** Supplies the current start offset of the log. */
@@ -79,9 +79,9 @@ final class DecisionLogReader implements Processor {
         long expected = nextOffset + poll.size();
         if (offset > expected && begin.getAsLong() <= expected) {
             for (; expected < offset; expected++) {
-                poll.add(new LoopInput.Given(
+                poll.add(new LeadLoopMessage.CoreInput(
                         new InputArrival(System.nanoTime(), Instant.now(), null),
-                        new Input.DecisionUnreadable(expected)));
+                        new LeadInput.DecisionUnreadable(expected)));
             }
         }
         if (offset != expected) {
@@ -102,14 +102,14 @@ final class DecisionLogReader implements Processor {
         }
     }
 
-    private static LoopInput item(Message message, long offset) {
+    private static LeadLoopMessage item(Message message, long offset) {
         byte[] value = message.getBody(byte[].class);
         Optional<Decision> decision = value == null ? Optional.empty() : Json.tryRead(value, Decision.class);
         Headers headers = message.getHeader(KafkaConstants.HEADERS, Headers.class);
         String trace = headers == null ? null : RecordHeaders.trace(headers).orElse(null);
-        Input input = value != null && decision.isPresent()
-                ? new Input.DecisionRead(offset, decision.get(), value.length)
-                : new Input.DecisionUnreadable(offset);
-        return new LoopInput.Given(new InputArrival(System.nanoTime(), Instant.now(), trace), input);
+        LeadInput input = value != null && decision.isPresent()
+                ? new LeadInput.DecisionRead(offset, decision.get(), value.length)
+                : new LeadInput.DecisionUnreadable(offset);
+        return new LeadLoopMessage.CoreInput(new InputArrival(System.nanoTime(), Instant.now(), trace), input);
     }
 }

@@ -20,7 +20,7 @@ public final class EtcdClusterService extends AbstractCamelClusterService<EtcdCl
     private final List<EtcdClusterView> views = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "leadership"));
-    private volatile boolean held;
+    private volatile boolean holdsLease;
     private long epoch;
     private volatile long mayActUntil = System.nanoTime();
 
@@ -47,13 +47,15 @@ public final class EtcdClusterService extends AbstractCamelClusterService<EtcdCl
 
     /** Whether this replica may act as the leader now. */
     public boolean leads() {
-        return held && System.nanoTime() - mayActUntil < 0;
+        return holdsLease && System.nanoTime() - mayActUntil < 0;
     }
 
     /** Waits until this replica holds the lease, but at most for {@code millis} milliseconds. */
     synchronized void awaitLease(long millis) throws InterruptedException {
         long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
-        for (long left = millis; !held && left > 0; left = TimeUnit.NANOSECONDS.toMillis(until - System.nanoTime())) {
+        for (long left = millis;
+                !holdsLease && left > 0;
+                left = TimeUnit.NANOSECONDS.toMillis(until - System.nanoTime())) {
             wait(left);
         }
     }
@@ -62,7 +64,7 @@ public final class EtcdClusterService extends AbstractCamelClusterService<EtcdCl
     public synchronized void granted(long epoch, long mayActUntilNanos) {
         this.epoch = epoch;
         mayActUntil = mayActUntilNanos;
-        held = true;
+        holdsLease = true;
         notifyAll();
         announce();
     }
@@ -75,13 +77,13 @@ public final class EtcdClusterService extends AbstractCamelClusterService<EtcdCl
 
     @Override
     public void lost(String why) {
-        held = false;
+        holdsLease = false;
         announce();
     }
 
     /**
-     * Gives up the leadership after the lead's event loop has ended the term of the given epoch. The call is ignored if
-     * this replica has since won a newer epoch.
+     * Gives up the leadership after the lead's event loop has ended the leadership term of the given epoch. The call is
+     * ignored if this replica has since won a newer epoch.
      */
     public synchronized void termEnded(long ofEpoch) {
         if (ofEpoch == epoch) {

@@ -14,7 +14,7 @@ public final class EtcdClusterView extends AbstractCamelClusterView {
     EtcdClusterView(EtcdClusterService service, String namespace, String name) {
         super(service, namespace);
         this.service = service;
-        self = new Self(service, name);
+        self = new LocalMember(service, name);
     }
 
     @Override
@@ -38,7 +38,7 @@ public final class EtcdClusterView extends AbstractCamelClusterView {
     }
 
     /** This replica as a cluster member. */
-    private record Self(EtcdClusterService service, String name) implements CamelClusterMember {
+    private record LocalMember(EtcdClusterService service, String name) implements CamelClusterMember {
         @Override
         public String getId() {
             return name;

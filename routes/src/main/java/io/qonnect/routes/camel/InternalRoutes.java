@@ -20,17 +20,17 @@ final class InternalRoutes extends RouteBuilder {
     private static final String BYTES_OUT = "org.apache.kafka.common.serialization.ByteArraySerializer";
 
     private final KafkaSettings settings;
-    private final DecisionLogReader poll;
+    private final DecisionLogReader logReader;
 
-    InternalRoutes(KafkaSettings settings, DecisionLogReader poll) {
+    InternalRoutes(KafkaSettings settings, DecisionLogReader logReader) {
         this.settings = settings;
-        this.poll = poll;
+        this.logReader = logReader;
     }
 
     @Override
     public void configure() {
         errorHandler(noErrorHandler());
-        from(source()).routeId("decisions").process(poll);
+        from(source()).routeId("decisions").process(logReader);
         from(OUT).routeId("carriage").to(sink());
     }
 
@@ -71,7 +71,7 @@ final class InternalRoutes extends RouteBuilder {
         options.put("requestRequiredAcks", "all");
         options.put("recordMetadata", false);
         options.put("batchWithIndividualHeaders", true);
-        options.put("maxRequestSize", KafkaSettings.LARGEST_RECORD);
+        options.put("maxRequestSize", KafkaSettings.MAX_RECORD_BYTES);
         options.put("deliveryTimeoutMs", 10_000);
         options.put("requestTimeoutMs", KafkaSettings.REQUEST_TIMEOUT_MILLIS);
         // one thread sends to all clusters and must not wait for a deleted topic; failed records are sent again

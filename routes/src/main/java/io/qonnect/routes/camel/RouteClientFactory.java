@@ -1,6 +1,6 @@
 package io.qonnect.routes.camel;
 
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import java.time.Duration;
 import java.util.Properties;
 import org.apache.camel.component.kafka.DefaultKafkaClientFactory;
@@ -20,12 +20,12 @@ import org.apache.kafka.common.errors.AuthorizationException;
  * brokers or set {@code securityProtocol} are not changed.
  */
 final class RouteClientFactory extends DefaultKafkaClientFactory {
-    private final KafkaAccess access;
+    private final KafkaConnectionSettings access;
     private final String logGroupId;
-    private final Refused refused;
+    private final AuthFailureListener refused;
 
     /** Called when the reader of the decision log fails authentication or authorization. */
-    interface Refused {
+    interface AuthFailureListener {
         void by(KafkaException refusal);
     }
 
@@ -35,7 +35,7 @@ final class RouteClientFactory extends DefaultKafkaClientFactory {
      * @param logGroupId group id of the reader of the decision log
      * @param refused called when Kafka denies that reader access, because Camel then stops the reader silently
      */
-    RouteClientFactory(KafkaAccess access, String logGroupId, Refused refused) {
+    RouteClientFactory(KafkaConnectionSettings access, String logGroupId, AuthFailureListener refused) {
         this.access = access;
         this.logGroupId = logGroupId;
         this.refused = refused;

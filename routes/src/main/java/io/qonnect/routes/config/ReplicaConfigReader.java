@@ -1,11 +1,11 @@
 package io.qonnect.routes.config;
 
 import io.qonnect.kb.access.EnvironmentReader;
-import io.qonnect.kb.access.TimeProfile;
-import io.qonnect.kb.access.etcd.EtcdAccess;
-import io.qonnect.kb.access.kafka.KafkaAccess;
-import io.qonnect.kb.topic.ApplicationPartitions;
-import io.qonnect.planner.lead.Settings;
+import io.qonnect.kb.access.TimeoutProfile;
+import io.qonnect.kb.access.etcd.EtcdConnectionSettings;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.kb.topic.ApplicationTopicPartitionCount;
+import io.qonnect.planner.lead.LeadCoreSettings;
 import io.qonnect.planner.trimming.TrimLimits;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -43,23 +43,24 @@ public final class ReplicaConfigReader {
 
     /** Returns the configuration; empty = there are problems. */
     public Optional<ReplicaConfig> replica() {
-        KafkaAccess kafka = KafkaAccess.of(variables, problems);
-        EtcdAccess etcd = EtcdAccess.of(variables, endpoints(), problems);
+        KafkaConnectionSettings kafka = KafkaConnectionSettings.of(variables, problems);
+        EtcdConnectionSettings etcd = EtcdConnectionSettings.of(variables, endpoints(), problems);
         String system = environment.systemId();
         String name = environment
                 .required(NAME, "a DNS label such as lead-1")
                 .flatMap(set -> environment.dnsLabel(NAME))
                 .orElse("");
-        TimeProfile profile = TimeProfile.of(variables, problems);
+        TimeoutProfile profile = TimeoutProfile.of(variables, problems);
         folder(STATE);
         Path routes = folder(ROUTES);
         TrimLimits trim = trim();
         Path ready = environment.readyFile();
-        int partitions = ApplicationPartitions.configured(environment);
+        int partitions = ApplicationTopicPartitionCount.configured(environment);
         if (!problems.isEmpty()) {
             return Optional.empty();
         }
-        Settings settings = profile.choose(Settings.defaults(system, name), Settings.fast(system, name));
+        LeadCoreSettings settings =
+                profile.choose(LeadCoreSettings.defaults(system, name), LeadCoreSettings.fast(system, name));
         return Optional.of(new ReplicaConfig(kafka, etcd, settings.withTrim(trim), profile, partitions, ready, routes));
     }
 

@@ -1,12 +1,12 @@
 package io.qonnect.routes.etcd;
 
 import io.etcd.jetcd.ByteSequence;
-import io.qonnect.kb.access.etcd.LeaseKeys;
+import io.qonnect.kb.access.etcd.LeaderElectionKeys;
 import io.qonnect.kb.name.DnsLabel;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The etcd keys of an installation, as defined by {@link LeaseKeys}, in the form that the etcd client takes.
+ * The etcd keys of an installation, as defined by {@link LeaderElectionKeys}, in the form that the etcd client takes.
  *
  * @param systemId id of the installation; a DNS label
  */
@@ -16,15 +16,15 @@ record EtcdKeys(String systemId) {
     }
 
     ByteSequence leader() {
-        return bytes(LeaseKeys.leader(systemId));
+        return bytes(LeaderElectionKeys.leader(systemId));
     }
 
     ByteSequence base() {
-        return bytes(LeaseKeys.base(systemId));
+        return bytes(LeaderElectionKeys.base(systemId));
     }
 
     ByteSequence standby(String name) {
-        return bytes(LeaseKeys.standbys(systemId) + name);
+        return bytes(LeaderElectionKeys.standbys(systemId) + name);
     }
 
     static ByteSequence bytes(String text) {

@@ -1,7 +1,7 @@
 package io.qonnect.routes.etcd;
 
 import io.etcd.jetcd.KeyValue;
-import io.qonnect.kb.access.etcd.EtcdAccess;
+import io.qonnect.kb.access.etcd.EtcdConnectionSettings;
 import io.qonnect.kb.record.Json;
 import io.qonnect.planner.leadership.LeaseGuard;
 import java.time.Duration;
@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The lease of one replica in etcd. While no replica leads, this replica campaigns. While this replica leads, it renews
- * the lease every ttl/5. The leader key is watched, and also read once per ttl. A standby reads the key every ttl/4
- * while it has no watch or etcd does not answer.
+ * The lease of one replica in etcd. While no replica leads, this replica campaigns for leadership. While this replica
+ * leads, it renews the lease every ttl/5. The leader key is watched, and also read once per ttl. A standby reads the
+ * key every ttl/4 while it has no watch or etcd does not answer.
  *
  * <p>Correctness does not depend on callbacks, watches or the wall clock; a watch only wakes the lease thread earlier.
  * All work happens on that thread; the public methods may be called from any thread.
@@ -34,30 +34,30 @@ public final class EtcdLease implements AutoCloseable {
     private final String name;
     private final Duration ttl;
     private final EtcdKeys keys;
-    private final EtcdCalls calls;
-    private final StandbyKey standby;
-    private final LeaseListener events;
+    private final EtcdLeaseClient calls;
+    private final StandbyVersionPublisher standby;
+    private final LeaseListener listener;
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "lease"));
     private final CompletableFuture<Boolean> contended = new CompletableFuture<>();
 
     // accessed only by the lease thread
-    private @Nullable Held held;
+    private @Nullable HeldLease heldLease;
     private long noCampaignUntil = System.nanoTime();
     private int watched = -1;
     private @Nullable ScheduledFuture<?> next;
     private boolean closed;
 
-    /** Whether the last step found another leader, and a watch will report the end of that leader. */
+    /** Whether the last step found another leader, and a watch will report the deletion of its etcd key. */
     private boolean awaitsDeletion;
 
     private String lastWarning = "";
 
     /** The lease while this replica holds it. Times are monotonic nanoseconds. */
-    private record Held(long lease, long epoch, LeaseGuard guard, long renewAt, long readAt) {
+    private record HeldLease(long lease, long epoch, LeaseGuard guard, long renewAt, long readAt) {
 
-        Held withReadAt(long nanos) {
-            return new Held(lease, epoch, guard, renewAt, nanos);
+        HeldLease withReadAt(long nanos) {
+            return new HeldLease(lease, epoch, guard, renewAt, nanos);
         }
     }
 
@@ -69,13 +69,13 @@ public final class EtcdLease implements AutoCloseable {
      * @param name name of this replica, for display
      * @param ttl time to live; whole seconds, at least 1
      */
-    public EtcdLease(EtcdAccess etcd, String systemId, String name, Duration ttl, LeaseListener events) {
+    public EtcdLease(EtcdConnectionSettings etcd, String systemId, String name, Duration ttl, LeaseListener listener) {
         this.name = name;
         this.ttl = ttl;
-        this.events = events;
+        this.listener = listener;
         keys = new EtcdKeys(systemId);
-        calls = new EtcdCalls(etcd, ttl.dividedBy(5));
-        standby = new StandbyKey(calls, keys.standby(name), ttl);
+        calls = new EtcdLeaseClient(etcd, ttl.dividedBy(5));
+        standby = new StandbyVersionPublisher(calls, keys.standby(name), ttl);
     }
 
     /** Connects and loads the classes for the first campaign, without campaigning. Failures are only logged. */
@@ -104,22 +104,22 @@ public final class EtcdLease implements AutoCloseable {
     }
 
     /**
-     * Ends the term of the given epoch by revoking its lease, and does not campaign for {@code stayOut}. Does nothing
-     * if the lease belongs to another term.
+     * Ends the leadership term of the given epoch by revoking its lease, and does not campaign for
+     * {@code campaignBackoff}. Does nothing if the lease belongs to another term.
      */
-    public void giveUp(long epoch, Duration stayOut) {
+    public void giveUp(long epoch, Duration campaignBackoff) {
         thread.execute(() -> {
-            Held mine = held;
-            boolean ofAnotherTerm = mine != null && mine.epoch != epoch;
+            HeldLease currentLease = heldLease;
+            boolean ofAnotherTerm = currentLease != null && currentLease.epoch != epoch;
             if (closed || ofAnotherTerm) {
                 return;
             }
-            held = null;
-            noCampaignUntil = System.nanoTime() + stayOut.toNanos();
-            if (mine != null) {
-                revoke(mine.lease);
+            heldLease = null;
+            noCampaignUntil = System.nanoTime() + campaignBackoff.toNanos();
+            if (currentLease != null) {
+                revoke(currentLease.lease);
             }
-            schedule(stayOut.toNanos());
+            schedule(campaignBackoff.toNanos());
         });
     }
 
@@ -145,10 +145,10 @@ public final class EtcdLease implements AutoCloseable {
         if (next != null) {
             next.cancel(false);
         }
-        Held mine = held;
-        held = null;
-        if (mine != null) {
-            revoke(mine.lease);
+        HeldLease currentLease = heldLease;
+        heldLease = null;
+        if (currentLease != null) {
+            revoke(currentLease.lease);
         }
         calls.close();
     }
@@ -160,8 +160,8 @@ public final class EtcdLease implements AutoCloseable {
         awaitsDeletion = false;
         long now = System.nanoTime();
         try {
-            if (held != null) {
-                hold(held, now);
+            if (heldLease != null) {
+                hold(heldLease, now);
             } else if (now - noCampaignUntil >= 0) {
                 contend();
             }
@@ -177,9 +177,9 @@ public final class EtcdLease implements AutoCloseable {
 
     private void scheduleNext() {
         long now = System.nanoTime();
-        Held mine = held;
-        long delay = mine != null
-                ? Math.min(mine.renewAt, mine.readAt) - now
+        HeldLease currentLease = heldLease;
+        long delay = currentLease != null
+                ? Math.min(currentLease.renewAt, currentLease.readAt) - now
                 : Math.max(awaitsDeletion ? ttl.toNanos() : ttl.toNanos() / 4, noCampaignUntil - now);
         schedule(Math.max(0, delay));
     }
@@ -193,48 +193,54 @@ public final class EtcdLease implements AutoCloseable {
         }
     }
 
-    private void hold(Held mine, long now) throws EtcdUnavailable {
-        if (now - mine.renewAt >= 0) {
-            renew(mine);
-        } else if (now - mine.readAt >= 0) {
-            held = mine.withReadAt(now + ttl.toNanos() / 4);
-            EtcdCalls.Read leader = calls.read(keys.leader());
+    private void hold(HeldLease currentLease, long now) throws EtcdUnavailable {
+        if (now - currentLease.renewAt >= 0) {
+            renew(currentLease);
+        } else if (now - currentLease.readAt >= 0) {
+            heldLease = currentLease.withReadAt(now + ttl.toNanos() / 4);
+            EtcdLeaseClient.GetResult leader = calls.read(keys.leader());
             Optional<KeyValue> key = leader.value();
-            if (key.map(KeyValue::getLease).orElse(0L) != mine.lease) {
-                lose(mine, key.isEmpty() ? "the leader key is gone" : "another replica holds the leader key");
+            if (key.map(KeyValue::getLease).orElse(0L) != currentLease.lease) {
+                lose(currentLease, key.isEmpty() ? "the leader key is gone" : "another replica holds the leader key");
             } else {
                 watch(leader.revision());
-                held = mine.withReadAt(now + ttl.toNanos());
+                heldLease = currentLease.withReadAt(now + ttl.toNanos());
             }
         }
     }
 
-    private void renew(Held mine) throws EtcdUnavailable {
+    private void renew(HeldLease currentLease) throws EtcdUnavailable {
         long sentAt = System.nanoTime();
-        held = new Held(mine.lease, mine.epoch, mine.guard, mine.guard.nextAttempt(sentAt), mine.readAt);
-        if (!calls.renew(mine.lease)) {
-            lose(mine, "etcd does not know the lease any more");
+        heldLease = new HeldLease(
+                currentLease.lease,
+                currentLease.epoch,
+                currentLease.guard,
+                currentLease.guard.nextAttempt(sentAt),
+                currentLease.readAt);
+        if (!calls.renew(currentLease.lease)) {
+            lose(currentLease, "etcd does not know the lease any more");
             return;
         }
-        LeaseGuard guard = mine.guard.renewed(sentAt);
-        held = new Held(mine.lease, mine.epoch, guard, guard.nextRenewal(sentAt), mine.readAt);
+        LeaseGuard guard = currentLease.guard.renewed(sentAt);
+        heldLease = new HeldLease(
+                currentLease.lease, currentLease.epoch, guard, guard.nextRenewal(sentAt), currentLease.readAt);
         lastWarning = "";
-        events.renewed(guard.mayActUntil());
+        listener.renewed(guard.mayActUntil());
     }
 
-    private void lose(Held mine, String why) {
-        held = null;
-        LOG.info("The lease was lost. epoch={} why={}", mine.epoch, why);
-        events.lost(why);
-        revoke(mine.lease);
+    private void lose(HeldLease currentLease, String why) {
+        heldLease = null;
+        LOG.info("The lease was lost. epoch={} why={}", currentLease.epoch, why);
+        listener.lost(why);
+        revoke(currentLease.lease);
     }
 
     private void contend() throws EtcdUnavailable {
-        EtcdCalls.Read leader = calls.read(keys.leader());
+        EtcdLeaseClient.GetResult leader = calls.read(keys.leader());
         if (leader.value().isEmpty()) {
             campaign();
         }
-        if (held == null) {
+        if (heldLease == null) {
             watch(leader.revision());
         }
         lastWarning = "";
@@ -259,15 +265,15 @@ public final class EtcdLease implements AutoCloseable {
             return;
         }
         LeaseGuard guard = LeaseGuard.granted(ttl, sentAt);
-        held = new Held(lease, epoch.get(), guard, guard.nextRenewal(sentAt), sentAt + ttl.toNanos() / 4);
+        heldLease = new HeldLease(lease, epoch.get(), guard, guard.nextRenewal(sentAt), sentAt + ttl.toNanos() / 4);
         LOG.info("This replica won the campaign. epoch={}", epoch.get());
-        events.granted(epoch.get(), guard.mayActUntil());
+        listener.granted(epoch.get(), guard.mayActUntil());
     }
 
     private Optional<Long> create(long lease) throws EtcdUnavailable {
         String value = Json.text(Map.of("name", name, "since", Instant.now().toString()));
         try {
-            EtcdCalls.Created created = calls.create(keys.leader(), value, lease, keys.base());
+            EtcdLeaseClient.CreateResult created = calls.create(keys.leader(), value, lease, keys.base());
             return created.created() ? Optional.of(epoch(created.createRevision(), created.read())) : Optional.empty();
         } catch (EtcdUnavailable unknown) {
             return readBack(lease, unknown);
@@ -293,7 +299,7 @@ public final class EtcdLease implements AutoCloseable {
     }
 
     private static long epoch(long createRevision, Optional<KeyValue> base) {
-        return base.map(EtcdCalls::number).orElse(0L) + createRevision;
+        return base.map(EtcdLeaseClient::number).orElse(0L) + createRevision;
     }
 
     private void watch(long after) throws EtcdUnavailable {
@@ -317,7 +323,7 @@ public final class EtcdLease implements AutoCloseable {
                         scheduleNext();
                     }
                 } else {
-                    held = held == null ? null : held.withReadAt(System.nanoTime());
+                    heldLease = heldLease == null ? null : heldLease.withReadAt(System.nanoTime());
                     step();
                 }
             });

@@ -20,7 +20,7 @@ final class CatchUpTracker<G> {
     private final Map<G, Set<TopicPartition>> open = new HashMap<>();
     private final Map<TopicPartition, Long> ends = new HashMap<>();
     private final Map<TopicPartition, G> groups = new HashMap<>();
-    private final Set<TopicPartition> asked = new HashSet<>();
+    private final Set<TopicPartition> requested = new HashSet<>();
 
     /** Adds partitions whose end offset must be requested. */
     void expect(Map<TopicPartition, G> partitions) {
@@ -40,16 +40,16 @@ final class CatchUpTracker<G> {
      * passed to {@link #requestAgain}.
      */
     Set<TopicPartition> takeUnrequested() {
-        Set<TopicPartition> unasked = new HashSet<>();
-        open.values().forEach(unasked::addAll);
-        unasked.removeAll(asked);
-        asked.addAll(unasked);
-        return unasked;
+        Set<TopicPartition> unrequested = new HashSet<>();
+        open.values().forEach(unrequested::addAll);
+        unrequested.removeAll(requested);
+        requested.addAll(unrequested);
+        return unrequested;
     }
 
     /** Marks partitions whose request for the end offset got no answer, so that the request is repeated. */
     void requestAgain(Collection<TopicPartition> partitions) {
-        partitions.stream().filter(partition -> !ends.containsKey(partition)).forEach(asked::remove);
+        partitions.stream().filter(partition -> !ends.containsKey(partition)).forEach(requested::remove);
     }
 
     /** Returns the groups whose partitions have all reached their end offsets since the last call. */
@@ -75,7 +75,7 @@ final class CatchUpTracker<G> {
     }
 
     private void close(TopicPartition partition, List<G> complete) {
-        asked.remove(partition);
+        requested.remove(partition);
         G group = groups.remove(partition);
         Set<TopicPartition> left = group == null ? null : open.get(group);
         if (group != null && left != null && left.remove(partition) && left.isEmpty()) {

@@ -1,9 +1,9 @@
 package io.qonnect.routes.kafka;
 
-import io.qonnect.kb.access.kafka.AccessRefusal;
+import io.qonnect.kb.access.kafka.AuthFailureExplainer;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.planner.lead.Input;
+import io.qonnect.planner.lead.LeadInput;
 import io.qonnect.routes.process.LeadLoopAdapters;
 import io.qonnect.routes.process.Mailbox;
 import java.time.Duration;
@@ -24,15 +24,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes and trims {@code decisions}. Each term uses a new producer that has not sent any record. That producer is
- * connected in advance, before its term begins. A single thread encodes and sends the decisions in the order of the
- * calls.
+ * Writes and trims {@code decisions}. Each leadership term uses a new producer that has not sent any record. That
+ * producer is connected in advance, before its term begins. A single thread encodes and sends the decisions in the
+ * order of the calls.
  */
 public final class DecisionLogWriter implements LeadLoopAdapters.Log, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DecisionLogWriter.class);
     private static final TopicPartition LOG_PARTITION = new TopicPartition(Topics.DECISIONS, 0);
 
-    /** The start of a log that does not grow is requested less often than its end: only wrong retention moves it. */
+    /**
+     * How many times in a row the query for the start offset is skipped while the decision log does not grow. Only a
+     * wrong retention setting moves the start of such a log.
+     */
     private static final int MAX_SKIPPED_START_REQUESTS = 7;
 
     private final KafkaSettings settings;
@@ -42,9 +45,9 @@ public final class DecisionLogWriter implements LeadLoopAdapters.Log, AutoClosea
 
     // accessed only by the writer's thread
     private @Nullable KafkaProducer<byte[], byte[]> nextProducer;
-    private @Nullable TermProducer term;
+    private @Nullable LeaderTermProducer term;
 
-    // accessed only by the loop's thread
+    // accessed only by the main loop's thread
     private long startRequestedFor = -1;
     private int skippedStartRequests;
 
@@ -63,16 +66,16 @@ public final class DecisionLogWriter implements LeadLoopAdapters.Log, AutoClosea
             prepare();
             KafkaProducer<byte[], byte[]> producer = nextProducer;
             nextProducer = null;
-            term = new TermProducer(epoch, producer, settings.name(), mailbox);
+            term = new LeaderTermProducer(epoch, producer, settings.name(), mailbox);
         });
     }
 
     @Override
     public void append(Decision decision, @Nullable String trace) {
         thread.execute(() -> {
-            TermProducer now = term;
+            LeaderTermProducer now = term;
             if (now == null || now.epoch() != decision.epoch()) {
-                mailbox.postInput(new Input.AppendFailed(decision.stamp(), "the term has no producer"));
+                mailbox.postInput(new LeadInput.AppendFailed(decision.stamp(), "the term has no producer"));
             } else {
                 now.append(decision, trace);
             }
@@ -88,16 +91,16 @@ public final class DecisionLogWriter implements LeadLoopAdapters.Log, AutoClosea
     }
 
     @Override
-    public void askEnds(long folded) {
+    public void requestLogOffsets(long folded) {
         if (folded != startRequestedFor || ++skippedStartRequests > MAX_SKIPPED_START_REQUESTS) {
             startRequestedFor = folded;
             skippedStartRequests = 0;
-            ask(OffsetSpec.earliest(), Input.LogStart::new);
+            requestOffset(OffsetSpec.earliest(), LeadInput.LogStart::new);
         }
-        ask(OffsetSpec.latest(), end -> new Input.LogEnd(end, folded));
+        requestOffset(OffsetSpec.latest(), end -> new LeadInput.LogEnd(end, folded));
     }
 
-    private void ask(OffsetSpec spec, LongFunction<Input> answer) {
+    private void requestOffset(OffsetSpec spec, LongFunction<LeadInput> answer) {
         var unused = admin.listOffsets(Map.of(LOG_PARTITION, spec))
                 .partitionResult(LOG_PARTITION)
                 .whenComplete((found, failure) -> {
@@ -117,8 +120,8 @@ public final class DecisionLogWriter implements LeadLoopAdapters.Log, AutoClosea
                 .forEach((partition, done) -> {
                     var unused = done.whenComplete((deleted, failure) -> mailbox.postInput(
                             failure == null
-                                    ? new Input.LogStart(deleted.lowWatermark())
-                                    : new Input.TrimFailed(failure.toString())));
+                                    ? new LeadInput.LogStart(deleted.lowWatermark())
+                                    : new LeadInput.TrimFailed(failure.toString())));
                 });
     }
 
@@ -133,8 +136,8 @@ public final class DecisionLogWriter implements LeadLoopAdapters.Log, AutoClosea
     }
 
     /**
-     * Creates and connects the producer of the next term. A failure is only logged here, because the same failure will
-     * occur again when the term uses the producer.
+     * Creates and connects the producer of the next leadership term. A failure is only logged here, because the same
+     * failure will occur again when the term uses the producer.
      */
     private void prepare() {
         if (nextProducer != null) {
@@ -145,8 +148,8 @@ public final class DecisionLogWriter implements LeadLoopAdapters.Log, AutoClosea
             nextProducer = producer;
             producer.partitionsFor(Topics.DECISIONS);
         } catch (KafkaException e) {
-            LOG.warn("The producer of the decision log cannot connect. why={}", AccessRefusal.explain(e));
-            if (nextProducer != null && AccessRefusal.of(e).isPresent()) {
+            LOG.warn("The producer of the decision log cannot connect. why={}", AuthFailureExplainer.explain(e));
+            if (nextProducer != null && AuthFailureExplainer.of(e).isPresent()) {
                 // discard the producer: once refused, it never requests a producer id again (KAFKA-20237)
                 nextProducer.close(Duration.ZERO);
                 nextProducer = null;
@@ -155,7 +158,7 @@ public final class DecisionLogWriter implements LeadLoopAdapters.Log, AutoClosea
     }
 
     private void closeTerm() {
-        TermProducer old = term;
+        LeaderTermProducer old = term;
         term = null;
         if (old != null) {
             old.close();

@@ -1,11 +1,11 @@
 package io.qonnect.routes.kafka;
 
-import io.qonnect.kb.access.kafka.AccessRefusal;
+import io.qonnect.kb.access.kafka.AuthFailureExplainer;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.kb.topic.kafka.PartitionRewinder;
-import io.qonnect.planner.lead.Input;
+import io.qonnect.planner.lead.LeadInput;
 import io.qonnect.routes.process.LeadLoopAdapters;
-import io.qonnect.routes.process.LoopInput;
+import io.qonnect.routes.process.LeadLoopMessage;
 import io.qonnect.routes.process.Mailbox;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,9 +36,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads input topics from their start, without a consumer group, and passes the records to the loop. One thread polls
- * and decodes; {@link TopicLister} finds new topics. A replica has two readers, which divide all topics except
- * {@code decisions} between them as {@link Share} defines.
+ * Reads input topics from their start, without a consumer group, and passes the records to the main loop. One thread
+ * polls and decodes; {@link TopicLister} finds new topics. A replica has two readers, which divide all topics except
+ * {@code decisions} between them as {@link TopicGroup} defines.
  */
 public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(InputReader.class);
@@ -48,7 +48,7 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
     private static final long RETRY_MILLIS = 200;
 
     /** The topics that a reader is responsible for. */
-    public enum Share {
+    public enum TopicGroup {
         /**
          * The agents' report topics, the command topics and {@code placements}. Fetches are delayed to batch records,
          * because a fetch costs far more than a record. Most of these records are not urgent: they are heartbeats, or
@@ -60,7 +60,7 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
 
         private final long delayMillis;
 
-        Share(long delayMillis) {
+        TopicGroup(long delayMillis) {
             this.delayMillis = delayMillis;
         }
 
@@ -72,7 +72,7 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
         }
     }
 
-    private final Share share;
+    private final TopicGroup share;
     private final KafkaConsumer<byte[], byte[]> consumer;
     private final long standbyDelayMillis;
     private final Admin admin;
@@ -90,13 +90,13 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
 
     // accessed only by the reading thread
     private final Map<TopicPartition, Long> positions = new HashMap<>();
-    private final AssignedTopics assigned;
+    private final InputTopicTracker assigned;
     private final CatchUpTracker<String> start = new CatchUpTracker<>();
-    private @Nullable CatchUpTracker<Input> term;
-    private CatchUpTracker<Input> silences = new CatchUpTracker<>();
+    private @Nullable CatchUpTracker<LeadInput> term;
+    private CatchUpTracker<LeadInput> silences = new CatchUpTracker<>();
     private long epoch = -1;
 
-    /** Whether the last poll returned records, and left none waiting. */
+    /** Whether the last poll returned records and left no backlog, so that the next poll may be delayed. */
     private boolean receivedFewRecords;
 
     /**
@@ -105,7 +105,7 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
      * @param fatal called when the reading thread cannot continue
      */
     public InputReader(
-            Share share,
+            TopicGroup share,
             KafkaSettings settings,
             Mailbox mailbox,
             Admin admin,
@@ -117,7 +117,7 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
         standbyDelayMillis = settings.standbyDelay().toMillis();
         this.fatal = fatal;
 
-        assigned = new AssignedTopics(lister::partitionCount);
+        assigned = new InputTopicTracker(lister::partitionCount);
         thread = new Thread(this::run, "inputs-" + share.name().toLowerCase(Locale.ROOT));
         consumer = new KafkaConsumer<>(settings.reader(share.name().toLowerCase(Locale.ROOT) + "-reader"));
     }
@@ -127,7 +127,7 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
     }
 
     /** Returns a future that completes when all records that existed at the reader's start have been delivered. */
-    public CompletableFuture<Boolean> hot() {
+    public CompletableFuture<Boolean> initialCatchUp() {
         return hot;
     }
 
@@ -136,9 +136,9 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
         submit(() -> {
             epoch = ofEpoch;
             silences = new CatchUpTracker<>();
-            CatchUpTracker<Input> now = new CatchUpTracker<>();
+            CatchUpTracker<LeadInput> now = new CatchUpTracker<>();
             term = now;
-            now.expect(InputPartitions.inputs(assigned.partitions()));
+            now.expect(InputPartitionSelector.inputs(assigned.partitions()));
             requestEndOffsets(now);
         });
     }
@@ -153,7 +153,7 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
     }
 
     @Override
-    public void readToEnd(long ofEpoch, Input.ReportsReadTo answer) {
+    public void readToEnd(long ofEpoch, LeadInput.ReportsReadTo answer) {
         submit(() -> {
             TopicPartition reports = new TopicPartition(Topics.reports(answer.cluster()), 0);
             if (epoch == ofEpoch && assigned.partitions().contains(reports)) {
@@ -179,7 +179,7 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
     private void assign(Map<String, Uuid> ids) {
         boolean first = assigned.partitions().isEmpty();
         Set<TopicPartition> added = assigned.update(ids);
-        Map<TopicPartition, String> kept = InputPartitions.nonExpiring(added, "hot");
+        Map<TopicPartition, String> kept = InputPartitionSelector.nonExpiring(added, "hot");
         if (first && kept.isEmpty()) {
             // no records existed at the start
             hot.complete(true);
@@ -193,32 +193,32 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
         positions.keySet().removeAll(added);
         assigned.recreated()
                 .forEach(topic -> LOG.warn("A topic was deleted and made anew: it is read again. topic={}", topic));
-        if (share == Share.MEMBERS) {
-            mailbox.give(new LoopInput.CommandTopics(
+        if (share == TopicGroup.MEMBERS) {
+            mailbox.post(new LeadLoopMessage.CommandTopics(
                     assigned.clustersWithCommandTopic(), assigned.clustersWithNewCommandTopic()));
         }
         if (first) {
             start.expect(kept);
             requestEndOffsets(start);
         }
-        CatchUpTracker<Input> now = term;
+        CatchUpTracker<LeadInput> now = term;
         if (now != null) {
-            now.expect(InputPartitions.inputs(added));
+            now.expect(InputPartitionSelector.inputs(added));
             requestEndOffsets(now);
         }
     }
 
-    private void requestEndOffsets(CatchUpTracker<?> of) {
-        Map<TopicPartition, OffsetSpec> question = new HashMap<>();
-        of.takeUnrequested().forEach(partition -> question.put(partition, OffsetSpec.latest()));
-        if (question.isEmpty()) {
+    private void requestEndOffsets(CatchUpTracker<?> tracker) {
+        Map<TopicPartition, OffsetSpec> offsetSpecs = new HashMap<>();
+        tracker.takeUnrequested().forEach(partition -> offsetSpecs.put(partition, OffsetSpec.latest()));
+        if (offsetSpecs.isEmpty()) {
             return;
         }
-        ListOffsetsResult answer = admin.listOffsets(question);
-        for (TopicPartition partition : question.keySet()) {
+        ListOffsetsResult answer = admin.listOffsets(offsetSpecs);
+        for (TopicPartition partition : offsetSpecs.keySet()) {
             var unused = answer.partitionResult(partition).whenComplete((end, failure) -> {
                 if (failure == null) {
-                    submit(() -> of.end(partition, end.offset()));
+                    submit(() -> tracker.end(partition, end.offset()));
                 }
             });
         }
@@ -226,12 +226,12 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
             if (failure != null && !closed) {
                 LOG.warn(
                         "The end offset of an input topic is unknown; retrying. why={}",
-                        AccessRefusal.explain(failure));
+                        AuthFailureExplainer.explain(failure));
                 var unusedLater = retries.schedule(
                         () -> submit(() -> {
-                            if (of == term || of == start || of == silences) {
-                                of.requestAgain(question.keySet());
-                                requestEndOffsets(of);
+                            if (tracker == term || tracker == start || tracker == silences) {
+                                tracker.requestAgain(offsetSpecs.keySet());
+                                requestEndOffsets(tracker);
                             }
                         }),
                         RETRY_MILLIS,
@@ -278,7 +278,7 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
     }
 
     private boolean isCatchingUp() {
-        CatchUpTracker<Input> now = term;
+        CatchUpTracker<LeadInput> now = term;
         return now != null && !now.isDone();
     }
 
@@ -310,10 +310,10 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
         records.nextOffsets().forEach((partition, next) -> positions.put(partition, next.offset()));
     }
 
-    private List<LoopInput> decode(ConsumerRecords<byte[], byte[]> records) {
+    private List<LeadLoopMessage> decode(ConsumerRecords<byte[], byte[]> records) {
         long nanos = System.nanoTime();
         Instant at = Instant.now();
-        List<LoopInput> items = new ArrayList<>(records.count());
+        List<LeadLoopMessage> items = new ArrayList<>(records.count());
         for (ConsumerRecord<byte[], byte[]> record : records) {
             boolean old = !hot.isDone()
                     && start.isAwaited(new TopicPartition(record.topic(), record.partition()), record.offset());
@@ -326,11 +326,11 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
         if (!start.complete(this::position).isEmpty()) {
             hot.complete(true);
         }
-        CatchUpTracker<Input> now = term;
+        CatchUpTracker<LeadInput> now = term;
         if (now != null) {
-            now.complete(this::position).forEach(input -> mailbox.give(new LoopInput.CaughtUp(epoch, input)));
+            now.complete(this::position).forEach(input -> mailbox.post(new LeadLoopMessage.CaughtUp(epoch, input)));
         }
-        silences.complete(this::position).forEach(input -> mailbox.give(new LoopInput.CaughtUp(epoch, input)));
+        silences.complete(this::position).forEach(input -> mailbox.post(new LeadLoopMessage.CaughtUp(epoch, input)));
     }
 
     private long position(TopicPartition partition) {

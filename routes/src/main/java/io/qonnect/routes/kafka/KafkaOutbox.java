@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends events, and requests to Score. While Kafka does not answer, the first 10,000 records are queued and the others
+ * Sends events and rescore requests. While Kafka does not answer, the first 10,000 records are queued and the others
  * are dropped.
  */
 public final class KafkaOutbox implements LeadLoopAdapters.Outbox, AutoCloseable {
@@ -29,8 +29,8 @@ public final class KafkaOutbox implements LeadLoopAdapters.Outbox, AutoCloseable
     private static final int MAX_WAITING = 10_000;
 
     /**
-     * Linger time, which lets the producer combine records into one request. No decision waits for an event. A
-     * single request to Score is flushed at once.
+     * Linger time, which lets the producer combine records into one request. No decision waits for an event. A single
+     * rescore request is flushed at once.
      */
     private static final int LINGER_MILLIS = 200;
 

@@ -1,7 +1,7 @@
 package io.qonnect.routes.kafka;
 
-import io.qonnect.kb.access.TimeProfile;
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.access.TimeoutProfile;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.topic.kafka.ProducerOrderingConfig;
 import java.time.Duration;
 import java.util.HashMap;
@@ -20,11 +20,11 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  * @param silence time after which an unacknowledged append has failed
  * @param profile determines how often Kafka is polled while the replica is idle
  */
-public record KafkaSettings(KafkaAccess access, String name, Duration silence, TimeProfile profile) {
+public record KafkaSettings(KafkaConnectionSettings access, String name, Duration silence, TimeoutProfile profile) {
     /** Maximum size of a record in bytes, as allowed by the topics. */
-    public static final int LARGEST_RECORD = 4 * 1024 * 1024;
+    public static final int MAX_RECORD_BYTES = 4 * 1024 * 1024;
 
-    /** Room for key, headers and framing within {@link #LARGEST_RECORD}. */
+    /** Room for key, headers and framing within {@link #MAX_RECORD_BYTES}. */
     static final int RECORD_OVERHEAD = 4 * 1024;
 
     /** Batch size in bytes, large enough to send a burst in few requests. */
@@ -45,17 +45,20 @@ public record KafkaSettings(KafkaAccess access, String name, Duration silence, T
 
     /**
      * Time for which a broker holds an empty fetch of a consumer with a single partition. No other partition can move
-     * to that broker and queue behind the fetch, so the time is longer than {@link TimeProfile#fetchWait}.
+     * to that broker and queue behind the fetch, so the time is longer than {@link TimeoutProfile#fetchWait}.
      */
     public static final int LONG_FETCH_WAIT_MILLIS = 5_000;
 
-    /** Request timeout of such a consumer, which is also below the 9 s that Kafka needs to replace a broker. */
+    /**
+     * Request timeout of a consumer that uses {@link #LONG_FETCH_WAIT_MILLIS}. It is below the 9 s that Kafka needs to
+     * replace a broker.
+     */
     public static final int LONG_FETCH_TIMEOUT_MILLIS = 8_000;
 
     static final int RECORDS_PER_POLL = 500;
 
     private static final int BACKOFF_MILLIS = 20;
-    private static final int LONGEST_BACKOFF_MILLIS = 500;
+    private static final int MAX_BACKOFF_MILLIS = 500;
 
     /**
      * Returns the interval at which the topics are listed, which is the longest time until a new topic is discovered.
@@ -64,7 +67,9 @@ public record KafkaSettings(KafkaAccess access, String name, Duration silence, T
         return profile.choose(Duration.ofSeconds(5), Duration.ofSeconds(2));
     }
 
-    /** Returns how long a standby lets records collect. One fetch then brings the heartbeats of all clusters. */
+    /**
+     * Returns how long a standby replica waits between fetches. One fetch then brings the heartbeats of all clusters.
+     */
     Duration standbyDelay() {
         return profile.choose(Duration.ofSeconds(1), Duration.ofMillis(250));
     }
@@ -73,9 +78,9 @@ public record KafkaSettings(KafkaAccess access, String name, Duration silence, T
         Map<String, Object> config = new HashMap<>();
         config.put(AdminClientConfig.CLIENT_ID_CONFIG, name + "-" + use);
         config.put(AdminClientConfig.RECONNECT_BACKOFF_MS_CONFIG, BACKOFF_MILLIS);
-        config.put(AdminClientConfig.RECONNECT_BACKOFF_MAX_MS_CONFIG, LONGEST_BACKOFF_MILLIS);
+        config.put(AdminClientConfig.RECONNECT_BACKOFF_MAX_MS_CONFIG, MAX_BACKOFF_MILLIS);
         config.put(AdminClientConfig.RETRY_BACKOFF_MS_CONFIG, BACKOFF_MILLIS);
-        config.put(AdminClientConfig.RETRY_BACKOFF_MAX_MS_CONFIG, LONGEST_BACKOFF_MILLIS);
+        config.put(AdminClientConfig.RETRY_BACKOFF_MAX_MS_CONFIG, MAX_BACKOFF_MILLIS);
         config.put(AdminClientConfig.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG, CONNECT_TIMEOUT_MILLIS);
         config.put(AdminClientConfig.SOCKET_CONNECTION_SETUP_TIMEOUT_MAX_MS_CONFIG, CONNECT_TIMEOUT_MILLIS);
         config.put(AdminClientConfig.ENABLE_METRICS_PUSH_CONFIG, false);
@@ -128,13 +133,13 @@ public record KafkaSettings(KafkaAccess access, String name, Duration silence, T
         config.put(ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class);
         config.put(ProducerConfig.ACKS_CONFIG, "all");
         config.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
-        config.put(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, ProducerOrderingConfig.REQUESTS_UNDER_WAY);
+        config.put(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, ProducerOrderingConfig.MAX_IN_FLIGHT_REQUESTS);
         config.put(ProducerConfig.LINGER_MS_CONFIG, 0);
         config.put(ProducerConfig.BATCH_SIZE_CONFIG, BATCH);
         config.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, millis);
         config.put(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, millis);
         config.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, millis);
-        config.put(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, LARGEST_RECORD);
+        config.put(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, MAX_RECORD_BYTES);
         return config;
     }
 }

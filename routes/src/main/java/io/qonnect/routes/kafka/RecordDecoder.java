@@ -12,13 +12,13 @@ import io.qonnect.kb.order.OperatorOrder;
 import io.qonnect.kb.reading.ServiceReading;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.RecordHeaders;
-import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.planner.lead.Input;
 import io.qonnect.planner.lead.InputArrival;
-import io.qonnect.routes.process.LoopInput;
+import io.qonnect.planner.lead.LeadInput;
+import io.qonnect.routes.process.LeadLoopMessage;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Optional;
@@ -27,18 +27,18 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Decodes Kafka records into {@link LoopInput} items for the lead's main loop. */
+/** Decodes Kafka records into {@link LeadLoopMessage} items for the lead's main loop. */
 final class RecordDecoder {
     private static final Logger LOG = LoggerFactory.getLogger(RecordDecoder.class);
 
     private RecordDecoder() {}
 
     /** Like {@link #decode}, but logs and skips an unreadable record. */
-    static Optional<LoopInput> decodeOrSkip(
+    static Optional<LeadLoopMessage> decodeOrSkip(
             ConsumerRecord<byte[], byte[]> record, long nanos, Instant at, boolean old) {
         try {
             return decode(record, nanos, at, old);
-        } catch (UnreadableRecord e) {
+        } catch (UnreadableRecordException e) {
             LOG.warn(
                     "An unreadable record is skipped. topic={} partition={} offset={} why={}",
                     record.topic(),
@@ -50,116 +50,120 @@ final class RecordDecoder {
     }
 
     /**
-     * Returns the item of a record; empty = the record is irrelevant, such as an unexpected tombstone.
+     * Decodes a record for the main loop; empty = the record is irrelevant, such as an unexpected tombstone.
      *
      * @param old whether the record existed before this process started to read
-     * @throws UnreadableRecord when the record does not match its topic
+     * @throws UnreadableRecordException when the record does not match its topic
      */
-    static Optional<LoopInput> decode(ConsumerRecord<byte[], byte[]> record, long nanos, Instant at, boolean old)
-            throws UnreadableRecord {
+    static Optional<LeadLoopMessage> decode(ConsumerRecord<byte[], byte[]> record, long nanos, Instant at, boolean old)
+            throws UnreadableRecordException {
         String topic = record.topic();
         byte[] value = record.value();
         if (topic.equals(Topics.PLACEMENTS)) {
-            return Optional.of(new LoopInput.PlacementTail(componentKey(record), value));
+            return Optional.of(new LeadLoopMessage.PlacementTail(componentKey(record), value));
         }
         Optional<String> commanded = Topics.clusterOfCommands(topic);
-        if (commanded.isPresent() && isOfLinks(key(record))) {
-            return Optional.of(new LoopInput.LinkTail(commanded.get(), key(record), value));
+        if (commanded.isPresent() && isLinkKey(key(record))) {
+            return Optional.of(new LeadLoopMessage.LinkTail(commanded.get(), key(record), value));
         }
         if (commanded.isPresent()) {
-            return Optional.of(new LoopInput.CommandTail(commanded.get(), componentKey(record), value));
+            return Optional.of(new LeadLoopMessage.CommandTail(commanded.get(), componentKey(record), value));
         }
-        Input input = value == null ? tombstone(record) : input(record, value, old);
+        LeadInput input = value == null ? tombstone(record) : input(record, value, old);
         String trace = RecordHeaders.trace(record.headers()).orElse(null);
-        return Optional.ofNullable(input).map(i -> new LoopInput.Given(new InputArrival(nanos, at, trace), i));
+        return Optional.ofNullable(input)
+                .map(i -> new LeadLoopMessage.CoreInput(new InputArrival(nanos, at, trace), i));
     }
 
-    private static @Nullable Input tombstone(ConsumerRecord<byte[], byte[]> record) throws UnreadableRecord {
+    private static @Nullable LeadInput tombstone(ConsumerRecord<byte[], byte[]> record)
+            throws UnreadableRecordException {
         if (record.topic().equals(Topics.CLUSTERS)) {
-            return new Input.RegistrationRead(key(record), null);
+            return new LeadInput.RegistrationRead(key(record), null);
         }
         Optional<String> cluster = Topics.clusterOfReports(record.topic());
         if (cluster.isPresent() && key(record).startsWith(Report.LINKS_KEY)) {
-            return new Input.LinksForgotten(
+            return new LeadInput.LinksForgotten(
                     cluster.get(), application(key(record).substring(Report.LINKS_KEY.length())));
         }
         return cluster.isPresent() && key(record).startsWith(Report.COMPONENT_KEY)
-                ? new Input.ReportForgotten(
+                ? new LeadInput.ReportForgotten(
                         cluster.get(), component(key(record).substring(Report.COMPONENT_KEY.length())))
                 : null;
     }
 
-    private static @Nullable Input input(ConsumerRecord<byte[], byte[]> record, byte[] value, boolean old)
-            throws UnreadableRecord {
+    private static @Nullable LeadInput input(ConsumerRecord<byte[], byte[]> record, byte[] value, boolean old)
+            throws UnreadableRecordException {
         return switch (record.topic()) {
-            case Topics.APPLICATIONS -> new Input.WishRead(record.partition(), Json.read(value, Wish.class));
+            case Topics.APPLICATIONS -> new LeadInput.WishRead(record.partition(), Json.read(value, Wish.class));
             case Topics.CLUSTERS -> registration(key(record), value);
-            case Topics.CLUSTER_PROFILES -> new Input.ProfileRead(Json.read(value, ClusterProfile.class));
+            case Topics.CLUSTER_PROFILES -> new LeadInput.ProfileRead(Json.read(value, ClusterProfile.class));
             case Topics.ORDERS ->
                 order(
                         Json.read(value, OperatorOrder.class),
                         RecordHeaders.change(record.headers()).author());
-            case Topics.SCORE_SHEETS -> new Input.SheetRead(Json.read(value, ScoreSheet.class));
-            case Topics.SERVICE_LEVELS -> new Input.ServiceRead(Json.read(value, ServiceReading.class));
+            case Topics.SCORE_SHEETS -> new LeadInput.SheetRead(Json.read(value, ScoreSheet.class));
+            case Topics.SERVICE_LEVELS -> new LeadInput.ServiceLevelRead(Json.read(value, ServiceReading.class));
             default -> report(record, value, old);
         };
     }
 
     /**
-     * Parses a registration with the same reader as Assess, so that the lead and Assess accept the same registrations.
-     * Errors are not reported here, because Assess reports them.
+     * Parses a registration with the same reader as the Assess stage, so that the lead and Assess accept the same
+     * registrations. Errors are not reported here, because Assess reports them.
      */
-    private static Input registration(String cluster, byte[] value) throws UnreadableRecord {
+    private static LeadInput registration(String cluster, byte[] value) throws UnreadableRecordException {
         if (!DnsLabel.is(cluster)) {
-            throw new UnreadableRecord("the key is no name of a cluster", null);
+            throw new UnreadableRecordException("the key is no name of a cluster", null);
         }
         return ClusterReader.read(cluster, value)
                 .value()
-                .<Input>map(registration -> new Input.RegistrationRead(cluster, registration))
-                .orElseGet(() -> new Input.RegistrationRefused(cluster));
+                .<LeadInput>map(registration -> new LeadInput.RegistrationRead(cluster, registration))
+                .orElseGet(() -> new LeadInput.RegistrationRefused(cluster));
     }
 
-    private static @Nullable Input order(OperatorOrder order, @Nullable String author) {
+    private static @Nullable LeadInput order(OperatorOrder order, @Nullable String author) {
         return order.kind() == OperatorOrder.Kind.Resume
-                ? new Input.ResumeRequested(order.application(), order.seen(), author)
+                ? new LeadInput.ResumeRequested(order.application(), order.seen(), author)
                 : null;
     }
 
-    private static @Nullable Input report(ConsumerRecord<byte[], byte[]> record, byte[] value, boolean old)
-            throws UnreadableRecord {
+    private static @Nullable LeadInput report(ConsumerRecord<byte[], byte[]> record, byte[] value, boolean old)
+            throws UnreadableRecordException {
         Optional<String> cluster = Topics.clusterOfReports(record.topic());
-        return cluster.isPresent() ? new Input.ReportRead(cluster.get(), Json.read(value, Report.class), old) : null;
+        return cluster.isPresent()
+                ? new LeadInput.ReportRead(cluster.get(), Json.read(value, Report.class), old)
+                : null;
     }
 
-    private static boolean isOfLinks(String key) throws UnreadableRecord {
+    private static boolean isLinkKey(String key) throws UnreadableRecordException {
         return key.equals(ProbePeers.KEY)
                 || (key.startsWith(Links.KEY)
                         && key.equals(Links.KEY + application(key.substring(Links.KEY.length()))));
     }
 
-    private static AppKey application(String text) throws UnreadableRecord {
+    private static AppKey application(String text) throws UnreadableRecordException {
         try {
             return AppKey.parse(text);
         } catch (IllegalArgumentException e) {
-            throw new UnreadableRecord(String.valueOf(e.getMessage()), e);
+            throw new UnreadableRecordException(String.valueOf(e.getMessage()), e);
         }
     }
 
-    private static ComponentKey componentKey(ConsumerRecord<byte[], byte[]> record) throws UnreadableRecord {
+    private static ComponentKey componentKey(ConsumerRecord<byte[], byte[]> record) throws UnreadableRecordException {
         return component(key(record));
     }
 
-    private static ComponentKey component(String text) throws UnreadableRecord {
+    private static ComponentKey component(String text) throws UnreadableRecordException {
         try {
             return ComponentKey.parse(text);
         } catch (IllegalArgumentException e) {
-            throw new UnreadableRecord(String.valueOf(e.getMessage()), e);
+            throw new UnreadableRecordException(String.valueOf(e.getMessage()), e);
         }
     }
 
-    private static String key(ConsumerRecord<byte[], byte[]> record) throws UnreadableRecord {
+    private static String key(ConsumerRecord<byte[], byte[]> record) throws UnreadableRecordException {
         if (record.key() == null) {
-            throw new UnreadableRecord("the record has no key", null);
+            throw new UnreadableRecordException("the record has no key", null);
         }
         return new String(record.key(), StandardCharsets.UTF_8);
     }

@@ -1,9 +1,9 @@
 package io.qonnect.routes.kafka;
 
 import io.qonnect.kb.access.LogThrottle;
-import io.qonnect.kb.access.kafka.AccessRefusal;
+import io.qonnect.kb.access.kafka.AuthFailureExplainer;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.routes.process.LoopInput;
+import io.qonnect.routes.process.LeadLoopMessage;
 import io.qonnect.routes.process.Mailbox;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes new records of {@code service-levels} to the loop. The feed has its own consumer and thread, because the lead
- * must also work without this topic. Nothing waits for the feed, and the feed retries later if the topic or a
+ * Passes new records of {@code service-levels} to the main loop. The feed has its own consumer and thread, because the
+ * lead must also work without this topic. Nothing waits for the feed, and the feed retries later if the topic or a
  * permission is missing.
  */
 public final class ServiceLevelFeed implements AutoCloseable {
@@ -40,7 +40,7 @@ public final class ServiceLevelFeed implements AutoCloseable {
 
     /** Receives decoded records; may block. */
     interface Sink {
-        void give(List<LoopInput> items) throws InterruptedException;
+        void accept(List<LeadLoopMessage> items) throws InterruptedException;
     }
 
     /**
@@ -85,12 +85,12 @@ public final class ServiceLevelFeed implements AutoCloseable {
                 }
                 consumer.assign(PARTITIONS);
             }
-            sink.give(decode(consumer.poll(TIMEOUT)));
+            sink.accept(decode(consumer.poll(TIMEOUT)));
             return PAUSE;
         } catch (InterruptException e) {
             throw e;
         } catch (KafkaException e) {
-            String why = AccessRefusal.explain(e);
+            String why = AuthFailureExplainer.explain(e);
             if (throttle.isDue(why, System.nanoTime())) {
                 LOG.warn(
                         "Service levels cannot be read and move nothing; retrying. topic={} why={}",
@@ -102,10 +102,10 @@ public final class ServiceLevelFeed implements AutoCloseable {
         }
     }
 
-    private List<LoopInput> decode(ConsumerRecords<byte[], byte[]> records) {
+    private List<LeadLoopMessage> decode(ConsumerRecords<byte[], byte[]> records) {
         long nanos = System.nanoTime();
         Instant at = Instant.now();
-        List<LoopInput> items = new ArrayList<>(records.count());
+        List<LeadLoopMessage> items = new ArrayList<>(records.count());
         records.forEach(
                 record -> RecordDecoder.decodeOrSkip(record, nanos, at, false).ifPresent(items::add));
         return items;

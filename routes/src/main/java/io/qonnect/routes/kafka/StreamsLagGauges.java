@@ -3,7 +3,7 @@ package io.qonnect.routes.kafka;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Metrics;
 import io.qonnect.kb.access.LogThrottle;
-import io.qonnect.kb.access.kafka.AccessRefusal;
+import io.qonnect.kb.access.kafka.AuthFailureExplainer;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.kb.topic.kafka.GroupBacklog;
 import java.util.List;
@@ -27,22 +27,22 @@ public final class StreamsLagGauges implements AutoCloseable {
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final Admin admin;
-    private final Stage intake = new Stage("intake");
-    private final Stage score = new Stage("score");
-    private final Stage assess = new Stage("assess");
+    private final StageGauges intake = new StageGauges("intake");
+    private final StageGauges score = new StageGauges("score");
+    private final StageGauges assess = new StageGauges("assess");
     private final LogThrottle throttle = new LogThrottle();
     private final ExecutorService thread = Executors.newSingleThreadExecutor(task -> new Thread(task, "streams-lag"));
     private CompletableFuture<?> measurement = CompletableFuture.completedFuture(true);
     private long measuredAt = System.nanoTime() - INTERVAL_NANOS;
 
     /** The gauges of one stage. Both are NaN while the offsets cannot be read from Kafka. */
-    private static final class Stage {
+    private static final class StageGauges {
         private volatile double lag = Double.NaN;
         private volatile double stalled = Double.NaN;
         private long read = -1;
         private long advanced;
 
-        Stage(String name) {
+        StageGauges(String name) {
             Gauge.builder("qonnect.streams.lag.records", () -> lag)
                     .description("Records that wait for a stage of Streams")
                     .tag("stage", name)
@@ -92,12 +92,13 @@ public final class StreamsLagGauges implements AutoCloseable {
     private void measure() {
         try {
             List<GroupBacklog> scored = GroupBacklog.read(admin, Topics.SCORE_GROUP);
-            intake.measured(scored.stream().filter(GroupBacklog::isInbox).toList());
-            score.measured(scored.stream().filter(backlog -> !backlog.isInbox()).toList());
+            intake.measured(scored.stream().filter(GroupBacklog::isSpecsTopic).toList());
+            score.measured(
+                    scored.stream().filter(backlog -> !backlog.isSpecsTopic()).toList());
             assess.measured(GroupBacklog.read(admin, Topics.ASSESS_GROUP));
         } catch (ExecutionException | RuntimeException failed) {
-            Stream.of(intake, score, assess).forEach(Stage::unknown);
-            String why = AccessRefusal.explain(failed);
+            Stream.of(intake, score, assess).forEach(StageGauges::unknown);
+            String why = AuthFailureExplainer.explain(failed);
             if (throttle.isDue(why, System.nanoTime())) {
                 LOG.warn(
                         "The lag of Streams cannot be measured; a lead needs the rights of `qonnect acls lead`. why={}",

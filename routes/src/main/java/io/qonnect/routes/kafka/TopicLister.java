@@ -1,7 +1,7 @@
 package io.qonnect.routes.kafka;
 
 import io.qonnect.kb.access.LogThrottle;
-import io.qonnect.kb.access.kafka.AccessRefusal;
+import io.qonnect.kb.access.kafka.AuthFailureExplainer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -61,7 +61,7 @@ public final class TopicLister implements AutoCloseable {
                 }
                 readers.forEach(reader -> reader.onTopicsListed(ids));
             } else {
-                String why = AccessRefusal.explain(failure);
+                String why = AuthFailureExplainer.explain(failure);
                 boolean first = unreachable.compareAndSet(false, true);
                 if (throttle.isDue(why, System.nanoTime()) || first) {
                     LOG.warn("Kafka does not answer. why={}", why);
@@ -79,7 +79,7 @@ public final class TopicLister implements AutoCloseable {
             Map<String, Uuid> ids =
                     listings.stream().collect(Collectors.toMap(TopicListing::name, TopicListing::topicId));
 
-            List<String> unknown = InputPartitions.PARTITIONED_TOPICS.stream()
+            List<String> unknown = InputPartitionSelector.PARTITIONED_TOPICS.stream()
                     .filter(topic -> ids.containsKey(topic) && !partitionCounts.containsKey(ids.get(topic)))
                     .toList();
             return unknown.isEmpty() ? CompletableFuture.completedFuture(ids) : describe(unknown, ids);

@@ -1,4 +1,4 @@
-/** Kafka clients of the leader: input readers, the producer of a term, and the outbox for events. */
+/** Kafka clients of the leader: input readers, the producer of a leadership term, and the outbox for events. */
 @NullMarked
 package io.qonnect.routes.kafka;
 

@@ -10,11 +10,11 @@ import io.qonnect.kb.event.Event;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.planner.copies.draft.DecisionCause;
-import io.qonnect.planner.lead.Input;
 import io.qonnect.planner.lead.InputArrival;
 import io.qonnect.planner.lead.LeadCore;
+import io.qonnect.planner.lead.LeadInput;
 import io.qonnect.planner.lead.LeadView.ComponentState;
-import io.qonnect.planner.leadership.Leadership;
+import io.qonnect.planner.leadership.LeadershipStateMachine;
 import io.qonnect.telemetry.Telemetry;
 import java.time.Duration;
 import java.util.Collection;
@@ -29,13 +29,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Observes the inputs of a replica's core and maintains its metrics. Only the leader increments counters, so sums over
- * all replicas are correct. Called only from the loop, except for {@link #requestRefresh}.
+ * Observes the inputs of a replica's {@link LeadCore} and maintains its metrics. Only the leader increments counters,
+ * so sums over all replicas are correct. Called only from the main loop, except for {@link #requestRefresh}.
  */
 public final class LeadMetrics {
     private static final long GAUGE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Greatest age of the gauges, which a scrape gets if the loop is too busy to refresh them in time. */
+    /** Greatest age of the gauges, which a scrape gets if the main loop is too busy to refresh them in time. */
     private static final long MAX_GAUGE_AGE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final LeadCore core;
@@ -53,7 +53,7 @@ public final class LeadMetrics {
                     .toArray(Duration[]::new))
             .register(Metrics.globalRegistry);
 
-    /** Arrival times of the wishes that are not served yet. */
+    /** Arrival times of the application versions that are not serving yet. */
     private final Map<AppKey, Long> waiting = new HashMap<>();
 
     private final Map<String, Long> lastReports = new HashMap<>();
@@ -80,11 +80,11 @@ public final class LeadMetrics {
                                 .register(Metrics.globalRegistry)));
     }
 
-    /** Updates the metrics before the core handles an input. */
-    public void before(InputArrival arrival, Input input) {
-        if (input instanceof Input.ReportRead read && !read.old()) {
+    /** Updates the metrics before {@link LeadCore} handles an input. */
+    public void before(InputArrival arrival, LeadInput input) {
+        if (input instanceof LeadInput.ReportRead read && !read.old()) {
             lastReports.put(read.cluster(), arrival.nanos());
-        } else if (input instanceof Input.WishRead read && caughtUp) {
+        } else if (input instanceof LeadInput.WishRead read && caughtUp) {
             AppKey application = read.wish().application();
             if (read.wish().generation() > core.view().generation(application)) {
                 waiting.put(application, arrival.nanos());
@@ -92,8 +92,8 @@ public final class LeadMetrics {
         }
     }
 
-    /** Updates the metrics after the core has handled an input. */
-    public void after(InputArrival arrival, Input input) {
+    /** Updates the metrics after {@link LeadCore} has handled an input. */
+    public void after(InputArrival arrival, LeadInput input) {
         AppKey application = subject(input);
         if (application == null || !waiting.containsKey(application)) {
             return;
@@ -107,18 +107,18 @@ public final class LeadMetrics {
         }
     }
 
-    private static @Nullable AppKey subject(Input input) {
-        if (input instanceof Input.ReportRead read) {
+    private static @Nullable AppKey subject(LeadInput input) {
+        if (input instanceof LeadInput.ReportRead read) {
             ComponentReport report = read.report().component();
             return report == null ? null : report.component().application();
         }
-        if (input instanceof Input.WishRead read) {
+        if (input instanceof LeadInput.WishRead read) {
             return read.wish().application();
         }
-        return input instanceof Input.DecisionRead read ? read.decision().application() : null;
+        return input instanceof LeadInput.DecisionRead read ? read.decision().application() : null;
     }
 
-    /** Counts an effective decision, and the moves that it begins. */
+    /** Counts a decision that took effect, and the component moves that it begins. */
     public void decided(@Nullable Decision before, Decision decision) {
         DecisionTrigger trigger = decision.trigger();
         if (!leads() || trigger == null || decision.kind() != Decision.Kind.Change) {
@@ -163,6 +163,6 @@ public final class LeadMetrics {
     }
 
     private boolean leads() {
-        return core.phase() == Leadership.Phase.Leading;
+        return core.phase() == LeadershipStateMachine.Phase.Leading;
     }
 }

@@ -7,7 +7,7 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.planner.lead.LeadCore;
 import io.qonnect.planner.lead.LeadView;
 import io.qonnect.planner.lead.LeadView.ComponentState;
-import io.qonnect.planner.leadership.Leadership;
+import io.qonnect.planner.leadership.LeadershipStateMachine;
 import io.qonnect.planner.liveness.ClusterState;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -38,14 +38,14 @@ final class StateGauges {
     }
 
     /**
-     * Updates all gauges from the core.
+     * Updates all gauges from {@link LeadCore}.
      *
      * @param silence seconds since the last report of a cluster
      */
     void update(LeadCore core, ToDoubleFunction<String> silence) {
         LeadView view = core.view();
-        set(leader, core.phase() == Leadership.Phase.Leading ? 1 : 0);
-        set(epoch, core.fold().epoch());
+        set(leader, core.phase() == LeadershipStateMachine.Phase.Leading ? 1 : 0);
+        set(epoch, core.decisionLog().epoch());
         set(massFailure, view.isMassFailure() ? 1 : 0);
         List<MultiGauge.Row<?>> states = new ArrayList<>();
         List<MultiGauge.Row<?>> ages = new ArrayList<>();

@@ -4,12 +4,12 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionTrigger;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
-import io.qonnect.planner.lead.Effect;
-import io.qonnect.planner.lead.Input;
 import io.qonnect.planner.lead.InputArrival;
 import io.qonnect.planner.lead.LeadCore;
-import io.qonnect.planner.lead.Settings;
-import io.qonnect.planner.leadership.Leadership.Phase;
+import io.qonnect.planner.lead.LeadCoreSettings;
+import io.qonnect.planner.lead.LeadEffect;
+import io.qonnect.planner.lead.LeadInput;
+import io.qonnect.planner.leadership.LeadershipStateMachine.Phase;
 import io.qonnect.planner.output.LinkInputForwarder;
 import io.qonnect.planner.output.LinkReconciler;
 import io.qonnect.planner.output.OutputReconciler;
@@ -26,25 +26,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The main loop of a replica: delivers inputs to the core, carries out the requested actions, and passes on commands
- * and placements to send. Runs on one thread and blocks only on the mailbox.
+ * The main loop of a replica: delivers inputs to {@link LeadCore}, carries out the requested actions, and passes on
+ * commands and placements to send. Runs on one thread and blocks only on the mailbox.
  */
 public final class LeadLoop {
     private static final Logger LOG = LoggerFactory.getLogger(LeadLoop.class);
 
-    /** Maximum number of batches that are handled before the core may decide. */
+    /** Maximum number of batches that are handled before {@link LeadCore} may decide. */
     private static final int MAX_BATCHES = 256;
 
     /**
-     * The loop counts as stuck when it has not finished an iteration for this time. Even an idle loop iterates every
-     * few seconds.
+     * The main loop counts as stuck when it has not finished an iteration for this time. Even an idle loop iterates
+     * every few seconds.
      */
     private static final Duration STUCK_AFTER = Duration.ofMinutes(1);
 
     private final LeadCore core;
     private final OutputReconciler reconciler;
     private final LinkReconciler links = new LinkReconciler();
-    private final SheetBatcher sheets = new SheetBatcher();
+    private final ScoreSheetBatcher sheets = new ScoreSheetBatcher();
     private final OutputSender sender;
     private final LeadMetrics metrics;
     private final Mailbox mailbox;
@@ -65,7 +65,7 @@ public final class LeadLoop {
     private long nextOffsetRequestAt;
     private long lastNanos = Long.MIN_VALUE;
 
-    public LeadLoop(Settings settings, Mailbox mailbox, LeadLoopAdapters adapters) {
+    public LeadLoop(LeadCoreSettings settings, Mailbox mailbox, LeadLoopAdapters adapters) {
         core = new LeadCore(settings);
         metrics = new LeadMetrics(core);
         reconciler = new OutputReconciler();
@@ -79,15 +79,15 @@ public final class LeadLoop {
     /** Runs until {@link #stop}. An exception indicates a bug, and the process must end. */
     public void run() throws InterruptedException {
         while (!stopping) {
-            List<LoopInput> items = mailbox.take(Math.max(0, next() - System.nanoTime()));
+            List<LeadLoopMessage> items = mailbox.take(Math.max(0, next() - System.nanoTime()));
             roundBegun = Instant.now();
             for (int batches = 1; items != null; batches++) {
                 items.forEach(this::handle);
                 items = batches < MAX_BATCHES ? mailbox.take(0) : null;
             }
             if (!stopping) {
-                sheets.takeDue(System.nanoTime()).forEach(sheet -> give(sheet.arrival(), sheet.input()));
-                give(now(), new Input.Drained());
+                sheets.takeDue(System.nanoTime()).forEach(sheet -> dispatch(sheet.arrival(), sheet.input()));
+                dispatch(now(), new LeadInput.EndOfBatch());
                 afterDrained(System.nanoTime());
             }
         }
@@ -110,21 +110,21 @@ public final class LeadLoop {
     /** Makes {@link #run} return soon. No further decisions are made. */
     public void stop() {
         stopping = true;
-        mailbox.postInput(new Input.Drained());
+        mailbox.postInput(new LeadInput.EndOfBatch());
     }
 
     /**
-     * Returns a future that completes when the loop has applied the records of {@code decisions} up to the given
+     * Returns a future that completes when the main loop has applied the records of {@code decisions} up to the given
      * offset.
      */
-    public CompletableFuture<Boolean> foldedUpTo(long offset) {
+    public CompletableFuture<Boolean> decisionsAppliedUpTo(long offset) {
         foldTarget = offset;
-        mailbox.postInput(new Input.Drained());
+        mailbox.postInput(new LeadInput.EndOfBatch());
         return folded;
     }
 
     /** Marks the replica as a hot standby. A hot replica has read all topics, so its metrics are up to date. */
-    public void hot() {
+    public void markHotStandby() {
         lastRound = System.nanoTime();
         hot = true;
     }
@@ -140,7 +140,7 @@ public final class LeadLoop {
     /** Returns a future that completes when the gauges show the present state. */
     public CompletableFuture<Boolean> refreshGauges() {
         CompletableFuture<Boolean> refreshed = metrics.requestRefresh();
-        mailbox.postInput(new Input.Drained());
+        mailbox.postInput(new LeadInput.EndOfBatch());
         return refreshed;
     }
 
@@ -149,68 +149,72 @@ public final class LeadLoop {
         return epoch >= 0 ? Math.min(at, nextOffsetRequestAt) : at;
     }
 
-    private void handle(LoopInput item) {
-        if (item instanceof LoopInput.Given given) {
-            if (isRescored(given.input())) {
-                sheets.add(given, System.nanoTime());
+    private void handle(LeadLoopMessage item) {
+        if (item instanceof LeadLoopMessage.CoreInput coreInput) {
+            if (isRescored(coreInput.input())) {
+                sheets.add(coreInput, System.nanoTime());
             } else {
-                give(given.arrival(), given.input());
+                dispatch(coreInput.arrival(), coreInput.input());
             }
-        } else if (item instanceof LoopInput.CaughtUp caught) {
+        } else if (item instanceof LeadLoopMessage.CaughtUp caught) {
             if (caught.epoch() == epoch) {
-                give(now(), caught.input());
+                dispatch(now(), caught.input());
             }
-        } else if (item instanceof LoopInput.CommandTail tail) {
+        } else if (item instanceof LeadLoopMessage.CommandTail tail) {
             reconciler.commandTail(tail.cluster(), tail.key(), tail.value());
-        } else if (item instanceof LoopInput.LinkTail tail) {
+        } else if (item instanceof LeadLoopMessage.LinkTail tail) {
             links.tail(tail.cluster(), tail.key(), tail.value());
-        } else if (item instanceof LoopInput.PlacementTail tail) {
+        } else if (item instanceof LeadLoopMessage.PlacementTail tail) {
             reconciler.placementTail(tail.key(), tail.value());
-        } else if (item instanceof LoopInput.Carried carried) {
-            sender.onSendResult(carried, System.nanoTime());
-        } else if (item instanceof LoopInput.CommandTopics topics) {
+        } else if (item instanceof LeadLoopMessage.SendResult sendResult) {
+            sender.onSendResult(sendResult, System.nanoTime());
+        } else if (item instanceof LeadLoopMessage.CommandTopics topics) {
             sender.topics(topics.clusters(), topics.anew());
         }
     }
 
     /**
-     * Whether this replica leads and the input is an updated score sheet for a wish that was already scored. Only such
-     * updates are batched, so that the first placement of a wish is not delayed.
+     * Whether this replica leads and the input is an updated score sheet for an application version that was already
+     * scored. Only such updates are batched, so that the first placement of a version is not delayed.
      */
-    private boolean isRescored(Input input) {
-        return input instanceof Input.SheetRead read
+    private boolean isRescored(LeadInput input) {
+        return input instanceof LeadInput.SheetRead read
                 && core.phase() == Phase.Leading
                 && core.view().hasSheet(read.sheet().application(), read.sheet().generation());
     }
 
-    private void give(InputArrival arrived, Input input) {
+    private void dispatch(InputArrival arrived, LeadInput input) {
         InputArrival arrival =
                 arrived.nanos() >= lastNanos ? arrived : new InputArrival(lastNanos, arrived.at(), arrived.trace());
         lastNanos = arrival.nanos();
-        if (input instanceof Input.TermGranted granted) {
+        if (input instanceof LeadInput.TermGranted granted) {
             epoch = granted.epoch();
             nextOffsetRequestAt = arrival.nanos();
             adapters.log().beginTerm(epoch);
-        } else if (input instanceof Input.WishRead read) {
+        } else if (input instanceof LeadInput.WishRead read) {
             reconciler.wish(read.wish());
         }
-        LinkInputForwarder.give(input, links);
+        LinkInputForwarder.forward(input, links);
         metrics.before(arrival, input);
-        List<Effect> effects =
-                input instanceof Input.DecisionRead read ? fold(arrival, read) : core.handle(arrival, input);
+        List<LeadEffect> effects =
+                input instanceof LeadInput.DecisionRead read ? fold(arrival, read) : core.handle(arrival, input);
         metrics.after(arrival, input);
-        effects.forEach(this::carryOut);
+        effects.forEach(this::execute);
     }
 
-    /** Passes a decision to the core and, if the decision is effective, to the senders of commands and links. */
-    private List<Effect> fold(InputArrival arrival, Input.DecisionRead read) {
+    /**
+     * Passes a decision to {@link LeadCore} and, if the decision takes effect, to the senders of commands and
+     * cross-cluster links.
+     */
+    private List<LeadEffect> fold(InputArrival arrival, LeadInput.DecisionRead read) {
         Decision decision = read.decision();
         AppKey application = decision.application();
-        Decision before =
-                application == null ? null : core.fold().decision(application).orElse(null);
-        Stamp last = core.fold().last();
-        List<Effect> effects = core.handle(arrival, read);
-        if (application != null && !core.fold().last().equals(last)) {
+        Decision before = application == null
+                ? null
+                : core.decisionLog().decision(application).orElse(null);
+        Stamp last = core.decisionLog().last();
+        List<LeadEffect> effects = core.handle(arrival, read);
+        if (application != null && !core.decisionLog().last().equals(last)) {
             reconciler.decision(decision, arrival.trace());
             links.decision(decision);
             metrics.decided(before, decision);
@@ -222,7 +226,7 @@ public final class LeadLoop {
      * Records a span for a decision that is part of a trace. Returns the trace context to write into the decision's
      * record.
      */
-    private @Nullable String span(Effect.Append append) {
+    private @Nullable String span(LeadEffect.Append append) {
         DecisionTrigger trigger = append.decision().trigger();
         if (append.trace() == null || trigger == null) {
             return append.trace();
@@ -234,26 +238,26 @@ public final class LeadLoop {
                 Map.of("application", String.valueOf(append.decision().application()), "cause", trigger.type()));
     }
 
-    private void carryOut(Effect effect) {
-        if (effect instanceof Effect.Append append) {
+    private void execute(LeadEffect effect) {
+        if (effect instanceof LeadEffect.Append append) {
             adapters.log().append(append.decision(), span(append));
-        } else if (effect instanceof Effect.EndTerm end) {
+        } else if (effect instanceof LeadEffect.EndTerm end) {
             endTerm(end);
-        } else if (effect instanceof Effect.Trim trim) {
+        } else if (effect instanceof LeadEffect.Trim trim) {
             adapters.log().trim(trim.before());
-        } else if (effect instanceof Effect.ReadReports read) {
-            adapters.inputs().readToEnd(epoch, new Input.ReportsReadTo(read.cluster(), read.askedNanos()));
-        } else if (effect instanceof Effect.Ask ask) {
-            adapters.outbox().rescore(ask.rescore());
-        } else if (effect instanceof Effect.Emit emit) {
+        } else if (effect instanceof LeadEffect.ReadReports read) {
+            adapters.inputs().readToEnd(epoch, new LeadInput.ReportsReadTo(read.cluster(), read.askedNanos()));
+        } else if (effect instanceof LeadEffect.RequestRescore rescoreRequest) {
+            adapters.outbox().rescore(rescoreRequest.rescore());
+        } else if (effect instanceof LeadEffect.EmitEvent emit) {
             adapters.outbox().event(emit.event());
             metrics.countEvent(emit.event());
-        } else if (effect instanceof Effect.WakeAt wake) {
+        } else if (effect instanceof LeadEffect.WakeAt wake) {
             wakeAt = wake.nanos();
         }
     }
 
-    private void endTerm(Effect.EndTerm end) {
+    private void endTerm(LeadEffect.EndTerm end) {
         LOG.info("The term ended. epoch={} reason={} detail={}", epoch, end.reason(), end.detail());
         adapters.log().endTerm();
         adapters.inputs().endTerm();
@@ -272,14 +276,14 @@ public final class LeadLoop {
         }
         if (epoch >= 0 && now - nextOffsetRequestAt >= 0) {
             nextOffsetRequestAt = now + offsetRequestInterval;
-            adapters.log().askEnds(core.fold().nextOffset());
+            adapters.log().requestLogOffsets(core.decisionLog().nextOffset());
         }
         sender.sendPending(core.maySend(now), now);
         lastRound = now;
         if (hot) {
             metrics.update(now);
         }
-        if (core.fold().nextOffset() >= foldTarget) {
+        if (core.decisionLog().nextOffset() >= foldTarget) {
             folded.complete(true);
         }
     }

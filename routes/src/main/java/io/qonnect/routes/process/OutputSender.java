@@ -17,18 +17,18 @@ import java.util.stream.Stream;
 /**
  * Sends outgoing records in batches, with a few batches in flight at a time. If one command topic accepts no records,
  * the whole batch fails after some seconds. Each cluster of a failed batch is then isolated: its records are sent in
- * batches of their own, one batch at a time. The isolation ends when such a batch succeeds. Used only by the loop's
- * thread.
+ * batches of their own, one batch at a time. The isolation ends when such a batch succeeds. Used only by the main
+ * loop's thread.
  */
 final class OutputSender {
     /** Maximum number of records in a batch. */
-    private static final int LIST_SIZE = 500;
+    private static final int MAX_BATCH_SIZE = 500;
 
-    /** Number of record keys that a standby replica checks for needed writes in one iteration of the loop. */
+    /** Number of record keys that a standby replica checks for needed writes in one iteration of the main loop. */
     private static final int STANDBY_CHECKS = 200;
 
     /** Maximum number of batches in flight. */
-    private static final int MAX_LISTS = 8;
+    private static final int MAX_BATCHES_IN_FLIGHT = 8;
 
     /** Pause after a failed batch: 100 ms. */
     private static final long PAUSE_NANOS = 100_000_000L;
@@ -48,7 +48,7 @@ final class OutputSender {
      * Clusters that had records in a failed batch. Each of these clusters is isolated: its records are sent in batches
      * of their own.
      */
-    private final Set<String> suspects = new HashSet<>();
+    private final Set<String> isolatedClusters = new HashSet<>();
 
     /** Isolated clusters that have a batch of their own in flight. */
     private final Set<String> separateInFlight = new HashSet<>();
@@ -63,18 +63,18 @@ final class OutputSender {
         this.output = output;
     }
 
-    void topics(Set<String> known, Set<String> anew) {
+    void topics(Set<String> known, Set<String> withNewTopic) {
         clusters.clear();
         clusters.addAll(known);
-        anew.forEach(reconciler::commandTopic);
-        anew.forEach(links::commandTopic);
+        withNewTopic.forEach(reconciler::commandTopic);
+        withNewTopic.forEach(links::commandTopic);
         known.forEach(this::release);
     }
 
     private void release(String cluster) {
-        List<OutputRecord> held = waiting.remove(cluster);
-        if (held != null) {
-            held.forEach(this::failed);
+        List<OutputRecord> buffered = waiting.remove(cluster);
+        if (buffered != null) {
+            buffered.forEach(this::failed);
         }
     }
 
@@ -86,24 +86,24 @@ final class OutputSender {
         }
     }
 
-    void onSendResult(LoopInput.Carried carried, long now) {
-        String cluster = carried.list().get(0).cluster();
-        boolean failed = carried.failure() != null;
+    void onSendResult(LeadLoopMessage.SendResult sendResult, long now) {
+        String cluster = sendResult.list().get(0).cluster();
+        boolean failed = sendResult.failure() != null;
         if (cluster != null && separateInFlight.remove(cluster)) {
             if (!failed) {
-                suspects.remove(cluster);
+                isolatedClusters.remove(cluster);
             }
             release(cluster);
         } else {
             listsInFlight--;
             if (failed) {
-                carried.list().stream()
+                sendResult.list().stream()
                         .flatMap(outgoing -> Stream.ofNullable(outgoing.cluster()))
-                        .forEach(suspects::add);
+                        .forEach(isolatedClusters::add);
             }
         }
         if (failed) {
-            carried.list().forEach(this::failed);
+            sendResult.list().forEach(this::failed);
             notBefore = now + PAUSE_NANOS;
         }
     }
@@ -120,10 +120,10 @@ final class OutputSender {
             return;
         }
         sending = true;
-        while (now >= notBefore && listsInFlight < MAX_LISTS) {
-            // links go first, so that pods find the Services of their providers when they start
-            List<OutputRecord> next = new ArrayList<>(links.next(LIST_SIZE));
-            next.addAll(reconciler.next(LIST_SIZE));
+        while (now >= notBefore && listsInFlight < MAX_BATCHES_IN_FLIGHT) {
+            // cross-cluster links go first, so that pods find the Services that they call when they start
+            List<OutputRecord> next = new ArrayList<>(links.next(MAX_BATCH_SIZE));
+            next.addAll(reconciler.next(MAX_BATCH_SIZE));
             if (next.isEmpty()) {
                 return;
             }
@@ -136,7 +136,7 @@ final class OutputSender {
         Map<String, List<OutputRecord>> alone = new TreeMap<>();
         for (OutputRecord outgoing : next) {
             String cluster = outgoing.cluster();
-            if (cluster == null || (clusters.contains(cluster) && !suspects.contains(cluster))) {
+            if (cluster == null || (clusters.contains(cluster) && !isolatedClusters.contains(cluster))) {
                 list.add(outgoing);
             } else if (clusters.contains(cluster) && !separateInFlight.contains(cluster)) {
                 alone.computeIfAbsent(cluster, c -> new ArrayList<>()).add(outgoing);
@@ -160,7 +160,7 @@ final class OutputSender {
             return notBefore;
         }
         boolean more = sending
-                ? listsInFlight < MAX_LISTS && (reconciler.hasPendingWork() || links.hasPendingWork())
+                ? listsInFlight < MAX_BATCHES_IN_FLIGHT && (reconciler.hasPendingWork() || links.hasPendingWork())
                 : reconciler.hasDirtyKeys();
         return more ? now : Long.MAX_VALUE;
     }

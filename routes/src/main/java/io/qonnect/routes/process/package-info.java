@@ -1,4 +1,4 @@
-/** The main loop of a replica, which connects the core with the adapters. */
+/** The main loop of a replica, which connects the decision logic with the adapters. */
 @NullMarked
 package io.qonnect.routes.process;
 

@@ -2,8 +2,8 @@ package io.qonnect.routes.camel;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import io.qonnect.kb.access.TimeProfile;
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.access.TimeoutProfile;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.routes.kafka.KafkaSettings;
 import io.qonnect.routes.process.Mailbox;
 import java.nio.file.Files;
@@ -17,7 +17,7 @@ class CamelRuntimeTest {
     void startsDespiteBrokenUserRoute(@TempDir Path folder) throws Exception {
         Files.writeString(folder.resolve("slip.yaml"), "- route: {id: slip, form: 'direct:slip'}");
         KafkaSettings settings = new KafkaSettings(
-                KafkaAccess.open("127.0.0.1:1"), "lead-1", Duration.ofSeconds(10), TimeProfile.DEFAULT);
+                KafkaConnectionSettings.open("127.0.0.1:1"), "lead-1", Duration.ofSeconds(10), TimeoutProfile.DEFAULT);
         try (CamelRuntime camel = new CamelRuntime(settings, new Mailbox(), folder, failure -> {})) {
             assertThatCode(camel::start).doesNotThrowAnyException();
         }

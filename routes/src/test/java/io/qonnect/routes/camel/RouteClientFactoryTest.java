@@ -2,14 +2,14 @@ package io.qonnect.routes.camel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 
 class RouteClientFactoryTest {
     private final RouteClientFactory clients = new RouteClientFactory(
-            new KafkaAccess("kafka:9093", Map.of("security.protocol", "SASL_SSL")), "fold", refusal -> {});
+            new KafkaConnectionSettings("kafka:9093", Map.of("security.protocol", "SASL_SSL")), "fold", refusal -> {});
 
     private String protocol(String brokers, String written) {
         Properties settings = new Properties();

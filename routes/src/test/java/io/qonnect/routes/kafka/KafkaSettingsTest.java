@@ -2,8 +2,8 @@ package io.qonnect.routes.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.kb.access.TimeProfile;
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.access.TimeoutProfile;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import java.time.Duration;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
@@ -12,7 +12,7 @@ class KafkaSettingsTest {
     private static final int BROKER_SESSION_MILLIS = 9_000;
 
     private final KafkaSettings settings = new KafkaSettings(
-            KafkaAccess.open("localhost:9092"), "lead-1", Duration.ofSeconds(10), TimeProfile.DEFAULT);
+            KafkaConnectionSettings.open("localhost:9092"), "lead-1", Duration.ofSeconds(10), TimeoutProfile.DEFAULT);
 
     @Test
     void givesUpVanishedBrokerBeforePartitionsMove() {

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.name.ComponentKey;
-import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.planner.lead.Input;
 import io.qonnect.planner.lead.InputArrival;
-import io.qonnect.routes.process.LoopInput;
+import io.qonnect.planner.lead.LeadInput;
+import io.qonnect.routes.process.LeadLoopMessage;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Map;
@@ -25,9 +25,9 @@ class RecordDecoderTest {
     @Test
     void decodesTombstoneOfCopyReport() throws Exception {
         assertThat(tombstone(REPORTS, "component/shop/shop/web"))
-                .contains(new LoopInput.Given(
+                .contains(new LeadLoopMessage.CoreInput(
                         new InputArrival(7, Instant.EPOCH, null),
-                        new Input.ReportForgotten("fog-1", ComponentKey.parse("shop/shop/web"))));
+                        new LeadInput.ReportForgotten("fog-1", ComponentKey.parse("shop/shop/web"))));
     }
 
     @Test
@@ -38,31 +38,31 @@ class RecordDecoderTest {
 
     @Test
     void rejectsTombstoneWithInvalidKey() {
-        assertThatThrownBy(() -> tombstone(REPORTS, "component/web")).isInstanceOf(UnreadableRecord.class);
+        assertThatThrownBy(() -> tombstone(REPORTS, "component/web")).isInstanceOf(UnreadableRecordException.class);
     }
 
     @Test
     void refusesRegistrationsThatAssessRefuses() throws Exception {
         assertThat(registration("{name: edge-cost, tier: edge, gatewayAddress: \"http://10.0.0.7:80\"}"))
-                .isEqualTo(new Input.RegistrationRefused("edge-cost"));
-        assertThat(registration("{")).isEqualTo(new Input.RegistrationRefused("edge-cost"));
+                .isEqualTo(new LeadInput.RegistrationRefused("edge-cost"));
+        assertThat(registration("{")).isEqualTo(new LeadInput.RegistrationRefused("edge-cost"));
         assertThat(registration("{name: edge-cost, tier: edge}"))
-                .isEqualTo(new Input.RegistrationRead(
+                .isEqualTo(new LeadInput.RegistrationRead(
                         "edge-cost", ClusterRegistration.open("edge-cost", Tier.edge, null, null, Map.of(), Map.of())));
     }
 
-    private static Input registration(String text) throws UnreadableRecord {
-        LoopInput item = decode(Topics.CLUSTERS, "edge-cost", text.getBytes(StandardCharsets.UTF_8))
+    private static LeadInput registration(String text) throws UnreadableRecordException {
+        LeadLoopMessage item = decode(Topics.CLUSTERS, "edge-cost", text.getBytes(StandardCharsets.UTF_8))
                 .orElseThrow();
-        return ((LoopInput.Given) item).input();
+        return ((LeadLoopMessage.CoreInput) item).input();
     }
 
-    private static Optional<LoopInput> tombstone(String topic, String key) throws UnreadableRecord {
+    private static Optional<LeadLoopMessage> tombstone(String topic, String key) throws UnreadableRecordException {
         return decode(topic, key, null);
     }
 
-    private static Optional<LoopInput> decode(String topic, String key, byte @Nullable [] value)
-            throws UnreadableRecord {
+    private static Optional<LeadLoopMessage> decode(String topic, String key, byte @Nullable [] value)
+            throws UnreadableRecordException {
         return RecordDecoder.decode(
                 new ConsumerRecord<>(topic, 0, 0, key.getBytes(StandardCharsets.UTF_8), value),
                 7,

@@ -6,8 +6,8 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reading.ServiceReading;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.planner.lead.Input;
-import io.qonnect.routes.process.LoopInput;
+import io.qonnect.planner.lead.LeadInput;
+import io.qonnect.routes.process.LeadLoopMessage;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +25,7 @@ class ServiceLevelFeedTest {
             AppKey.parse("shop").component("front"), "edge-1", ServiceReading.LATENCY, 350, 30, "istio");
 
     private final MockConsumer<byte[], byte[]> kafka = new MockConsumer<>("latest");
-    private final List<LoopInput> given = new ArrayList<>();
+    private final List<LeadLoopMessage> given = new ArrayList<>();
     private final ServiceLevelFeed feed = new ServiceLevelFeed(kafka, given::addAll);
 
     @Test
@@ -38,7 +38,7 @@ class ServiceLevelFeedTest {
         write(7, Json.bytes(READING));
         feed.read();
 
-        assertThat(inputs()).containsExactly(new Input.ServiceRead(READING));
+        assertThat(inputs()).containsExactly(new LeadInput.ServiceLevelRead(READING));
     }
 
     @Test
@@ -51,7 +51,7 @@ class ServiceLevelFeedTest {
         write(7, Json.bytes(READING));
         feed.read();
 
-        assertThat(inputs()).containsExactly(new Input.ServiceRead(READING));
+        assertThat(inputs()).containsExactly(new LeadInput.ServiceLevelRead(READING));
     }
 
     @Test
@@ -64,7 +64,7 @@ class ServiceLevelFeedTest {
         write(9, Json.bytes(READING));
         feed.read();
 
-        assertThat(inputs()).containsExactly(new Input.ServiceRead(READING));
+        assertThat(inputs()).containsExactly(new LeadInput.ServiceLevelRead(READING));
     }
 
     private void createTopic() {
@@ -77,7 +77,9 @@ class ServiceLevelFeedTest {
         kafka.addRecord(new ConsumerRecord<>(Topics.SERVICE_LEVELS, 0, offset, new byte[0], value));
     }
 
-    private List<Input> inputs() {
-        return given.stream().map(item -> ((LoopInput.Given) item).input()).toList();
+    private List<LeadInput> inputs() {
+        return given.stream()
+                .map(item -> ((LeadLoopMessage.CoreInput) item).input())
+                .toList();
     }
 }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.score.RescoreRequest;
-import io.qonnect.planner.lead.Input;
-import io.qonnect.planner.lead.Settings;
+import io.qonnect.planner.lead.LeadCoreSettings;
+import io.qonnect.planner.lead.LeadInput;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,10 +22,10 @@ class LeadLoopTest {
     @Test
     void reportsErrorOfLoop() {
         OutOfMemoryError full = new OutOfMemoryError("of a test");
-        LeadLoop loop = new LeadLoop(Settings.fast("qonnect", "lead-1"), mailbox, edges(full));
+        LeadLoop loop = new LeadLoop(LeadCoreSettings.fast("qonnect", "lead-1"), mailbox, edges(full));
         List<Throwable> told = new ArrayList<>();
-        mailbox.postInput(new Input.LeaseRenewed(Long.MAX_VALUE));
-        mailbox.postInput(new Input.TermGranted(5, "term-a"));
+        mailbox.postInput(new LeadInput.LeaseRenewed(Long.MAX_VALUE));
+        mailbox.postInput(new LeadInput.TermGranted(5, "term-a"));
         loop.runReportingErrors(told::add);
         assertThat(told).containsExactly(full);
     }
@@ -48,7 +48,7 @@ class LeadLoopTest {
         public void endTerm() {}
 
         @Override
-        public void askEnds(long folded) {}
+        public void requestLogOffsets(long folded) {}
 
         @Override
         public void trim(long before) {}
@@ -59,7 +59,7 @@ class LeadLoopTest {
         public void catchUp(long epoch) {}
 
         @Override
-        public void readToEnd(long epoch, Input.ReportsReadTo answer) {}
+        public void readToEnd(long epoch, LeadInput.ReportsReadTo answer) {}
 
         @Override
         public void endTerm() {}

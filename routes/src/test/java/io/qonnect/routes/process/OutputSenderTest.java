@@ -58,7 +58,7 @@ class OutputSenderTest {
 
         assertThat(clusters()).containsExactly(Set.of("b"));
         answer(null);
-        sender.onSendResult(new LoopInput.Carried(waited, "no leader"), now);
+        sender.onSendResult(new LeadLoopMessage.SendResult(waited, "no leader"), now);
         carry();
         assertThat(clusters()).containsExactly(Set.of("a"));
         answer(null);
@@ -96,6 +96,6 @@ class OutputSenderTest {
     private void answer(@Nullable String failure) {
         List<List<OutputRecord>> all = List.copyOf(sent);
         sent.clear();
-        all.forEach(list -> sender.onSendResult(new LoopInput.Carried(list, failure), now));
+        all.forEach(list -> sender.onSendResult(new LeadLoopMessage.SendResult(list, failure), now));
     }
 }

@@ -1,4 +1,4 @@
-/** Runs the Kamelets of sources. */
+/** Runs the Kamelets that poll external sources of metric values. */
 @NullMarked
 package io.qonnect.signals.camel;
 

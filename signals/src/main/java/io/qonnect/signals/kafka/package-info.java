@@ -1,4 +1,4 @@
-/** Writes readings to Kafka. */
+/** Writes polled metric values to Kafka. */
 @NullMarked
 package io.qonnect.signals.kafka;
 

@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reading.Reading;
-import io.qonnect.kb.reading.ReadingReader;
-import io.qonnect.signals.config.Source;
-import io.qonnect.signals.config.SourceFile;
+import io.qonnect.kb.reading.ReadingParser;
+import io.qonnect.signals.config.MetricSource;
+import io.qonnect.signals.config.MetricSourceFileReader;
 import java.io.IOException;
 import java.net.Proxy;
 import java.net.ProxySelector;
@@ -48,7 +48,7 @@ final class RunningSources implements AutoCloseable {
 
     private final Map<String, List<ReadResult<Reading>>> readings = new ConcurrentHashMap<>();
     private final Set<String> refused = ConcurrentHashMap.newKeySet();
-    private final SourceRoutes routes;
+    private final MetricSourceRunner routes;
 
     /**
      * Starts the sources.
@@ -57,14 +57,14 @@ final class RunningSources implements AutoCloseable {
      */
     RunningSources(Path folder, String entries, String... refusedOnce) throws Exception {
         refused.addAll(List.of(refusedOnce));
-        List<Source> sources = SourceFile.read(
+        List<MetricSource> sources = MetricSourceFileReader.read(
                         Files.writeString(folder.resolve("sources.yaml"), "sources:\n" + entries))
                 .orElseThrow();
-        routes = SourceRoutes.start(sources, (source, reading) -> {
+        routes = MetricSourceRunner.start(sources, (source, reading) -> {
             if (refused.remove(source)) {
                 throw new IOException("Kafka is away");
             }
-            of(source).add(ReadingReader.read(reading.getBytes(StandardCharsets.UTF_8), Instant.now()));
+            of(source).add(ReadingParser.read(reading.getBytes(StandardCharsets.UTF_8), Instant.now()));
         });
     }
 

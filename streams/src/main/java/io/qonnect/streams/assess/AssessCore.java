@@ -13,7 +13,7 @@ import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reading.ReadingSubject;
 import io.qonnect.kb.reading.ServiceReading;
 import io.qonnect.kb.record.Json;
-import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Report;
@@ -32,9 +32,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Folds registrations and reports into cluster profiles. A profile is published whenever it differs enough from the
- * last published one. Times are {@link System#nanoTime} values. Heartbeats from before a restart count as received at
- * the restart. Does no I/O; not thread safe.
+ * Aggregates cluster registrations and agent reports into cluster profiles. A profile is published whenever it differs
+ * enough from the last published one. Times are {@link System#nanoTime} values. Heartbeats from before a restart count
+ * as received at the restart. Does no I/O; not thread safe.
  */
 public final class AssessCore {
 
@@ -55,16 +55,16 @@ public final class AssessCore {
     static final Duration FORGOTTEN_AFTER = Duration.ofDays(1);
 
     private static final String REGISTRATION = "registration/";
-    private static final String BEAT = "heartbeat/";
+    private static final String HEARTBEAT_PREFIX = "heartbeat/";
     private static final String NODE = "node/";
     private static final String SENT = "sent/";
 
     private final AssessSettings settings;
-    private final DeadBand deadBand;
-    private final SilenceDetector silence;
+    private final ProfileChangeFilter deadBand;
+    private final SilentClusterDetector silence;
     private final Map<String, ClusterState> clusters = new TreeMap<>();
 
-    private final RestoredClusterTracker remembered = new RestoredClusterTracker();
+    private final MissedUnregistrationDetector restoredClusters = new MissedUnregistrationDetector();
 
     private final ReadingStore readings = new ReadingStore();
     private final ServiceReadingSampler serviceReadings = new ServiceReadingSampler();
@@ -74,17 +74,17 @@ public final class AssessCore {
 
     public AssessCore(AssessSettings settings) {
         this.settings = settings;
-        this.deadBand = new DeadBand(settings.band());
-        this.silence = new SilenceDetector(settings.silentAfter());
+        this.deadBand = new ProfileChangeFilter(settings.band());
+        this.silence = new SilentClusterDetector(settings.silentAfter());
     }
 
     /**
-     * Restores a value written by {@link Effect.Keep}. Values must arrive in key order. A cluster that was not ready
+     * Restores a value written by {@link Effect.StoreValue}. Values must arrive in key order. A cluster that was not ready
      * before the restart remains not ready until its next heartbeat.
      */
-    public void restore(String key, byte[] value, long now) throws UnreadableRecord {
-        if (key.equals(RestoredClusterTracker.READ)) {
-            remembered.restoreRead(Json.read(value, Long.class));
+    public void restore(String key, byte[] value, long now) throws UnreadableRecordException {
+        if (key.equals(MissedUnregistrationDetector.LAST_OFFSET_KEY)) {
+            restoredClusters.restoreRead(Json.read(value, Long.class));
             return;
         }
         if (key.startsWith(ReadingStore.PREFIX)) {
@@ -98,7 +98,7 @@ public final class AssessCore {
         ClusterState state = state(parts[1]);
         if (key.startsWith(REGISTRATION)) {
             state.register(Json.read(value, ClusterRegistration.class));
-            remembered.restore(parts[1]);
+            restoredClusters.restore(parts[1]);
         } else if (key.startsWith(SENT)) {
             ClusterProfile sent = Json.read(value, ClusterProfile.class);
             state.markPublished(sent);
@@ -112,7 +112,7 @@ public final class AssessCore {
             Heartbeat heartbeat = report.heartbeat();
             NodeReport node = report.node();
             if (heartbeat != null) {
-                state.beat(report, heartbeat, now);
+                state.recordHeartbeat(report, heartbeat, now);
             } else if (node != null) {
                 state.node(report, node, now);
             }
@@ -132,7 +132,7 @@ public final class AssessCore {
             String code = read.isOk()
                     ? ErrorCodes.KEY_MISSING
                     : read.problems().get(0).code();
-            return RefusedRecord.effects(record, key, code, sentences, EventReasons.REGISTRATION_REFUSED);
+            return RefusalEffectFactory.effects(record, key, code, sentences, EventReasons.REGISTRATION_REFUSED);
         }
         return register(record, key, read.orElseThrow(), now);
     }
@@ -140,14 +140,14 @@ public final class AssessCore {
     private List<Effect> register(
             IncomingRecord record, String cluster, @Nullable ClusterRegistration registration, long now) {
         List<Effect> effects = new ArrayList<>();
-        if (remembered.isNew(record.offset())) {
-            effects.addAll(RegistrationEvents.of(
+        if (restoredClusters.isNew(record.offset())) {
+            effects.addAll(RegistrationEventFactory.of(
                     cluster,
                     state(cluster).registration(),
                     registration,
                     record.change().author()));
         }
-        effects.add(remembered.read(cluster, record.offset()));
+        effects.add(restoredClusters.read(cluster, record.offset()));
         effects.addAll(register(cluster, registration, now));
         return effects;
     }
@@ -158,7 +158,7 @@ public final class AssessCore {
      */
     public List<Effect> members(RegisteredClusters members, long now) {
         List<Effect> effects = new ArrayList<>();
-        remembered.takeUnregistered(members).forEach(gone -> effects.addAll(register(gone, null, now)));
+        restoredClusters.takeUnregistered(members).forEach(gone -> effects.addAll(register(gone, null, now)));
         return effects;
     }
 
@@ -169,7 +169,7 @@ public final class AssessCore {
             readings.forget(cluster);
         }
         List<Effect> effects = new ArrayList<>();
-        effects.add(new Effect.Keep(REGISTRATION + cluster, registration));
+        effects.add(new Effect.StoreValue(REGISTRATION + cluster, registration));
         effects.addAll(assess(state, now));
         return effects;
     }
@@ -187,11 +187,11 @@ public final class AssessCore {
         try {
             Report report = ReportReader.read(key, value);
             return isOneNodeTooMany(state, report)
-                    ? RefusedRecord.tooManyNodes(cluster, record)
+                    ? RefusalEffectFactory.tooManyNodes(cluster, record)
                     : report(state, report, now);
-        } catch (UnreadableRecord e) {
+        } catch (UnreadableRecordException e) {
             String message = e.getMessage() == null ? "not a report" : e.getMessage();
-            return RefusedRecord.effects(
+            return RefusalEffectFactory.effects(
                     record, cluster, ErrorCodes.REPORT, List.of(message), EventReasons.REPORT_REFUSED);
         }
     }
@@ -227,12 +227,12 @@ public final class AssessCore {
 
     private List<Effect> heartbeat(ClusterState state, Report report, Heartbeat heartbeat, long now) {
         List<String> departed = state.dropDeparted(report);
-        if (!state.beat(report, heartbeat, now) && departed.isEmpty()) {
+        if (!state.recordHeartbeat(report, heartbeat, now) && departed.isEmpty()) {
             return List.of();
         }
         List<Effect> effects = new ArrayList<>();
-        departed.forEach(node -> effects.add(new Effect.Keep(NODE + state.name() + "/" + node, null)));
-        effects.addAll(withKeepEffect(BEAT + state.name(), report, assess(state, now)));
+        departed.forEach(node -> effects.add(new Effect.StoreValue(NODE + state.name() + "/" + node, null)));
+        effects.addAll(withKeepEffect(HEARTBEAT_PREFIX + state.name(), report, assess(state, now)));
         return effects;
     }
 
@@ -245,10 +245,10 @@ public final class AssessCore {
     }
 
     /**
-     * Applies new readings, and updates calendar values and expired readings for the given time. Called before each
-     * {@link #tick}.
+     * Applies new readings, and updates pre-announced values and expired readings for the given time. Called before
+     * each {@link #tick}.
      */
-    public List<Effect> readings(List<ReadingValidator.Checked> records, Instant time) {
+    public List<Effect> readings(List<ReadingValidator.CheckedReading> records, Instant time) {
         wallTime = time;
         List<Effect> effects = new ArrayList<>();
         records.forEach(record ->
@@ -270,14 +270,14 @@ public final class AssessCore {
                 .isPresent();
     }
 
-    /** Removes and returns the readings of components that have not been sent to the lead yet. */
+    /** Removes and returns the service-level measurements of components that have not been sent to the leader yet. */
     public List<ServiceReading> takeServiceReadings() {
         return serviceReadings.take();
     }
 
     /**
      * Returns, for each pair of source and metric, whether the source is silent. A source is silent if it has no valid
-     * value for at least one of its subjects.
+     * value for at least one of the subjects that it measures.
      */
     public Map<List<String>, Boolean> silentSources() {
         return readings.all().stream()
@@ -288,7 +288,7 @@ public final class AssessCore {
     }
 
     private ClusterProfile profile(ClusterState state, long now) {
-        return ReadingFold.of(ProfileFold.of(state, settings, now), readings.all(), wallTime);
+        return ReadingMerger.of(ClusterProfileAssembler.of(state, settings, now), readings.all(), wallTime);
     }
 
     /** Detects silent clusters and stale values, and forgets clusters that are long gone. Called periodically. */
@@ -314,9 +314,9 @@ public final class AssessCore {
         clusters.remove(cluster);
         List<Effect> effects = new ArrayList<>();
         effects.add(new Effect.Unpublish(cluster));
-        state.nodes().forEach(node -> effects.add(new Effect.Keep(NODE + cluster + "/" + node.name(), null)));
-        effects.add(new Effect.Keep(BEAT + cluster, null));
-        effects.add(new Effect.Keep(SENT + cluster, null));
+        state.nodes().forEach(node -> effects.add(new Effect.StoreValue(NODE + cluster + "/" + node.name(), null)));
+        effects.add(new Effect.StoreValue(HEARTBEAT_PREFIX + cluster, null));
+        effects.add(new Effect.StoreValue(SENT + cluster, null));
         return effects;
     }
 
@@ -346,10 +346,11 @@ public final class AssessCore {
         ClusterProfile before = state.lastPublished();
         ClusterProfile next = profile(state, now);
         if (before != null) {
-            state.trackFreeCapacity(DeadBand.hasMoreFreeCapacity(before.capacity(), next.capacity()), now);
+            state.trackFreeCapacity(ProfileChangeFilter.hasMoreFreeCapacity(before.capacity(), next.capacity()), now);
         }
-        boolean isNews = before == null || deadBand.differsEnough(before, next) || state.hasLastingFreeCapacity(now);
-        return isNews ? send(state, next) : List.of();
+        boolean hasChanged =
+                before == null || deadBand.differsEnough(before, next) || state.hasLastingFreeCapacity(now);
+        return hasChanged ? send(state, next) : List.of();
     }
 
     private static List<Effect> send(ClusterState state, ClusterProfile now) {
@@ -357,12 +358,12 @@ public final class AssessCore {
         state.markPublished(now);
         List<Effect> effects = new ArrayList<>();
         effects.add(new Effect.Publish(now.cluster(), now));
-        effects.add(new Effect.Keep(SENT + now.cluster(), now));
+        effects.add(new Effect.StoreValue(SENT + now.cluster(), now));
         now.facts().forEach((metric, fact) -> {
             String problem = fact.problem();
             if (problem != null && !problem.equals(problemOf(before, metric))) {
                 String result = fact.course() == null ? " is not counted on: " : " keeps its last value: ";
-                effects.add(new Effect.Tell(
+                effects.add(new Effect.EmitEvent(
                         Severity.Warning,
                         fact.isReading() ? EventReasons.SOURCE_SILENT : EventReasons.VALUE_UNKNOWN,
                         null,
@@ -382,7 +383,7 @@ public final class AssessCore {
 
     private static List<Effect> withKeepEffect(String key, @Nullable Object value, List<Effect> rest) {
         List<Effect> effects = new ArrayList<>();
-        effects.add(new Effect.Keep(key, value));
+        effects.add(new Effect.StoreValue(key, value));
         effects.addAll(rest);
         return effects;
     }

@@ -3,10 +3,10 @@ package io.qonnect.streams.assess;
 import java.time.Duration;
 
 /**
- * Timeouts and dead band of Assess.
+ * Timeouts and change threshold of the Assess stage.
  *
  * @param silentAfter time without a heartbeat after which a cluster is no longer ready. The limit is generous, because
- *     every application is scored again when a cluster stops being ready. The lead stops using a silent cluster much
+ *     every application is scored again when a cluster stops being ready. The leader stops using a silent cluster much
  *     earlier
  * @param staleAfter how long a measured value stays valid after it was reported
  * @param band relative change of a measured value that is too small to publish a new profile

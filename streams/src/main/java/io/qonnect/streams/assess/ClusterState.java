@@ -13,13 +13,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The state of one cluster in Assess. Times are {@link System#nanoTime} values of this process. */
+/** The state of one cluster in the Assess stage. Times are {@link System#nanoTime} values of this process. */
 final class ClusterState {
     /** A node report with its time of arrival. */
-    private record Arrived(Report report, NodeReport node, long at) {}
+    private record ReceivedNodeReport(Report report, NodeReport node, long at) {}
 
     private final String name;
-    private final Map<String, Arrived> nodes = new TreeMap<>();
+    private final Map<String, ReceivedNodeReport> nodes = new TreeMap<>();
     private final DepartedNodeDetector departed = new DepartedNodeDetector();
     private final RetainedNodeValues<Fact> lastFacts = new RetainedNodeValues<>();
     private final RetainedNodeValues<String> lastLabels = new RetainedNodeValues<>();
@@ -28,7 +28,7 @@ final class ClusterState {
     /** Whether the cluster has left: it was registered while this process ran, and has been unregistered since. */
     private boolean left;
 
-    private @Nullable Report beat;
+    private @Nullable Report heartbeatReport;
     private long lastHeartbeatAt;
     private boolean silent;
 
@@ -40,7 +40,7 @@ final class ClusterState {
 
     private boolean stale;
 
-    /** Time since which an elastic cluster has had no nodes; null = it has nodes, or is not elastic. */
+    /** Time since which an autoscaled cluster has had no nodes; null = it has nodes, or is not autoscaled. */
     private @Nullable Long emptySince;
 
     private String incarnation = "";
@@ -75,7 +75,7 @@ final class ClusterState {
         registration = now;
     }
 
-    /** Records the agent incarnation and the sequence number of a report. */
+    /** Records which run of the agent (its incarnation) sent a report, and the report's sequence number. */
     void updateSequence(Report report) {
         if (!report.incarnation().equals(incarnation)) {
             incarnation = report.incarnation();
@@ -94,50 +94,52 @@ final class ClusterState {
     }
 
     /** Records a heartbeat. Returns whether the heartbeat changed the cluster's state. */
-    boolean beat(Report report, Heartbeat heartbeat, long now) {
-        Report before = beat;
+    boolean recordHeartbeat(Report report, Heartbeat heartbeat, long now) {
+        Report before = heartbeatReport;
         Heartbeat last = before == null ? null : before.heartbeat();
-        beat = report;
+        heartbeatReport = report;
         lastHeartbeatAt = now;
-        boolean news = before == null
+        boolean hasChanged = before == null
                 || last == null
                 || silent
                 || last.apiServerReachable() != heartbeat.apiServerReachable()
                 || !before.incarnation().equals(report.incarnation());
         silent = false;
         restoredReason = null;
-        return news;
+        return hasChanged;
     }
 
     /**
      * Restores the state of a cluster that was not ready before the restart. The cluster remains not ready, with the
      * stored reason, until its next heartbeat.
      */
-    void restoreNotReady(@Nullable String reason, long lastBeatAt) {
+    void restoreNotReady(@Nullable String reason, long lastHeartbeatNanos) {
         restoredReason = reason;
-        lastHeartbeatAt = lastBeatAt;
+        lastHeartbeatAt = lastHeartbeatNanos;
         silent = true;
     }
 
     /**
-     * Whether a node report is a duplicate: a report at least as new, from the same agent incarnation, was already
+     * Whether a node report is a duplicate: a report at least as new, from the same run of the agent, was already
      * handled.
      */
     boolean isOldNodeReport(Report report, NodeReport node) {
-        Arrived held = nodes.get(node.name());
-        return held != null
-                && held.report.incarnation().equals(report.incarnation())
-                && held.report.sequence() >= report.sequence();
+        ReceivedNodeReport existing = nodes.get(node.name());
+        return existing != null
+                && existing.report.incarnation().equals(report.incarnation())
+                && existing.report.sequence() >= report.sequence();
     }
 
     boolean isOldHeartbeat(Report report) {
-        Report held = beat;
-        return held != null && held.incarnation().equals(report.incarnation()) && held.sequence() >= report.sequence();
+        Report existing = heartbeatReport;
+        return existing != null
+                && existing.incarnation().equals(report.incarnation())
+                && existing.sequence() >= report.sequence();
     }
 
     void node(Report report, NodeReport node, long now) {
         if (node.present()) {
-            nodes.put(node.name(), new Arrived(report, node, now));
+            nodes.put(node.name(), new ReceivedNodeReport(report, node, now));
         } else {
             nodes.remove(node.name());
         }
@@ -167,12 +169,12 @@ final class ClusterState {
     }
 
     List<NodeReport> nodes() {
-        return nodes.values().stream().map(Arrived::node).toList();
+        return nodes.values().stream().map(ReceivedNodeReport::node).toList();
     }
 
     /** Whether a heartbeat arrived and the cluster is not silent. */
     boolean isLive() {
-        return beat != null && !silent;
+        return heartbeatReport != null && !silent;
     }
 
     /** Whether the last heartbeat is older than the limit. */
@@ -199,7 +201,7 @@ final class ClusterState {
             goneSince = null;
             return false;
         }
-        if (left && beat == null && nodes.isEmpty()) {
+        if (left && heartbeatReport == null && nodes.isEmpty()) {
             return true;
         }
         if (since == null) {
@@ -266,7 +268,7 @@ final class ClusterState {
 
     @Nullable
     Heartbeat heartbeat() {
-        Report report = beat;
+        Report report = heartbeatReport;
         return report == null ? null : report.heartbeat();
     }
 
@@ -289,7 +291,7 @@ final class ClusterState {
         moreFreeSince = null;
     }
 
-    /** Records whether more capacity is free than the last published profile shows. */
+    /** Records whether more capacity is free than the last published cluster profile shows. */
     void trackFreeCapacity(boolean more, long now) {
         Long since = moreFreeSince;
         moreFreeSince = more ? Long.valueOf(since == null ? now : since) : null;
@@ -297,11 +299,11 @@ final class ClusterState {
 
     /**
      * Whether the cluster has had more free capacity than its published profile shows for at least
-     * {@link DeadBand#OPEN_FOR}. After that delay, even a small increase is published.
+     * {@link ProfileChangeFilter#SMALL_INCREASE_DELAY}. After that delay, even a small increase is published.
      */
     boolean hasLastingFreeCapacity(long now) {
         Long since = moreFreeSince;
-        return since != null && hasElapsed(since, now, DeadBand.OPEN_FOR);
+        return since != null && hasElapsed(since, now, ProfileChangeFilter.SMALL_INCREASE_DELAY);
     }
 
     /** Defers the assessment to the next tick. */
@@ -314,8 +316,8 @@ final class ClusterState {
     }
 
     /**
-     * Whether the cluster must be assessed again because of new node reports, lasting free capacity, or expired facts
-     * or labels. Stale measured values are checked separately.
+     * Whether the cluster must be assessed again because of new node reports, lasting free capacity, or expired metric
+     * values or labels. Stale measured values are checked separately.
      */
     boolean isDue(long now) {
         return needsAssessment

@@ -7,7 +7,7 @@ import io.qonnect.kb.reading.Reading;
 import io.qonnect.kb.reading.ReadingSubject;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.Sha256;
-import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.qos.reading.ReadingSeries;
 import io.qonnect.streams.core.Effect;
@@ -57,12 +57,12 @@ final class ReadingStore {
     private long storedOffset;
     private Instant storedAt = Instant.EPOCH;
 
-    void restore(String key, byte[] value) throws UnreadableRecord {
+    void restore(String key, byte[] value) throws UnreadableRecordException {
         if (key.equals(OFFSET)) {
             nextOffset = Json.read(value, Long.class);
             storedOffset = nextOffset;
         } else {
-            put(key, new ReadingSeries(Json.read(value, ReadingSeries.Stored.class)));
+            put(key, new ReadingSeries(Json.read(value, ReadingSeries.StoredSeries.class)));
             nextChanges.put(key, Instant.EPOCH);
         }
     }
@@ -75,7 +75,8 @@ final class ReadingStore {
      * Applies a record to its series; returns an event if the record is refused. Readings of components are checked and
      * passed to {@code ofComponent}, but not stored.
      */
-    List<Effect> add(ReadingValidator.Checked record, Predicate<String> isMember, Consumer<Reading> ofComponent) {
+    List<Effect> add(
+            ReadingValidator.CheckedReading record, Predicate<String> isMember, Consumer<Reading> ofComponent) {
         nextOffset = record.offset() + 1;
         Reading reading = record.reading();
         if (reading == null) {
@@ -91,12 +92,12 @@ final class ReadingStore {
             return List.of();
         }
         String key = key(reading.subject(), reading);
-        ReadingSeries held = series.get(key);
+        ReadingSeries existing = series.get(key);
         if (reading.isWithdrawal()) {
             remove(key);
             return List.of();
         }
-        if (held == null
+        if (existing == null
                 && (series.size() >= MAX_SERIES
                         || (seriesByMetric.size() >= MAX_METRICS
                                 && !seriesByMetric.containsKey(reading.metric())
@@ -106,11 +107,11 @@ final class ReadingStore {
                     "at most " + MAX_METRICS + " metrics and " + MAX_SERIES
                             + " series are kept. Withdraw those that are not needed.");
         }
-        if (held == null || !held.accepts(reading)) {
-            held = new ReadingSeries(reading);
-            put(key, held);
+        if (existing == null || !existing.accepts(reading)) {
+            existing = new ReadingSeries(reading);
+            put(key, existing);
         }
-        held.add(reading, record.arrival());
+        existing.add(reading, record.arrival());
         if (cluster != null && !reading.intervals().isEmpty()) {
             clearGlobalProblem(reading);
         }
@@ -164,24 +165,24 @@ final class ReadingStore {
     }
 
     /** Reports each kind of refusal at most once a minute, so that a broken producer does not flood the events. */
-    private List<Effect> refusal(ReadingValidator.Checked record, String why) {
+    private List<Effect> refusal(ReadingValidator.CheckedReading record, String why) {
         refusedAt.values().removeIf(at -> at.plus(REFUSAL_INTERVAL).isBefore(record.arrival()));
         if (refusedAt.size() >= MAX_REFUSALS
                 || refusedAt.putIfAbsent(record.source() + why.replaceAll("\"[^\"]*\"|[0-9]", ""), record.arrival())
                         != null) {
             return List.of();
         }
-        String of = record.source().isEmpty() ? "" : " of source " + record.source();
-        return List.of(new Effect.Tell(
+        String sourceSuffix = record.source().isEmpty() ? "" : " of source " + record.source();
+        return List.of(new Effect.EmitEvent(
                 Severity.Warning,
                 EventReasons.READING_REFUSED,
                 null,
                 null,
-                "The reading" + of + " at offset " + record.offset() + " of " + Topics.READINGS + " is refused: "
-                        + why));
+                "The reading" + sourceSuffix + " at offset " + record.offset() + " of " + Topics.READINGS
+                        + " is refused: " + why));
     }
 
-    /** Returns the subjects whose facts may have changed since the last call. */
+    /** Returns the measured subjects, such as clusters, whose metric values may have changed since the last call. */
     Set<ReadingSubject> takeChanged(Instant now) {
         nextChanges.replaceAll((key, due) -> {
             if (due.isAfter(now)) {
@@ -203,10 +204,10 @@ final class ReadingStore {
             return List.of();
         }
         List<Effect> effects = new ArrayList<>();
-        dirtyKeys.forEach(key -> effects.add(new Effect.Keep(
+        dirtyKeys.forEach(key -> effects.add(new Effect.StoreValue(
                 key,
                 Optional.ofNullable(series.get(key)).map(ReadingSeries::stored).orElse(null))));
-        effects.add(new Effect.Keep(OFFSET, nextOffset));
+        effects.add(new Effect.StoreValue(OFFSET, nextOffset));
         dirtyKeys.clear();
         storedOffset = nextOffset;
         storedAt = now;

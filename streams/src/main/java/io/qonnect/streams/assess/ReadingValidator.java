@@ -2,7 +2,7 @@ package io.qonnect.streams.assess;
 
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reading.Reading;
-import io.qonnect.kb.reading.ReadingReader;
+import io.qonnect.kb.reading.ReadingParser;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the records of {@code readings} before they reach Assess. Records beyond a source's rate limit are dropped
- * unparsed, so that one source cannot delay the others. Rates are computed from the broker's timestamps, so that
- * reading a backlog does not exceed the limit. Not thread safe.
+ * Checks the records of {@code readings} before they reach the Assess stage. Records beyond a source's rate limit are
+ * dropped unparsed, so that one source cannot delay the others. Rates are computed from the broker's timestamps, so
+ * that reading a backlog does not exceed the limit. Not thread safe.
  */
 public final class ReadingValidator {
 
@@ -35,20 +35,20 @@ public final class ReadingValidator {
      * @param reading the parsed reading; null = the record is refused
      * @param refusal reason for the refusal; null = the record is accepted
      */
-    public record Checked(
+    public record CheckedReading(
             long offset,
             Instant arrival,
             String source,
             @Nullable Reading reading,
             @Nullable String refusal) {}
 
-    private static final class Budget {
+    private static final class RateBudget {
         private final int perSecond;
         private double left;
         private long at = Long.MIN_VALUE / 2;
         private long reportedAt = Long.MIN_VALUE / 2;
 
-        Budget(int perSecond) {
+        RateBudget(int perSecond) {
             this.perSecond = perSecond;
         }
 
@@ -68,38 +68,38 @@ public final class ReadingValidator {
         }
     }
 
-    private final Budget all = new Budget(PER_SECOND);
-    private final Map<String, Budget> sources = new HashMap<>();
+    private final RateBudget all = new RateBudget(PER_SECOND);
+    private final Map<String, RateBudget> sources = new HashMap<>();
 
     /**
      * Checks a record. The result is empty if the record exceeds a rate limit and an earlier record has already
      * reported the excess; the record is then dropped silently.
      */
-    public Optional<Checked> check(long offset, Instant arrival, byte @Nullable [] value) {
+    public Optional<CheckedReading> check(long offset, Instant arrival, byte @Nullable [] value) {
         byte[] bytes = value == null ? new byte[0] : value;
         Matcher named = SOURCE.matcher(new String(bytes, StandardCharsets.ISO_8859_1));
         String source = named.find() ? named.group(1) : "";
         if (sources.size() > MAX_SOURCES) {
             sources.clear();
         }
-        Budget own = sources.computeIfAbsent(source, none -> new Budget(PER_SOURCE_AND_SECOND));
+        RateBudget own = sources.computeIfAbsent(source, none -> new RateBudget(PER_SOURCE_AND_SECOND));
         int records = 1 + bytes.length / BYTES_PER_RECORD;
         long millis = arrival.toEpochMilli();
-        Budget spent = own.tryAcquire(records, millis) ? all.tryAcquire(records, millis) ? null : all : own;
+        RateBudget spent = own.tryAcquire(records, millis) ? all.tryAcquire(records, millis) ? null : all : own;
         if (spent != null) {
-            String who = spent == all ? "all sources together write" : "its source writes";
+            String subject = spent == all ? "all sources together write" : "its source writes";
             return spent.shouldReport(millis)
-                    ? Optional.of(new Checked(
+                    ? Optional.of(new CheckedReading(
                             offset,
                             arrival,
                             source,
                             null,
-                            who + " more than " + spent.perSecond
+                            subject + " more than " + spent.perSecond
                                     + " readings per second, and the surplus is dropped. Write less often."))
                     : Optional.empty();
         }
-        ReadResult<Reading> read = ReadingReader.read(bytes, arrival);
-        return Optional.of(new Checked(
+        ReadResult<Reading> read = ReadingParser.read(bytes, arrival);
+        return Optional.of(new CheckedReading(
                 offset,
                 arrival,
                 source,

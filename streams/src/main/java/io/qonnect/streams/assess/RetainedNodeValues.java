@@ -5,13 +5,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Keeps a cluster's last values valid for {@link #COUNTS_FOR} while some node does not report them. A new node can be
+ * Keeps a cluster's last values valid for {@link #RETENTION} while some node does not report them. A new node can be
  * labelled only after it has joined, and its missing labels must not make components move away in the meantime.
  *
  * @param <V> type of the values
  */
 final class RetainedNodeValues<V> {
-    static final Duration COUNTS_FOR = Duration.ofMinutes(1);
+    static final Duration RETENTION = Duration.ofMinutes(1);
 
     private final Map<String, Long> since = new TreeMap<>();
 
@@ -20,9 +20,9 @@ final class RetainedNodeValues<V> {
      *
      * @param last last known values by name, for the names that some node does not report now
      */
-    Map<String, V> fill(Map<String, V> said, Map<String, V> last, long now) {
+    Map<String, V> fill(Map<String, V> reportedValues, Map<String, V> last, long now) {
         since.keySet().retainAll(last.keySet());
-        Map<String, V> filled = new TreeMap<>(said);
+        Map<String, V> filled = new TreeMap<>(reportedValues);
         last.forEach((name, value) -> {
             if (!isExpired(since.computeIfAbsent(name, n -> now), now)) {
                 filled.put(name, value);
@@ -33,10 +33,10 @@ final class RetainedNodeValues<V> {
 
     /** Whether any of the retained values has expired. */
     boolean hasExpiredValues(long now) {
-        return since.values().stream().anyMatch(begun -> isExpired(begun, now));
+        return since.values().stream().anyMatch(startedAt -> isExpired(startedAt, now));
     }
 
     private static boolean isExpired(long since, long now) {
-        return now - since > COUNTS_FOR.toNanos();
+        return now - since > RETENTION.toNanos();
     }
 }

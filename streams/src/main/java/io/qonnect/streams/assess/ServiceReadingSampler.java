@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Downsamples the readings of components for the lead. Only the best value of each interval is sent, because the lead
- * only needs to know whether a service level was met at any time.
+ * Downsamples the service-level measurements of components for the leader. Only the best value of each interval is
+ * sent, because the leader only needs to know whether a service level was met at any time.
  */
 final class ServiceReadingSampler {
 
@@ -24,13 +24,13 @@ final class ServiceReadingSampler {
     private record Key(ReadingSubject subject, String metric) {}
 
     /**
-     * The state of a series since its last reading was sent to the lead.
+     * The state of a series since its last reading was sent to the leader.
      *
      * @param best the lowest of the values that were skipped after that reading
      */
-    private record Sent(Instant at, double best) {}
+    private record SeriesState(Instant at, double best) {}
 
-    private final Map<Key, Sent> sent = new HashMap<>();
+    private final Map<Key, SeriesState> sent = new HashMap<>();
     private final List<ServiceReading> due = new ArrayList<>();
 
     void add(Reading reading, Instant now) {
@@ -43,12 +43,12 @@ final class ServiceReadingSampler {
             if (!reading.measured() || !now.isBefore(interval.until())) {
                 continue;
             }
-            Sent last = sent.getOrDefault(key, new Sent(Instant.EPOCH, Double.POSITIVE_INFINITY));
+            SeriesState last = sent.getOrDefault(key, new SeriesState(Instant.EPOCH, Double.POSITIVE_INFINITY));
             double best = Math.min(last.best(), interval.value());
             if (now.isBefore(last.at().plus(INTERVAL))) {
-                sent.put(key, new Sent(last.at(), best));
+                sent.put(key, new SeriesState(last.at(), best));
             } else {
-                sent.put(key, new Sent(now, Double.POSITIVE_INFINITY));
+                sent.put(key, new SeriesState(now, Double.POSITIVE_INFINITY));
                 long valid =
                         Duration.between(now, interval.until()).plus(INTERVAL).toSeconds();
                 due.add(new ServiceReading(

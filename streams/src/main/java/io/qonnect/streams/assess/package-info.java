@@ -1,4 +1,4 @@
-/** Assess: folds registrations and reports into one profile per cluster. */
+/** The Assess stage: aggregates cluster registrations and agent reports into one profile per cluster. */
 @NullMarked
 package io.qonnect.streams.assess;
 

@@ -6,48 +6,52 @@ import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.tenant.Tenant;
 import org.jspecify.annotations.Nullable;
 
-/** An action that a core requests. Effects are executed in the order of their list. */
+/**
+ * An action that the I/O-free logic of a stream stage requests, such as writing a record. Effects are executed in the
+ * order of their list.
+ */
 public sealed interface Effect {
     /**
-     * Stores a value that survives restarts. After a start, the value is passed to the core's {@code restore}.
+     * Stores a value that survives restarts. After a start, the value is passed to the stage's {@code restore}.
      *
-     * @param key state key, chosen by the core
+     * @param key state key, chosen by the stage
      * @param value value, written as JSON; null = delete the key
      */
-    record Keep(String key, @Nullable Object value) implements Effect {}
+    record StoreValue(String key, @Nullable Object value) implements Effect {}
 
     /**
-     * Writes a record to the core's output topic.
+     * Writes a record to the stream stage's output topic.
      *
      * @param key record key
      * @param value record value, written as JSON
      */
     record Publish(String key, Object value) implements Effect {}
 
-    /** Writes a tombstone to the core's output topic. */
+    /** Writes a tombstone to the stream stage's output topic. */
     record Unpublish(String key) implements Effect {}
 
     /**
-     * Writes a wish to {@code versions}.
+     * Writes an application version to {@code versions}.
      *
-     * @param key record key of the wish's version slot
-     * @param wish the wish; null = write a tombstone
+     * @param key record key in that topic, reused for later versions
+     * @param wish the version; null = write a tombstone
      */
     record Archive(String key, @Nullable Wish wish) implements Effect {}
 
     /**
-     * Copies a wish from the state store to {@code versions}, so that a core need not keep the wish in memory.
+     * Copies an application version from the state store to {@code versions}, so that the stage need not keep the
+     * version in memory.
      *
-     * @param key record key of the wish's version slot
-     * @param kept state key of the stored wish
+     * @param key record key in that topic, reused for later versions
+     * @param kept state key of the stored version
      */
-    record ArchiveKept(String key, String kept) implements Effect {}
+    record ArchiveStored(String key, String kept) implements Effect {}
 
     /** Writes a tenant to {@code tenants}. */
     record PublishTenant(Tenant tenant) implements Effect {}
 
     /** Writes a dead letter to the dead letter topic of the record's source topic. */
-    record Refuse(DeadLetter letter) implements Effect {}
+    record WriteDeadLetter(DeadLetter letter) implements Effect {}
 
     /**
      * Writes an event for operators.
@@ -59,7 +63,7 @@ public sealed interface Effect {
      * @param message one sentence with names and values
      * @param author who made the change that the event is about; null = nobody is named
      */
-    record Tell(
+    record EmitEvent(
             Severity severity,
             String reason,
             @Nullable String application,
@@ -67,7 +71,7 @@ public sealed interface Effect {
             String message,
             @Nullable String author)
             implements Effect {
-        public Tell(
+        public EmitEvent(
                 Severity severity,
                 String reason,
                 @Nullable String application,

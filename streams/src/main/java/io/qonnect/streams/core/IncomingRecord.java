@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A raw Kafka record with its position. Key and value are not validated. */
 public final class IncomingRecord {
-    private static final int LONGEST_KEY = 512;
+    private static final int MAX_KEY_LENGTH = 512;
 
     private final String topic;
     private final int partition;
@@ -72,7 +72,7 @@ public final class IncomingRecord {
     /** Returns the key as text; null when it is missing, empty or longer than any valid key. */
     public @Nullable String keyText() {
         byte[] bytes = key;
-        return bytes == null || bytes.length == 0 || bytes.length > LONGEST_KEY
+        return bytes == null || bytes.length == 0 || bytes.length > MAX_KEY_LENGTH
                 ? null
                 : new String(bytes, StandardCharsets.UTF_8);
     }

@@ -1,4 +1,4 @@
-/** Types shared by the three cores: incoming records and outgoing effects. */
+/** Types shared by the stages Intake, Assess and Score: incoming records and outgoing effects. */
 @NullMarked
 package io.qonnect.streams.core;
 

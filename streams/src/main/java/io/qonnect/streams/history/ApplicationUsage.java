@@ -11,42 +11,45 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The last known components of one application, and their usage since the application's last total. */
+/**
+ * The last known components of one application, and their consumption since its last total was written to
+ * {@code history}.
+ */
 final class ApplicationUsage {
     /**
-     * For this time after a copy was added or removed, the application's total is written at every sample. A savings
-     * report thus shows the effect of a move promptly.
+     * For this time after a component was added to or removed from a cluster, the application's consumption total is
+     * written at every sample. A savings report thus shows the effect of a move promptly.
      */
-    private static final Duration WATCHED = Duration.ofSeconds(30);
+    private static final Duration FREQUENT_WRITE_PERIOD = Duration.ofSeconds(30);
 
     private static final double MILLIS_PER_HOUR = Duration.ofHours(1).toMillis();
 
-    /** A component that has pods, with the clusters of its copies. */
-    record Running(Resources request, ComponentLocations where, Set<String> clusters) {}
+    /** A component that has pods, with the clusters that host it. */
+    record RunningComponent(Resources request, ComponentLocations where, Set<String> clusters) {}
 
-    private final Map<String, ComponentLocations> whereabouts = new TreeMap<>();
-    private List<Running> running = List.of();
-    private UsageTotals tally;
+    private final Map<String, ComponentLocations> locations = new TreeMap<>();
+    private List<RunningComponent> running = List.of();
+    private UsageTotals totals;
     private Instant counted;
     private Instant watchedUntil = Instant.MIN;
 
     ApplicationUsage(Instant from) {
-        this.tally = new UsageTotals(from);
+        this.totals = new UsageTotals(from);
         this.counted = from;
     }
 
     /** Returns the stored location of each component, as a map that the caller may modify. */
-    Map<String, ComponentLocations> whereabouts() {
-        return whereabouts;
+    Map<String, ComponentLocations> locations() {
+        return locations;
     }
 
     /** Sets the components that run from now on. */
-    void setRunning(List<Running> components) {
+    void setRunning(List<RunningComponent> components) {
         running = components;
     }
 
     void watch(Instant now) {
-        watchedUntil = now.plus(WATCHED);
+        watchedUntil = now.plus(FREQUENT_WRITE_PERIOD);
     }
 
     boolean isWatched(Instant now) {
@@ -56,11 +59,11 @@ final class ApplicationUsage {
     /**
      * Adds the usage since the last call. If the clock was set back, nothing is added until the clock has caught up.
      */
-    void count(Instant now, HourlyUse use) {
+    void count(Instant now, HourlyConsumptionCalculator use) {
         if (now.isAfter(counted)) {
             double hours = Duration.between(counted, now).toMillis() / MILLIS_PER_HOUR;
             running.forEach(
-                    component -> tally.add(component.request(), component.where(), component.clusters(), use, hours));
+                    component -> totals.add(component.request(), component.where(), component.clusters(), use, hours));
             counted = now;
         }
     }
@@ -70,17 +73,17 @@ final class ApplicationUsage {
      * been counted.
      */
     Optional<HistoryRecord.Total> takeTotal(AppKey application) {
-        if (!counted.isAfter(tally.from())) {
+        if (!counted.isAfter(totals.from())) {
             return Optional.empty();
         }
-        HistoryRecord.Total total = tally.total(application, counted);
-        tally = new UsageTotals(counted);
+        HistoryRecord.Total total = totals.total(application, counted);
+        totals = new UsageTotals(counted);
         return Optional.of(total);
     }
 
     /** Skips ahead to a later time without counting the skipped interval. */
     void skipTo(Instant now) {
-        tally = new UsageTotals(now);
+        totals = new UsageTotals(now);
         counted = now;
     }
 }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The stored location of a component.
  *
- * @param first the cluster in which the component was first placed, which is its baseline
+ * @param first the cluster in which the component was first placed, which is the baseline for savings
  * @param home the cluster in which the component runs; during a move, the cluster that it leaves
  * @param movingSince when the component got a second copy; null = there is no second copy
  */
@@ -19,7 +19,7 @@ record ComponentLocations(
         return new ComponentLocations(cluster, cluster, null);
     }
 
-    /** Returns the location updated to the clusters of the component's copies. There must be at least one copy. */
+    /** Returns the location updated to the clusters that now host the component. There must be at least one. */
     ComponentLocations with(Set<String> clusters, Instant at) {
         Instant since = movingSince == null ? at : movingSince;
         return new ComponentLocations(

@@ -7,7 +7,7 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.placement.Placement;
 import io.qonnect.kb.record.Json;
-import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.streams.core.Effect;
 import io.qonnect.streams.score.ScoreCore;
 import java.time.Duration;
@@ -39,12 +39,12 @@ public final class UsageEstimator {
      * Longest gap between samples, such as a restart, whose usage is still counted. The gap is counted with the values
      * that are sampled after it.
      */
-    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(15);
+    private static final Duration MAX_PAUSE = Duration.ofMinutes(15);
 
     private static final int TOTALS_PER_RECORD = 200;
     private static final String COMPONENT = "history/";
 
-    /** Store key of the time up to which the totals of all applications are written. */
+    /** Store key of the time up to which the consumption totals of all applications are written. */
     private static final String WRITTEN = "history-written";
 
     private final ScoreCore score;
@@ -56,7 +56,8 @@ public final class UsageEstimator {
     /**
      * Creates an estimator.
      *
-     * @param score provides the wishes, profiles and copies; the estimator does not modify it
+     * @param score provides the applications, cluster profiles and component locations; the estimator does not modify
+     *     it
      */
     public UsageEstimator(ScoreCore score, Instant now) {
         this.score = score;
@@ -64,8 +65,8 @@ public final class UsageEstimator {
         this.sampled = now;
     }
 
-    /** Restores a value written by {@link Effect.Keep}. Keys that do not belong to the estimator are ignored. */
-    public void restore(String key, byte[] value) throws UnreadableRecord {
+    /** Restores a value written by {@link Effect.StoreValue}. Keys that do not belong to the estimator are ignored. */
+    public void restore(String key, byte[] value) throws UnreadableRecordException {
         if (key.startsWith(COMPONENT)) {
             restored.put(
                     ComponentKey.parse(key.substring(COMPONENT.length())), Json.read(value, ComponentLocations.class));
@@ -76,32 +77,32 @@ public final class UsageEstimator {
 
     /**
      * Starts to track the usage of all applications, after all stored values were restored. The stored locations are
-     * updated to the current copies, because an older version of Streams may have run in between. Such a version stores
-     * no locations, even when components move or are deleted.
+     * updated to the current placements, because an older version of Streams may have run in between. Such a version
+     * stores no locations, even when components move or are deleted.
      */
     public List<Effect> start(Instant now) {
         Instant from = isLongPause(written, now) ? now : written;
         restored.forEach((component, where) ->
-                account(component.application(), from).whereabouts().put(component.component(), where));
+                account(component.application(), from).locations().put(component.component(), where));
         restored.clear();
         score.applications().forEach(application -> account(application, from));
         List<Effect> effects = new ArrayList<>();
-        accounts.forEach((application, account) -> updateAccount(application, account, null, now, effects));
+        accounts.forEach((application, account) -> updateUsage(application, account, null, now, effects));
         accounts.keySet().retainAll(score.applications());
         sampled = now;
         return effects;
     }
 
     /**
-     * Updates an application's usage after {@link ScoreCore} has applied a change of its wish or copies.
+     * Updates an application's usage after {@link ScoreCore} has applied a change of its spec or placements.
      *
      * @param placement the placement that caused the change; null = another kind of record caused it
      */
     public List<Effect> changed(AppKey application, @Nullable Placement placement, Instant now) {
         List<Effect> effects = new ArrayList<>(isLongPause(sampled, now) ? sample(now) : List.of());
         ApplicationUsage account = account(application, now);
-        account.count(now, new HourlyUse(score::profileOf));
-        boolean moved = updateAccount(application, account, placement, now, effects);
+        account.count(now, new HourlyConsumptionCalculator(score::profileOf));
+        boolean moved = updateUsage(application, account, placement, now, effects);
         boolean deleted = !score.applications().contains(application);
         if (moved || deleted) {
             effects.addAll(records(account.takeTotal(application).stream().toList(), now));
@@ -124,13 +125,13 @@ public final class UsageEstimator {
         effects.addAll(countAndWrite(now, account -> due || account.isWatched(now)));
         if (due) {
             written = now;
-            effects.add(new Effect.Keep(WRITTEN, accounts.isEmpty() ? null : now));
+            effects.add(new Effect.StoreValue(WRITTEN, accounts.isEmpty() ? null : now));
         }
         return effects;
     }
 
     private List<Effect> countAndWrite(Instant until, Predicate<ApplicationUsage> due) {
-        HourlyUse use = new HourlyUse(score::profileOf);
+        HourlyConsumptionCalculator use = new HourlyConsumptionCalculator(score::profileOf);
         List<HistoryRecord.Total> totals = new ArrayList<>();
         accounts.forEach((application, account) -> {
             account.count(until, use);
@@ -141,8 +142,8 @@ public final class UsageEstimator {
         return records(totals, until);
     }
 
-    /** Updates an application's usage record to match its wish and copies. Returns whether a move ended. */
-    private boolean updateAccount(
+    /** Updates an application's usage record to match its spec and placements. Returns whether a move ended. */
+    private boolean updateUsage(
             AppKey application,
             ApplicationUsage account,
             @Nullable Placement placement,
@@ -150,8 +151,8 @@ public final class UsageEstimator {
             List<Effect> effects) {
         // use the time of the decision, so that a record that is read twice yields the same move
         Instant at = placement == null ? now : placement.at();
-        Set<String> gone = new TreeSet<>(account.whereabouts().keySet());
-        List<ApplicationUsage.Running> running = new ArrayList<>();
+        Set<String> gone = new TreeSet<>(account.locations().keySet());
+        List<ApplicationUsage.RunningComponent> running = new ArrayList<>();
         boolean moved = false;
         for (ComponentSpec spec : score.components(application)) {
             gone.remove(spec.name());
@@ -160,35 +161,35 @@ public final class UsageEstimator {
             if (clusters.isEmpty()) {
                 continue;
             }
-            ComponentLocations before = account.whereabouts().get(spec.name());
+            ComponentLocations before = account.locations().get(spec.name());
             ComponentLocations where = (before == null
                             ? ComponentLocations.placedIn(oldest(clusters, placement))
                             : before)
                     .with(clusters, at);
             if (!where.equals(before)) {
-                account.whereabouts().put(spec.name(), where);
+                account.locations().put(spec.name(), where);
                 account.watch(now);
-                effects.add(new Effect.Keep(COMPONENT + component, where));
+                effects.add(new Effect.StoreValue(COMPONENT + component, where));
             }
             if (before != null && !before.home().equals(where.home())) {
                 effects.add(move(component, before, where.home(), placement, at));
                 moved = true;
             }
             if (spec.totalRequest().pods() > 0) {
-                running.add(new ApplicationUsage.Running(spec.totalRequest(), where, clusters));
+                running.add(new ApplicationUsage.RunningComponent(spec.totalRequest(), where, clusters));
             }
         }
         for (String name : gone) {
-            account.whereabouts().remove(name);
-            effects.add(new Effect.Keep(COMPONENT + new ComponentKey(application, name), null));
+            account.locations().remove(name);
+            effects.add(new Effect.StoreValue(COMPONENT + new ComponentKey(application, name), null));
         }
         account.setRunning(running);
         return moved;
     }
 
     /**
-     * Returns the cluster of the older copy. Needed when a component is already moving at the time the estimator first
-     * sees it.
+     * Returns the cluster that a moving component leaves. Needed when a component is already moving at the time the
+     * estimator first sees it.
      */
     private static String oldest(Set<String> clusters, @Nullable Placement placement) {
         return copies(placement)
@@ -200,8 +201,8 @@ public final class UsageEstimator {
 
     private static Effect move(
             ComponentKey component, ComponentLocations before, String to, @Nullable Placement placement, Instant at) {
-        Instant began = Objects.requireNonNullElse(before.movingSince(), at);
-        double seconds = Math.max(0, Duration.between(began, at).toMillis()) / 1000.0;
+        Instant startedAt = Objects.requireNonNullElse(before.movingSince(), at);
+        double seconds = Math.max(0, Duration.between(startedAt, at).toMillis()) / 1000.0;
         String reason = copies(placement)
                 .filter(copy -> copy.cluster().equals(to))
                 .map(Placement.PlacedCopy::reason)
@@ -218,8 +219,8 @@ public final class UsageEstimator {
     private static List<Effect> records(List<HistoryRecord.Total> totals, Instant until) {
         List<Effect> records = new ArrayList<>();
         for (int i = 0; i < totals.size(); i += TOTALS_PER_RECORD) {
-            List<HistoryRecord.Total> some = totals.subList(i, Math.min(totals.size(), i + TOTALS_PER_RECORD));
-            records.add(new Effect.Publish("totals", new HistoryRecord(until, null, some)));
+            List<HistoryRecord.Total> batch = totals.subList(i, Math.min(totals.size(), i + TOTALS_PER_RECORD));
+            records.add(new Effect.Publish("totals", new HistoryRecord(until, null, batch)));
         }
         return records;
     }
@@ -229,7 +230,7 @@ public final class UsageEstimator {
     }
 
     private static boolean isLongPause(Instant from, Instant until) {
-        return Duration.between(from, until).compareTo(LONGEST_PAUSE) > 0;
+        return Duration.between(from, until).compareTo(MAX_PAUSE) > 0;
     }
 
     private static long period(Instant time) {

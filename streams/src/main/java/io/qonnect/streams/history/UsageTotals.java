@@ -15,8 +15,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds up the actual and the baseline consumption of one application, until the total is written. If a quantity, such
- * as energy, is known for only one of the two sums, it counts as neither a saving nor a loss.
+ * Adds up what one application consumed and what it would have consumed without moves, until the total is written. If a
+ * quantity, such as energy, is known for only one of the two sums, it counts as neither a saving nor a loss.
  */
 final class UsageTotals {
     private static final MathContext DIGITS = new MathContext(6);
@@ -31,12 +31,17 @@ final class UsageTotals {
     }
 
     /** Adds a component's usage over the given number of hours. */
-    void add(Resources request, ComponentLocations where, Set<String> clusters, HourlyUse use, double hours) {
+    void add(
+            Resources request,
+            ComponentLocations where,
+            Set<String> clusters,
+            HourlyConsumptionCalculator use,
+            double hours) {
         EstimatedConsumption home = recordUnknowns(where.home(), use.of(request, where.home()));
         EstimatedConsumption all = home;
         for (String cluster : clusters) {
             if (!cluster.equals(where.home())) {
-                // the second copy during a move never counts as a saving, even at a negative price
+                // running in a second cluster during a move never counts as a saving, even at a negative price
                 EstimatedConsumption second =
                         recordUnknowns(cluster, use.of(request, cluster)).map(amount -> Math.max(0, amount));
                 all = all.plus(comparable(second, home, EstimatedConsumption.NONE));
@@ -48,8 +53,9 @@ final class UsageTotals {
     }
 
     /**
-     * Makes an estimate comparable with the estimate {@code home}. Money, energy and carbon are handled separately: a
-     * quantity is dropped if {@code home} lacks it, and is taken from {@code instead} if only {@code amounts} lacks it.
+     * Makes an estimate comparable with that for the component's current cluster, {@code home}. Money, energy and
+     * carbon are handled separately: a quantity is dropped if {@code home} lacks it, and is taken from {@code instead}
+     * if only {@code amounts} lacks it.
      */
     private static EstimatedConsumption comparable(
             EstimatedConsumption amounts, EstimatedConsumption home, EstimatedConsumption instead) {
@@ -64,13 +70,13 @@ final class UsageTotals {
     }
 
     private EstimatedConsumption recordUnknowns(String cluster, EstimatedConsumption amounts) {
-        note("money", cluster, amounts.money().isEmpty());
-        note("energy", cluster, amounts.wattHours() == null);
-        note("carbon", cluster, amounts.grams() == null);
+        recordIfUnknown("money", cluster, amounts.money().isEmpty());
+        recordIfUnknown("energy", cluster, amounts.wattHours() == null);
+        recordIfUnknown("carbon", cluster, amounts.grams() == null);
         return amounts;
     }
 
-    private void note(String quantity, String cluster, boolean missing) {
+    private void recordIfUnknown(String quantity, String cluster, boolean missing) {
         if (missing) {
             unknown.computeIfAbsent(quantity, absent -> new TreeSet<>()).add(cluster);
         }

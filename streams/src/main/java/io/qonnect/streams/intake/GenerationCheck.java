@@ -10,17 +10,18 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the generation that a conditional record expects. The result depends only on the last wish that was accepted
- * before the record. Reading the record again after a restart therefore gives the same result.
+ * Optimistic locking: checks that an application still has the generation that an update expects. The result depends
+ * only on the last application version that was accepted before the record. Reading the record again after a restart
+ * therefore gives the same result.
  */
 final class GenerationCheck {
     private GenerationCheck() {}
 
     /**
-     * Returns why a record must not replace the current wish; empty = the record may replace it.
+     * Returns why a record must not replace the current application version; empty = the record may replace it.
      *
      * @param expected the generation that the record expects; null = the record has no condition
-     * @param inForce the current wish; null = the application has no wish
+     * @param inForce the current version; null = the application has no version
      */
     static Optional<Problem> problem(
             @Nullable ExpectedGeneration expected, AppKey application, @Nullable AcceptedWish inForce) {

@@ -2,28 +2,28 @@ package io.qonnect.streams.intake;
 
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.application.WishHash;
 import io.qonnect.kb.application.reading.ApplicationReader;
-import io.qonnect.kb.application.reading.DeleteOptions;
-import io.qonnect.kb.change.ObjectOwners;
-import io.qonnect.kb.change.Ownership;
+import io.qonnect.kb.application.reading.OrphanDeletionFormat;
+import io.qonnect.kb.change.ApplicationOwnershipCheck;
+import io.qonnect.kb.change.ObjectOwnerIndex;
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.reader.DocumentParseResult;
 import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.InspectedDocument;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.SafeText;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Author;
 import io.qonnect.kb.record.Json;
-import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.tenant.QuotaUsage;
 import io.qonnect.kb.tenant.Tenant;
 import io.qonnect.kb.tenant.TenantCheck;
-import io.qonnect.kb.tenant.TenantDocument;
+import io.qonnect.kb.tenant.TenantDocumentCodec;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.streams.core.Effect;
 import io.qonnect.streams.core.IncomingRecord;
@@ -36,29 +36,29 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates the records of the inbox topic {@code specs}. A valid record is accepted as a wish, a deletion or a tenant,
- * unless it changes nothing. An invalid record becomes a dead letter that lists every problem, and the last accepted
- * wish stays in force. Does no I/O; not thread safe.
+ * Validates the records of the topic {@code specs}. A valid record is accepted as an application version, a deletion or
+ * a tenant, unless it changes nothing. An invalid record becomes a dead letter that lists every problem, and the last
+ * accepted version stays in force. Does no I/O; not thread safe.
  */
 public final class IntakeCore {
 
     /**
-     * Prefix of the state keys of wishes, followed by application and generation. The generation in the key keeps an
-     * old wish from overwriting a newer one. A disconnected instance can still write an old wish after its successor
-     * has written a newer one.
+     * Prefix of the state keys of application versions, followed by application and generation. The generation in the
+     * key keeps an old version from overwriting a newer one. A disconnected instance can still write an old version
+     * after its successor has written a newer one.
      */
     public static final String WISH = "wish/";
 
     private final Map<AppKey, AcceptedWish> accepted = new HashMap<>();
     private final TenantDirectory tenants = new TenantDirectory();
-    private final ObjectOwners ownership = new ObjectOwners();
+    private final ObjectOwnerIndex ownership = new ObjectOwnerIndex();
     private final RecentRefusals refusals = new RecentRefusals();
     private final VersionArchive versions = new VersionArchive();
     private final List<String> superseded = new ArrayList<>();
     private long newest = -1;
 
-    /** Restores a value written by {@link Effect.Keep}. */
-    public void restore(String key, byte[] value) throws UnreadableRecord {
+    /** Restores a value written by {@link Effect.StoreValue}. */
+    public void restore(String key, byte[] value) throws UnreadableRecordException {
         if (key.startsWith(RecentRefusals.KEY)) {
             refusals.restore(key, Json.read(value, AppKey.class));
         }
@@ -83,51 +83,51 @@ public final class IntakeCore {
         setCurrentWish(wish, key);
     }
 
-    /** Deletes the restored wishes and tenants that a newer version has superseded. */
+    /** Deletes the restored application versions and tenants that a newer version has superseded. */
     public List<Effect> forgetSuperseded() {
         List<Effect> effects = new ArrayList<>();
-        superseded.forEach(key -> effects.add(new Effect.Keep(key, null)));
+        superseded.forEach(key -> effects.add(new Effect.StoreValue(key, null)));
         superseded.clear();
         return effects;
     }
 
     /**
-     * Returns the application of a stored wish, given its state key without {@link #WISH}. Keys written by earlier
-     * versions have no generation.
+     * Returns the application of a stored version, given its state key without {@link #WISH}. Keys written by earlier
+     * releases have no generation.
      */
     public static String applicationOf(String kept) {
         int end = kept.indexOf('/', kept.indexOf('/') + 1);
         return end < 0 ? kept : kept.substring(0, end);
     }
 
-    /** Handles a record of the inbox. */
+    /** Handles a record of the topic {@code specs}. */
     public List<Effect> spec(IncomingRecord record) {
         byte[] value = record.value();
         if (value == null) {
             return delete(record, false);
         }
-        InspectedDocument inspected = StrictReader.inspect(value);
-        if (DeleteOptions.isOrphan(inspected)) {
+        DocumentParseResult inspected = StrictDocumentParser.inspect(value);
+        if (OrphanDeletionFormat.isOrphan(inspected)) {
             return delete(record, true);
         }
-        if (TenantDocument.isTenant(inspected)) {
-            ReadResult<Tenant> tenant = TenantDocument.read(inspected, record.offset());
+        if (TenantDocumentCodec.isTenant(inspected)) {
+            ReadResult<Tenant> tenant = TenantDocumentCodec.read(inspected, record.offset());
             return tenant.isOk()
                     ? tenants.accept(tenant.orElseThrow(), record.change().author())
-                    : RefusalEffects.of(record, null, tenant.problems());
+                    : RejectedRecordReporter.of(record, null, tenant.problems());
         }
         ReadResult<Application> read = ApplicationReader.read(inspected);
         List<Problem> problems = new ArrayList<>(read.problems());
-        AppKey said = read.value()
+        AppKey declaredKey = read.value()
                 .map(Application::key)
                 .or(() -> ApplicationReader.keyOf(inspected))
                 .orElse(null);
-        if (said != null) {
-            RecordKeyCheck.mismatch(record, said).ifPresent(problems::add);
+        if (declaredKey != null) {
+            RecordKeyCheck.mismatch(record, declaredKey).ifPresent(problems::add);
         }
         return read.isOk()
                 ? application(record, read.orElseThrow(), problems)
-                : RefusalEffects.of(record, said, problems);
+                : RejectedRecordReporter.of(record, declaredKey, problems);
     }
 
     /**
@@ -142,11 +142,12 @@ public final class IntakeCore {
         Optional<Tenant> tenant = tenants.of(key.namespace());
         Wish wish = published(
                 record,
-                tenant.map(limits -> limits.confine(application))
+                tenant.map(limits -> limits.restrictToClusters(application))
                         .orElse(application)
                         .wish(record.offset()));
         if (isSuperseded(key, record.offset())) {
-            // reprocessed after a restart: skip the checks, as the owners of the wish's objects may have changed since
+            // reprocessed after a restart: skip the checks, as the owners of the application's Kubernetes objects may
+            // have changed since
             return versions.rearchive(wish);
         }
         List<Problem> conflicts = new ArrayList<>(ownership.conflicts(key, application.spec()));
@@ -162,7 +163,7 @@ public final class IntakeCore {
         if (!problems.isEmpty()) {
             List<Effect> effects =
                     new ArrayList<>(conflicts.isEmpty() ? List.of() : refusals.add(key, record.offset()));
-            effects.addAll(RefusalEffects.of(record, key, problems));
+            effects.addAll(RejectedRecordReporter.of(record, key, problems));
             return effects;
         }
         if (refusals.has(key, record.offset())) {
@@ -204,9 +205,10 @@ public final class IntakeCore {
                             + (text == null ? "no key" : "the key " + SafeText.quoted(text)),
                     (orphan ? "it" : "a null value") + " deletes the application that the key names",
                     "Write the application's name, or namespace/name, as the key");
-            return RefusalEffects.of(record, null, List.of(problem));
+            return RejectedRecordReporter.of(record, null, List.of(problem));
         }
-        Wish wish = published(record, new Wish(key, record.offset(), WishHash.DELETED, true, null, orphan));
+        Wish wish =
+                published(record, new Wish(key, record.offset(), ApplicationSpecHasher.DELETED, true, null, orphan));
         if (isSuperseded(key, record.offset())) {
             return versions.rearchive(wish);
         }
@@ -238,34 +240,35 @@ public final class IntakeCore {
         AppKey key = wish.application();
         AcceptedWish before = accepted.get(key);
         if (before != null && record.offset() == before.generation()) {
-            List<Effect> again = new ArrayList<>(List.of(new Effect.Publish(key.toString(), wish)));
-            again.addAll(versions.rearchive(wish));
-            return again;
+            List<Effect> republishEffects = new ArrayList<>(List.of(new Effect.Publish(key.toString(), wish)));
+            republishEffects.addAll(versions.rearchive(wish));
+            return republishEffects;
         }
-        Optional<Problem> owned = Ownership.conflict(key, before == null ? null : before.owner(), record.change());
+        Optional<Problem> owned =
+                ApplicationOwnershipCheck.conflict(key, before == null ? null : before.owner(), record.change());
         if (owned.isPresent()) {
-            return RefusalEffects.of(record, key, List.of(owned.get()));
+            return RejectedRecordReporter.of(record, key, List.of(owned.get()));
         }
         if (before != null && before.equalsWish(wish)) {
             String what = wish.deleted() ? " is deleted already." : " is unchanged.";
             return List.of(newEvent(Severity.Normal, EventReasons.SPEC_UNCHANGED, key, key + what));
         }
-        // check the generation last, so that a conditional record that is sent twice counts as unchanged, not as a
-        // conflict
+        // check the generation last, so that an update with an expected generation that is sent twice counts as
+        // unchanged, not as a conflict
         Optional<Problem> unmet = GenerationCheck.problem(record.change().expected(), key, before);
         if (unmet.isPresent()) {
-            return RefusalEffects.of(record, key, List.of(unmet.get()));
+            return RejectedRecordReporter.of(record, key, List.of(unmet.get()));
         }
         String kept = WISH + key + "/" + wish.generation();
         setCurrentWish(wish, kept);
         List<Effect> effects = new ArrayList<>();
         effects.add(new Effect.Publish(key.toString(), wish));
         effects.addAll(versions.add(wish, before));
-        effects.add(new Effect.Keep(kept, wish));
+        effects.add(new Effect.StoreValue(kept, wish));
         if (before != null) {
-            effects.add(new Effect.Keep(before.kept(), null));
+            effects.add(new Effect.StoreValue(before.kept(), null));
         }
-        effects.add(new Effect.Tell(
+        effects.add(new Effect.EmitEvent(
                 Severity.Normal, EventReasons.SPEC_ACCEPTED, key.toString(), null, accepted(wish), wish.author()));
         return effects;
     }
@@ -282,9 +285,9 @@ public final class IntakeCore {
     }
 
     /**
-     * Returns a warning if the inbox ends before a generation that was already accepted. Generations are offsets, so
-     * such an inbox was recreated or truncated, and its new records would be mistaken for old ones. {@code generation}
-     * is the newest generation at the time when the end offset was requested.
+     * Returns a warning if the topic {@code specs} ends before a generation that was already accepted. Generations are
+     * offsets, so such a topic was recreated or truncated, and its new records would be mistaken for old ones.
+     * {@code generation} is the newest generation at the time when the end offset was requested.
      */
     public List<Effect> checkInboxEnd(long offset, long generation) {
         return offset > generation
@@ -325,6 +328,7 @@ public final class IntakeCore {
     }
 
     private static Effect newEvent(Severity severity, String reason, @Nullable AppKey application, String message) {
-        return new Effect.Tell(severity, reason, application == null ? null : application.toString(), null, message);
+        return new Effect.EmitEvent(
+                severity, reason, application == null ? null : application.toString(), null, message);
     }
 }

@@ -8,8 +8,9 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * The latest wishes that were refused because other applications owned their objects or used up the quota. After a
- * crash, such a wish may be reprocessed when the objects or the quota are free again, and must still be refused.
+ * The latest application versions that were refused because other applications owned their objects or used up the
+ * quota. After a crash, such a version may be reprocessed when the objects or the quota are free again, and must still
+ * be refused.
  */
 final class RecentRefusals {
     /** Prefix of the state keys of refusals, followed by the offset. The value is the application. */
@@ -19,7 +20,7 @@ final class RecentRefusals {
      * Upper limit for the remembered refusals. The limit is higher than the number of refusals between two commits, so
      * every refusal that may be reprocessed is remembered.
      */
-    static final int MOST = 100;
+    static final int MAX_ENTRIES = 100;
 
     private final NavigableMap<Long, AppKey> applications = new TreeMap<>();
 
@@ -31,13 +32,14 @@ final class RecentRefusals {
         return application.equals(applications.get(offset));
     }
 
-    /** Adds a refusal, and drops the oldest ones beyond {@link #MOST}. */
+    /** Adds a refusal, and drops the oldest ones beyond {@link #MAX_ENTRIES}. */
     List<Effect> add(AppKey application, long offset) {
         applications.put(offset, application);
         List<Effect> effects = new ArrayList<>();
-        effects.add(new Effect.Keep(KEY + offset, application));
-        while (applications.size() > MOST) {
-            effects.add(new Effect.Keep(KEY + applications.pollFirstEntry().getKey(), null));
+        effects.add(new Effect.StoreValue(KEY + offset, application));
+        while (applications.size() > MAX_ENTRIES) {
+            effects.add(
+                    new Effect.StoreValue(KEY + applications.pollFirstEntry().getKey(), null));
         }
         return effects;
     }

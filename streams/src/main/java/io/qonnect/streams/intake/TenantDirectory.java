@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The tenants that Intake has accepted. */
+/** The tenants that the Intake stage has accepted. */
 final class TenantDirectory {
     /**
      * Prefix of the state keys of tenants, followed by namespace and generation. The generation in the key keeps a
@@ -56,11 +56,11 @@ final class TenantDirectory {
             return List.of(); // the record is being reprocessed after a restart, and was already handled
         }
         List<Effect> effects =
-                new ArrayList<>(List.of(new Effect.PublishTenant(tenant), new Effect.Keep(key(tenant), tenant)));
-        restore(tenant).ifPresent(older -> effects.add(new Effect.Keep(older, null)));
+                new ArrayList<>(List.of(new Effect.PublishTenant(tenant), new Effect.StoreValue(key(tenant), tenant)));
+        restore(tenant).ifPresent(older -> effects.add(new Effect.StoreValue(older, null)));
         String message = "The limits of the namespace " + tenant.namespace() + " are "
                 + (tenant.deleted() ? "removed" : "set") + Author.by(author) + ".";
-        effects.add(new Effect.Tell(Severity.Normal, EventReasons.TENANT_CHANGED, null, null, message, author));
+        effects.add(new Effect.EmitEvent(Severity.Normal, EventReasons.TENANT_CHANGED, null, null, message, author));
         return effects;
     }
 

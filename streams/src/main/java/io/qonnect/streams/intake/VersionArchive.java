@@ -2,7 +2,7 @@ package io.qonnect.streams.intake;
 
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.topic.VersionSlots;
+import io.qonnect.kb.topic.VersionTopicKeys;
 import io.qonnect.streams.core.Effect;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,24 +17,24 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Assigns the wishes of each application to its {@link VersionSlots} in the topic {@code versions}. This class keeps
- * only the generation in each slot; the wishes themselves are only in the topic.
+ * Assigns the versions of each application to slots, its reusable {@link VersionTopicKeys} in the topic
+ * {@code versions}. This class keeps only the generation in each slot; the contents are only in the topic.
  */
 final class VersionArchive {
     /** Prefix of the state keys, followed by the application. */
     static final String KEY = "versions/";
 
     /**
-     * The used slots of an application.
+     * The used slots (record keys in {@code versions}) of an application.
      *
      * @param generations the generation in each slot
-     * @param changed time of the newest wish
+     * @param changed time of the newest version
      */
     record Slots(List<Long> generations, Instant changed) {}
 
     private final Map<AppKey, Slots> applications = new HashMap<>();
 
-    /** Applications whose slots were cleared by the last {@link #expire}. */
+    /** Applications whose archived versions were cleared by the last {@link #expire}. */
     private final Set<AppKey> cleared = new HashSet<>();
 
     void restore(String key, Slots slots) {
@@ -42,33 +42,34 @@ final class VersionArchive {
     }
 
     /**
-     * Archives a newly accepted wish, and archives the replaced wish again. The replaced wish may be missing from
-     * {@code versions}, if an older Streams version accepted it or Kafka refused its record.
+     * Archives a newly accepted application version, and archives the replaced version again. The replaced version may
+     * be missing from {@code versions}, if an older release accepted it or Kafka refused its record.
      *
-     * @param replaced the replaced wish; null = the application is new
+     * @param replaced the replaced version; null = the application is new
      */
     List<Effect> add(Wish wish, @Nullable AcceptedWish replaced) {
         AppKey key = wish.application();
         List<Long> generations = new ArrayList<>(generations(key));
         List<Effect> effects = new ArrayList<>();
         if (replaced != null) {
-            effects.add(new Effect.ArchiveKept(
-                    VersionSlots.key(key, assignSlot(generations, replaced.generation())), replaced.kept()));
+            effects.add(new Effect.ArchiveStored(
+                    VersionTopicKeys.key(key, assignSlot(generations, replaced.generation())), replaced.kept()));
         }
-        effects.add(new Effect.Archive(VersionSlots.key(key, assignSlot(generations, wish.generation())), wish));
+        effects.add(new Effect.Archive(VersionTopicKeys.key(key, assignSlot(generations, wish.generation())), wish));
         Slots slots = new Slots(List.copyOf(generations), Objects.requireNonNullElse(wish.at(), Instant.EPOCH));
         applications.put(key, slots);
         cleared.remove(key);
-        effects.add(new Effect.Keep(KEY + key, slots));
+        effects.add(new Effect.StoreValue(KEY + key, slots));
         return effects;
     }
 
     /**
-     * Returns the slot for a generation: its existing slot, else a free slot, else the slot of the oldest generation.
+     * Returns the slot (reusable record key) for a generation: its existing slot, else a free slot, else the slot of
+     * the oldest generation.
      */
     private static int assignSlot(List<Long> generations, long generation) {
         if (!generations.contains(generation)) {
-            if (generations.size() < VersionSlots.COUNT) {
+            if (generations.size() < VersionTopicKeys.COUNT) {
                 generations.add(generation);
             } else {
                 generations.set(generations.indexOf(Collections.min(generations)), generation);
@@ -78,12 +79,12 @@ final class VersionArchive {
     }
 
     /**
-     * Archives a wish again when its record is reprocessed after a restart, because the crash may have lost the archive
-     * record. Does nothing if the wish no longer has a slot.
+     * Archives an application version again when its record is reprocessed after a restart, because the crash may have
+     * lost the archive record. Does nothing if the version has been displaced from the archive.
      */
     List<Effect> rearchive(Wish wish) {
         int slot = generations(wish.application()).indexOf(wish.generation());
-        return slot < 0 ? List.of() : List.of(new Effect.Archive(VersionSlots.key(wish.application(), slot), wish));
+        return slot < 0 ? List.of() : List.of(new Effect.Archive(VersionTopicKeys.key(wish.application(), slot), wish));
     }
 
     private List<Long> generations(AppKey application) {
@@ -92,21 +93,21 @@ final class VersionArchive {
     }
 
     /**
-     * Writes tombstones for the slots of applications that were deleted long ago. The slots stay in the state store
-     * until the next call, so that the tombstones are written again if a crash loses them.
+     * Writes tombstones for the archived versions of applications that were deleted long ago. Their slots stay in the
+     * state store until the next call, so that the tombstones are written again if a crash loses them.
      */
     List<Effect> expire(Instant now, Predicate<AppKey> deleted) {
         List<Effect> effects = new ArrayList<>();
         for (AppKey key : cleared) {
             applications.remove(key);
-            effects.add(new Effect.Keep(KEY + key, null));
+            effects.add(new Effect.StoreValue(KEY + key, null));
         }
         cleared.clear();
         applications.forEach((key, slots) -> {
-            if (deleted.test(key) && now.isAfter(slots.changed().plus(VersionSlots.KEPT_AFTER_DELETION))) {
+            if (deleted.test(key) && now.isAfter(slots.changed().plus(VersionTopicKeys.KEPT_AFTER_DELETION))) {
                 cleared.add(key);
                 for (int slot = 0; slot < slots.generations().size(); slot++) {
-                    effects.add(new Effect.Archive(VersionSlots.key(key, slot), null));
+                    effects.add(new Effect.Archive(VersionTopicKeys.key(key, slot), null));
                 }
             }
         });

@@ -1,4 +1,4 @@
-/** Intake: reads the inbox and accepts or refuses each wish. */
+/** Intake: reads the topic {@code specs} and accepts or refuses each application version. */
 @NullMarked
 package io.qonnect.streams.intake;
 

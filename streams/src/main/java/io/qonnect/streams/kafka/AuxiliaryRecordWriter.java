@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes notes (auxiliary records, such as events, dead letters and versions) without blocking the stream thread. An
- * ordinary producer blocks for up to a minute if a topic is missing. That would delay all clusters, because one thread
- * assesses them all. This writer instead creates the topic and retries on a separate thread. Thread safe.
+ * Writes auxiliary records, such as events, dead letters and application versions, without blocking the stream thread.
+ * An ordinary producer blocks for up to a minute if a topic is missing. That would delay all clusters, because one
+ * thread assesses them all. This writer instead creates the topic and retries on a separate thread. Thread safe.
  */
 final class AuxiliaryRecordWriter implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AuxiliaryRecordWriter.class);
@@ -30,10 +30,10 @@ final class AuxiliaryRecordWriter implements AutoCloseable {
     private static final String DEAD_LETTERS = Topics.deadLetters("");
 
     /**
-     * Upper limit in bytes for the notes that wait for a retry. The pending records of {@code versions} have a separate
-     * limit of the same size.
+     * Upper limit in bytes for the auxiliary records that wait for a retry. The pending records of {@code versions}
+     * have a separate limit of the same size.
      */
-    private static final long MOST_BYTES = 16L * 1024 * 1024;
+    private static final long MAX_BYTES = 16L * 1024 * 1024;
 
     private static final Duration DELAY = Duration.ofMillis(50);
 
@@ -41,14 +41,14 @@ final class AuxiliaryRecordWriter implements AutoCloseable {
      * Number of the attempt at which the writer first creates the topic. Creating the topic earlier would be needless:
      * if the producer merely lacks the metadata of an existing topic, the second attempt succeeds.
      */
-    private static final int TRIES_BEFORE_MAKING = 3;
+    private static final int ATTEMPTS_BEFORE_TOPIC_CREATION = 3;
 
-    private static final Duration GIVEN_UP_AFTER = Duration.ofSeconds(30);
+    private static final Duration DELIVERY_TIMEOUT = Duration.ofSeconds(30);
 
     private static final Duration REFUSAL_REPEATED_AFTER = Duration.ofHours(1);
 
-    /** How long a commit waits until the notes caused by the committed records are written. */
-    private static final Duration SETTLED_WITHIN = Duration.ofMillis(500);
+    /** How long a commit waits until the auxiliary records caused by the committed records are written. */
+    private static final Duration SETTLE_TIMEOUT = Duration.ofMillis(500);
 
     private final Producer<byte[], byte[]> producer;
     private final Consumer<String> topicCreator;
@@ -57,7 +57,8 @@ final class AuxiliaryRecordWriter implements AutoCloseable {
     private final Map<String, Long> refusalsReported = new HashMap<>();
 
     /**
-     * The newest pending note for each key of {@code versions}. A retry of an older note must not overwrite the newest.
+     * The newest pending record for each key of {@code versions}. A retry of an older record must not overwrite the
+     * newest.
      */
     private final Map<ByteBuffer, ProducerRecord<byte[], byte[]>> newestVersions = new ConcurrentHashMap<>();
 
@@ -67,10 +68,12 @@ final class AuxiliaryRecordWriter implements AutoCloseable {
      */
     private final AtomicLong pendingVersionBytes = new AtomicLong();
 
-    private long pendingNotes;
+    private long pendingRecords;
     private long waitingBytes;
 
-    /** Whether a commit has timed out waiting for notes. Reset when no note is pending any more. */
+    /**
+     * Whether a commit has timed out waiting for auxiliary records. Reset when no auxiliary record is pending any more.
+     */
     private boolean stuck;
 
     /**
@@ -91,7 +94,7 @@ final class AuxiliaryRecordWriter implements AutoCloseable {
         });
     }
 
-    static boolean isNote(String topic) {
+    static boolean isAuxiliaryTopic(String topic) {
         return topic.equals(Topics.EVENTS)
                 || topic.equals(Topics.SERVICE_LEVELS)
                 || topic.equals(Topics.HISTORY)
@@ -100,78 +103,78 @@ final class AuxiliaryRecordWriter implements AutoCloseable {
                 || topic.endsWith(DEAD_LETTERS);
     }
 
-    /** Sends a note without blocking. */
-    void write(ProducerRecord<byte[], byte[]> note) {
+    /** Sends an auxiliary record without blocking. */
+    void write(ProducerRecord<byte[], byte[]> record) {
         count(1);
-        if (isVersion(note)) {
-            newestVersions.put(ByteBuffer.wrap(note.key()), note);
-            if (pendingVersionBytes.addAndGet(bytes(note)) > MOST_BYTES) {
-                lose(note, new IllegalStateException("too many versions wait for Kafka"));
+        if (isVersion(record)) {
+            newestVersions.put(ByteBuffer.wrap(record.key()), record);
+            if (pendingVersionBytes.addAndGet(bytes(record)) > MAX_BYTES) {
+                lose(record, new IllegalStateException("too many versions wait for Kafka"));
                 return;
             }
         }
-        send(note, 1, System.nanoTime());
+        send(record, 1, System.nanoTime());
     }
 
-    private void send(ProducerRecord<byte[], byte[]> note, int tries, long since) {
-        var unused = producer.send(note, (written, failure) -> {
+    private void send(ProducerRecord<byte[], byte[]> record, int tries, long since) {
+        var unused = producer.send(record, (written, failure) -> {
             if (failure == null) {
-                finish(note);
+                finish(record);
             } else if (failure instanceof TimeoutException
-                    && System.nanoTime() - since < GIVEN_UP_AFTER.toNanos()
-                    && reserveRetryBytes(note)) {
-                sendLater(note, tries, since, failure);
+                    && System.nanoTime() - since < DELIVERY_TIMEOUT.toNanos()
+                    && reserveRetryBytes(record)) {
+                sendLater(record, tries, since, failure);
             } else {
-                lose(note, failure);
+                lose(record, failure);
             }
         });
     }
 
-    private void sendLater(ProducerRecord<byte[], byte[]> note, int tries, long since, Exception failure) {
+    private void sendLater(ProducerRecord<byte[], byte[]> record, int tries, long since, Exception failure) {
         try {
-            var unused =
-                    retries.schedule(() -> sendAgain(note, tries + 1, since), DELAY.toMillis(), TimeUnit.MILLISECONDS);
+            var unused = retries.schedule(
+                    () -> sendAgain(record, tries + 1, since), DELAY.toMillis(), TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException closed) {
-            lose(note, failure);
+            lose(record, failure);
         }
     }
 
-    private void sendAgain(ProducerRecord<byte[], byte[]> note, int tries, long since) {
-        releaseRetryBytes(note);
+    private void sendAgain(ProducerRecord<byte[], byte[]> record, int tries, long since) {
+        releaseRetryBytes(record);
         try {
-            if (tries == TRIES_BEFORE_MAKING) {
-                topicCreator.accept(note.topic());
+            if (tries == ATTEMPTS_BEFORE_TOPIC_CREATION) {
+                topicCreator.accept(record.topic());
             }
-            if (isVersion(note) && !note.equals(newestVersions.get(ByteBuffer.wrap(note.key())))) {
-                finish(note);
+            if (isVersion(record) && !record.equals(newestVersions.get(ByteBuffer.wrap(record.key())))) {
+                finish(record);
             } else {
-                send(note, tries, since);
+                send(record, tries, since);
             }
         } catch (RuntimeException refused) {
-            lose(note, refused);
+            lose(record, refused);
         }
     }
 
-    private void lose(ProducerRecord<byte[], byte[]> note, Exception why) {
-        if (!isKnownRefusal(note.topic(), why)) {
-            LOG.error("Cannot write a record, it is lost topic={} bytes={}", note.topic(), bytes(note), why);
-            if (!note.topic().equals(Topics.EVENTS)) {
-                write(WriteFailureHandler.notWritten(source, note, why));
+    private void lose(ProducerRecord<byte[], byte[]> record, Exception why) {
+        if (!isKnownRefusal(record.topic(), why)) {
+            LOG.error("Cannot write a record, it is lost topic={} bytes={}", record.topic(), bytes(record), why);
+            if (!record.topic().equals(Topics.EVENTS)) {
+                write(WriteFailureHandler.notWritten(source, record, why));
             }
         }
-        finish(note);
+        finish(record);
     }
 
-    private void finish(ProducerRecord<byte[], byte[]> note) {
-        if (isVersion(note)) {
-            pendingVersionBytes.addAndGet(-bytes(note));
-            newestVersions.remove(ByteBuffer.wrap(note.key()), note);
+    private void finish(ProducerRecord<byte[], byte[]> record) {
+        if (isVersion(record)) {
+            pendingVersionBytes.addAndGet(-bytes(record));
+            newestVersions.remove(ByteBuffer.wrap(record.key()), record);
         }
         count(-1);
     }
 
-    private static boolean isVersion(ProducerRecord<byte[], byte[]> note) {
-        return note.topic().equals(Topics.VERSIONS);
+    private static boolean isVersion(ProducerRecord<byte[], byte[]> record) {
+        return record.topic().equals(Topics.VERSIONS);
     }
 
     /**
@@ -192,14 +195,14 @@ final class AuxiliaryRecordWriter implements AutoCloseable {
     }
 
     /**
-     * Waits until all notes are written; called before a commit. After one timeout, later commits skip the wait until
-     * no note is pending any more. Pending notes are lost if the process is killed.
+     * Waits until all auxiliary records are written; called before a commit. After one timeout, later commits skip the
+     * wait until no auxiliary record is pending any more. Pending auxiliary records are lost if the process is killed.
      */
     synchronized void awaitPending() {
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         try {
-            while (pendingNotes > 0 && !stuck) {
-                long left = SETTLED_WITHIN.toNanos() - (System.nanoTime() - begun);
+            while (pendingRecords > 0 && !stuck) {
+                long left = SETTLE_TIMEOUT.toNanos() - (System.nanoTime() - startNanos);
                 if (left <= 0) {
                     stuck = true;
                 } else {
@@ -212,31 +215,31 @@ final class AuxiliaryRecordWriter implements AutoCloseable {
     }
 
     private synchronized void count(int change) {
-        pendingNotes += change;
-        if (pendingNotes == 0) {
+        pendingRecords += change;
+        if (pendingRecords == 0) {
             stuck = false;
             notifyAll();
         }
     }
 
-    private synchronized boolean reserveRetryBytes(ProducerRecord<byte[], byte[]> note) {
-        boolean fits = waitingBytes + bytes(note) <= MOST_BYTES;
-        waitingBytes += fits ? bytes(note) : 0;
+    private synchronized boolean reserveRetryBytes(ProducerRecord<byte[], byte[]> record) {
+        boolean fits = waitingBytes + bytes(record) <= MAX_BYTES;
+        waitingBytes += fits ? bytes(record) : 0;
         return fits;
     }
 
-    private synchronized void releaseRetryBytes(ProducerRecord<byte[], byte[]> note) {
-        waitingBytes -= bytes(note);
+    private synchronized void releaseRetryBytes(ProducerRecord<byte[], byte[]> record) {
+        waitingBytes -= bytes(record);
     }
 
-    private static int bytes(ProducerRecord<byte[], byte[]> note) {
-        return note.value() == null ? 0 : note.value().length;
+    private static int bytes(ProducerRecord<byte[], byte[]> record) {
+        return record.value() == null ? 0 : record.value().length;
     }
 
     @Override
     public void close() {
         awaitPending();
         retries.shutdownNow();
-        producer.close(SETTLED_WITHIN);
+        producer.close(SETTLE_TIMEOUT);
     }
 }

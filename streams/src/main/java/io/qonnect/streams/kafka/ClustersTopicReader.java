@@ -2,7 +2,7 @@ package io.qonnect.streams.kafka;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.streams.assess.RegisteredClusters;
 import java.time.Duration;
@@ -21,9 +21,9 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 /** Reads {@code clusters} to its end. {@link #get} reads in a thread of its own, so that no stream task blocks. */
 final class ClustersTopicReader implements Supplier<CompletableFuture<RegisteredClusters>> {
     private static final TopicPartition PARTITION = new TopicPartition(Topics.CLUSTERS, 0);
-    private static final Duration WITHIN = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private final KafkaAccess kafka;
+    private final KafkaConnectionSettings kafka;
     private final String client;
 
     /**
@@ -31,7 +31,7 @@ final class ClustersTopicReader implements Supplier<CompletableFuture<Registered
      *
      * @param process name of the process, used in the client id
      */
-    ClustersTopicReader(KafkaAccess kafka, String process) {
+    ClustersTopicReader(KafkaConnectionSettings kafka, String process) {
         this.kafka = kafka;
         this.client = process + "-clusters";
     }
@@ -48,7 +48,7 @@ final class ClustersTopicReader implements Supplier<CompletableFuture<Registered
     /**
      * Reads the topic in the calling thread.
      *
-     * @throws IllegalStateException when the end is not reached within {@link #WITHIN}
+     * @throws IllegalStateException when the end is not reached within {@link #TIMEOUT}
      */
     RegisteredClusters read() {
         Map<String, Object> own =
@@ -59,10 +59,10 @@ final class ClustersTopicReader implements Supplier<CompletableFuture<Registered
             consumer.seekToBeginning(List.of(PARTITION));
             long end = consumer.endOffsets(List.of(PARTITION)).getOrDefault(PARTITION, 0L);
             Set<String> names = new TreeSet<>();
-            long begun = System.nanoTime();
+            long startNanos = System.nanoTime();
             while (consumer.position(PARTITION) < end) {
-                if (System.nanoTime() - begun > WITHIN.toNanos()) {
-                    throw new IllegalStateException(Topics.CLUSTERS + " was not read within " + WITHIN);
+                if (System.nanoTime() - startNanos > TIMEOUT.toNanos()) {
+                    throw new IllegalStateException(Topics.CLUSTERS + " was not read within " + TIMEOUT);
                 }
                 consumer.poll(Duration.ofSeconds(1)).forEach(record -> take(record, names));
             }

@@ -6,7 +6,7 @@ import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.RecordHeaders;
-import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.streams.core.Effect;
 import io.qonnect.streams.core.IncomingRecord;
 import io.qonnect.telemetry.Traces;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Executes the effects of a core within one stream task. */
+/** Executes each {@link Effect} that a stage requests, within one stream task. */
 public final class EffectRunner {
     private static final Logger LOG = LoggerFactory.getLogger(EffectRunner.class);
 
@@ -50,20 +50,20 @@ public final class EffectRunner {
         this.source = source;
     }
 
-    /** Restores one stored value into a core. */
+    /** Restores one stored value into a stage's in-memory state. */
     @FunctionalInterface
-    public interface Restore {
-        void restore(String key, byte[] value) throws UnreadableRecord;
+    public interface RestoreCallback {
+        void restore(String key, byte[] value) throws UnreadableRecordException;
     }
 
-    /** Passes all stored values to a core, in key order. */
-    public void restoreAll(Restore restore) {
+    /** Passes all stored values to the callback, in key order. */
+    public void restoreAll(RestoreCallback restore) {
         try (KeyValueIterator<String, byte[]> all = store.all()) {
             while (all.hasNext()) {
                 KeyValue<String, byte[]> kept = all.next();
                 try {
                     restore.restore(kept.key, kept.value);
-                } catch (UnreadableRecord | RuntimeException e) {
+                } catch (UnreadableRecordException | RuntimeException e) {
                     LOG.error("Skipping an unreadable stored value store={} key={}", outputs.store(), kept.key, e);
                 }
             }
@@ -74,15 +74,15 @@ public final class EffectRunner {
      * Publishes stored values again, unchanged and in key order.
      *
      * @param after key, without the prefix, after which to continue; empty = from the start
-     * @param most upper limit for this call
+     * @param max upper limit for this call
      * @param name maps a state key without the prefix to the record key
      * @return key, without the prefix, of the last published value; null = there are no more
      */
-    public @Nullable String republishStored(String prefix, String after, int most, UnaryOperator<String> name) {
+    public @Nullable String republishStored(String prefix, String after, int max, UnaryOperator<String> name) {
         String last = null;
         // the range starts right after the last published key
         try (KeyValueIterator<String, byte[]> kept = store.range(prefix + after + '\0', prefix + Character.MAX_VALUE)) {
-            for (int written = 0; written < most && kept.hasNext(); written++) {
+            for (int written = 0; written < max && kept.hasNext(); written++) {
                 KeyValue<String, byte[]> next = kept.next();
                 last = next.key.substring(prefix.length());
                 forward(outputs.publish(), name.apply(last), next.value, outputs.type(), null);
@@ -104,21 +104,21 @@ public final class EffectRunner {
                 Instant.ofEpochMilli(record.timestamp()));
     }
 
-    /** Executes the effects of a record. An exception in the core skips only this record and writes an event. */
+    /** Executes the effects of a record. An exception in {@code core} skips only this record and writes an event. */
     public void run(IncomingRecord record, @Nullable String trace, Supplier<List<Effect>> core) {
         run(guarded("The record in " + record.place(), core), trace);
     }
 
     /** Like {@link #run(IncomingRecord, String, Supplier)}, with a span for a record that has an effect. */
     public void runInSpan(String span, IncomingRecord record, @Nullable String trace, Supplier<List<Effect>> core) {
-        Instant begun = Instant.now();
+        Instant startedAt = Instant.now();
         List<Effect> effects = guarded("The record in " + record.place(), core);
         if (!effects.isEmpty()) {
-            run(effects, Traces.span(span, trace, begun, Map.of("record", record.place())));
+            run(effects, Traces.span(span, trace, startedAt, Map.of("record", record.place())));
         }
     }
 
-    /** Executes the effects of a timer. An exception in the core skips only this run and writes an event. */
+    /** Executes the effects of a timer. An exception in {@code core} skips only this run and writes an event. */
     public void runTimed(Supplier<List<Effect>> core) {
         run(guarded("What is due by now", core), null);
     }
@@ -129,7 +129,8 @@ public final class EffectRunner {
         } catch (RuntimeException e) {
             LOG.error("An input cannot be processed what={}", what, e);
             String message = what + " cannot be processed, which is a bug: " + e + ".";
-            return List.of(new Effect.Tell(Severity.Warning, EventReasons.RECORD_NOT_PROCESSED, null, null, message));
+            return List.of(
+                    new Effect.EmitEvent(Severity.Warning, EventReasons.RECORD_NOT_PROCESSED, null, null, message));
         }
     }
 
@@ -142,7 +143,7 @@ public final class EffectRunner {
     }
 
     private void run(Effect effect, @Nullable String trace) {
-        if (effect instanceof Effect.Keep keep) {
+        if (effect instanceof Effect.StoreValue keep) {
             Object value = keep.value();
             store.put(keep.key(), value == null ? null : Json.bytes(value));
         } else if (effect instanceof Effect.Publish publish) {
@@ -157,7 +158,7 @@ public final class EffectRunner {
                     wish == null ? null : Json.bytes(wish),
                     outputs.type(),
                     trace);
-        } else if (effect instanceof Effect.ArchiveKept archive) {
+        } else if (effect instanceof Effect.ArchiveStored archive) {
             forward(TopologyNodeNames.VERSIONS, archive.key(), store.get(archive.kept()), outputs.type(), trace);
         } else if (effect instanceof Effect.PublishTenant publish) {
             forward(
@@ -166,7 +167,7 @@ public final class EffectRunner {
                     Json.bytes(publish.tenant()),
                     "io.qonnect.tenant.v1",
                     trace);
-        } else if (effect instanceof Effect.Refuse refuse) {
+        } else if (effect instanceof Effect.WriteDeadLetter refuse) {
             String key = refuse.letter().key();
             forward(
                     outputs.deadLetters(),
@@ -175,25 +176,26 @@ public final class EffectRunner {
                     "io.qonnect.dead-letter.v1",
                     trace,
                     new RecordHeader(
-                            DeadLetterTopic.HEADER, utf8(refuse.letter().topic())));
-        } else if (effect instanceof Effect.Tell tell) {
-            emitEvent(tell, trace);
+                            DeadLetterTopicExtractor.HEADER,
+                            utf8(refuse.letter().topic())));
+        } else if (effect instanceof Effect.EmitEvent emit) {
+            emitEvent(emit, trace);
         }
     }
 
-    private void emitEvent(Effect.Tell tell, @Nullable String trace) {
-        String application = tell.application();
-        String cluster = tell.cluster();
+    private void emitEvent(Effect.EmitEvent emit, @Nullable String trace) {
+        String application = emit.application();
+        String cluster = emit.cluster();
         Event event = new Event(
                 now(),
-                tell.severity(),
-                tell.reason(),
+                emit.severity(),
+                emit.reason(),
                 source,
                 application,
                 null,
                 cluster,
-                tell.message(),
-                tell.author());
+                emit.message(),
+                emit.author());
         String key = application == null ? cluster == null ? "" : cluster : application;
         forward(outputs.events(), key, Json.bytes(event), "io.qonnect.event.v1", trace);
     }

@@ -1,7 +1,7 @@
 package io.qonnect.streams.kafka;
 
 import io.qonnect.kb.access.LogThrottle;
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.streams.assess.ReadingValidator;
 import io.qonnect.streams.assess.kafka.ReadingsFeed;
@@ -22,7 +22,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads and checks {@code readings} in its own thread, no faster than Assess consumes the records. */
+/** Reads and checks {@code readings} in its own thread, no faster than the Assess stage consumes the records. */
 final class ReadingsTopicReader implements ReadingsFeed {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReadingsTopicReader.class);
@@ -30,8 +30,8 @@ final class ReadingsTopicReader implements ReadingsFeed {
     private static final Duration PAUSE = Duration.ofSeconds(5);
     private static final int MAX_WAITING = 2_000;
 
-    private final BlockingQueue<ReadingValidator.Checked> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
-    private final ReadingValidator gate = new ReadingValidator();
+    private final BlockingQueue<ReadingValidator.CheckedReading> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
+    private final ReadingValidator validator = new ReadingValidator();
     private final LogThrottle warningThrottle = new LogThrottle();
     private final Map<String, Object> settings;
     private final Thread thread;
@@ -42,7 +42,7 @@ final class ReadingsTopicReader implements ReadingsFeed {
      *
      * @param process name of the process, used in the client id
      */
-    ReadingsTopicReader(KafkaAccess kafka, String process, long offset) {
+    ReadingsTopicReader(KafkaConnectionSettings kafka, String process, long offset) {
         settings = kafka.client(Map.of(
                 ConsumerConfig.CLIENT_ID_CONFIG,
                 process + "-readings",
@@ -77,8 +77,8 @@ final class ReadingsTopicReader implements ReadingsFeed {
             while (true) {
                 for (ConsumerRecord<byte[], byte[]> record : consumer.poll(PAUSE)) {
                     next = record.offset() + 1;
-                    Optional<ReadingValidator.Checked> checked =
-                            gate.check(record.offset(), Instant.ofEpochMilli(record.timestamp()), record.value());
+                    Optional<ReadingValidator.CheckedReading> checked =
+                            validator.check(record.offset(), Instant.ofEpochMilli(record.timestamp()), record.value());
                     if (checked.isPresent()) {
                         waiting.put(checked.get());
                     }
@@ -97,8 +97,8 @@ final class ReadingsTopicReader implements ReadingsFeed {
     }
 
     @Override
-    public List<ReadingValidator.Checked> take() {
-        List<ReadingValidator.Checked> taken = new ArrayList<>();
+    public List<ReadingValidator.CheckedReading> take() {
+        List<ReadingValidator.CheckedReading> taken = new ArrayList<>();
         waiting.drainTo(taken);
         return taken;
     }

@@ -12,7 +12,7 @@ public final class StartupTask {
 
     private StartupTask() {}
 
-    public static void soon(ProcessorContext<byte[], byte[]> context, Runnable action) {
+    public static void scheduleOnce(ProcessorContext<byte[], byte[]> context, Runnable action) {
         StartupTask once = new StartupTask();
         once.punctuation = context.schedule(Duration.ofMillis(1), PunctuationType.WALL_CLOCK_TIME, at -> {
             Cancellable running = once.punctuation;

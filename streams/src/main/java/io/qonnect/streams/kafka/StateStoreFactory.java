@@ -31,7 +31,7 @@ public final class StateStoreFactory {
 
     /** Returns the changelog settings without those that a hosted Kafka may refuse. */
     private static Map<String, String> changelog() {
-        Map<String, String> settings = new TreeMap<>(Topics.compacted(StreamsProperties.LARGEST));
+        Map<String, String> settings = new TreeMap<>(Topics.compacted(StreamsProperties.MAX_RECORD_BYTES));
         settings.keySet().removeAll(DISPENSABLE);
         return settings;
     }

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Counts the effects of the cores. All counters are created at the start, because Prometheus would miss the first
- * increase of a counter that appears later.
+ * Counts the outputs of the stream stages. All counters are created at the start, because Prometheus would miss the
+ * first increase of a counter that appears later.
  */
 final class StreamsMetrics {
     private static final Map<String, Counter> WISHES = Map.of(
@@ -37,9 +37,9 @@ final class StreamsMetrics {
     }
 
     static void count(Effect effect) {
-        if (effect instanceof Effect.Tell tell) {
-            Optional.ofNullable(WISHES.get(tell.reason())).ifPresent(Counter::increment);
-        } else if (effect instanceof Effect.Refuse) {
+        if (effect instanceof Effect.EmitEvent emit) {
+            Optional.ofNullable(WISHES.get(emit.reason())).ifPresent(Counter::increment);
+        } else if (effect instanceof Effect.WriteDeadLetter) {
             DEAD_LETTERS.increment();
         } else if (effect instanceof Effect.Publish publish && publish.value() instanceof ScoreSheet) {
             SHEETS.increment();

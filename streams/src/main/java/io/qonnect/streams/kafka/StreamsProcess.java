@@ -1,6 +1,6 @@
 package io.qonnect.streams.kafka;
 
-import io.qonnect.kb.access.kafka.AccessRefusal;
+import io.qonnect.kb.access.kafka.AuthFailureExplainer;
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.topic.TopicFinding;
 import io.qonnect.kb.topic.TopicSpec;
@@ -26,18 +26,21 @@ import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThr
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The two Kafka Streams applications of one process: {@code qonnect-assess}, and {@code qonnect-score} with Intake. */
+/**
+ * The two Kafka Streams applications of one process: {@code qonnect-assess}, and {@code qonnect-score} with the Intake
+ * stage.
+ */
 public final class StreamsProcess implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StreamsProcess.class);
-    private static final Duration TOPICS_WITHIN = Duration.ofSeconds(60);
-    private static final Duration CLOSE_WITHIN = Duration.ofSeconds(10);
+    private static final Duration TOPICS_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
     private final Admin admin;
     private final KafkaStreams assess;
     private final KafkaStreams score;
-    private final Readiness readiness;
+    private final ReadyFileUpdater readiness;
 
-    private StreamsProcess(Admin admin, KafkaStreams assess, KafkaStreams score, Readiness readiness) {
+    private StreamsProcess(Admin admin, KafkaStreams assess, KafkaStreams score, ReadyFileUpdater readiness) {
         this.admin = admin;
         this.assess = assess;
         this.score = score;
@@ -53,8 +56,8 @@ public final class StreamsProcess implements AutoCloseable {
         Admin admin = Admin.create(
                 settings.kafka().client(Map.of(AdminClientConfig.CLIENT_ID_CONFIG, settings.name() + "-admin")));
         ClustersTopicReader clusters = new ClustersTopicReader(settings.kafka(), settings.name());
-        Prepared topics = prepareTopics(admin, settings.partitions(), clusters);
-        Readiness readiness = new Readiness(settings.readyFile(), onFailure);
+        TopicSetup topics = prepareTopics(admin, settings.partitions(), clusters);
+        ReadyFileUpdater readiness = new ReadyFileUpdater(settings.readyFile(), onFailure);
         Topology assess = AssessTopology.of(
                 settings.name(),
                 settings.assess(),
@@ -63,11 +66,12 @@ public final class StreamsProcess implements AutoCloseable {
                 clusters,
                 offset -> new ReadingsTopicReader(settings.kafka(), settings.name(), offset),
                 topics.leftOut());
-        PollTimeoutPolicy pace = new PollTimeoutPolicy(settings.scoreTick(), System::nanoTime);
+        PollTimeoutPolicy pollTimeoutPolicy = new PollTimeoutPolicy(settings.scoreTick(), System::nanoTime);
         Topology score = new Topology();
-        IntakeTopology.addTo(score, settings.name(), new TopicEndQuery(admin, Topics.SPECS), pace);
-        ScoreTopology.addTo(score, settings.name(), pace);
-        StreamsClients clients = new StreamsClients(settings.name(), topic -> ensureTopic(admin, topic), pace);
+        IntakeTopology.addTo(score, settings.name(), new TopicEndQuery(admin, Topics.SPECS), pollTimeoutPolicy);
+        ScoreTopology.addTo(score, settings.name(), pollTimeoutPolicy);
+        StreamsClientSupplier clients =
+                new StreamsClientSupplier(settings.name(), topic -> ensureTopic(admin, topic), pollTimeoutPolicy);
         StreamsProcess process = new StreamsProcess(
                 admin,
                 withFailureHandlers(
@@ -86,7 +90,7 @@ public final class StreamsProcess implements AutoCloseable {
 
     /** Creates a topic of this project unless it exists. */
     private static void ensureTopic(Admin admin, String topic) {
-        new TopicAdmin(admin, TOPICS_WITHIN).ensure(Topics.spec(topic).stream().toList());
+        new TopicAdmin(admin, TOPICS_TIMEOUT).ensure(Topics.spec(topic).stream().toList());
     }
 
     /**
@@ -94,9 +98,9 @@ public final class StreamsProcess implements AutoCloseable {
      * the failed thread is not enough. A new thread needs new clients, and clients cannot be created while no broker
      * name resolves. The application would then have no threads and still report RUNNING.
      */
-    static KafkaStreams withFailureHandlers(String id, KafkaStreams streams, Readiness readiness) {
+    static KafkaStreams withFailureHandlers(String id, KafkaStreams streams, ReadyFileUpdater readiness) {
         streams.setUncaughtExceptionHandler(e -> {
-            AccessRefusal.of(e)
+            AuthFailureExplainer.of(e)
                     .ifPresentOrElse(
                             why -> LOG.error("A Kafka Streams application failed application={} reason={}", id, why),
                             () -> LOG.error("A stream thread failed and its application stops application={}", id, e));
@@ -117,27 +121,28 @@ public final class StreamsProcess implements AutoCloseable {
      *
      * @param replication replication factor of internal topics, the same as that of the other topics
      * @param shortestSession shortest session timeout that the brokers allow
-     * @param leftOut report topics that Assess cannot read
+     * @param leftOut report topics that the Assess stage cannot read
      * @param changelogs settings for internal topics
      */
-    private record Prepared(
+    private record TopicSetup(
             int replication, Duration shortestSession, Set<String> leftOut, Map<String, String> changelogs) {}
 
-    private static Properties properties(StreamsSettings settings, String id, Prepared topics, boolean followsReports) {
+    private static Properties properties(
+            StreamsSettings settings, String id, TopicSetup topics, boolean followsReports) {
         Properties all =
                 StreamsProperties.of(settings, id, topics.replication(), topics.shortestSession(), followsReports);
         all.putAll(topics.changelogs());
         return all;
     }
 
-    private static Prepared prepareTopics(Admin admin, int partitions, ClustersTopicReader clusters) {
+    private static TopicSetup prepareTopics(Admin admin, int partitions, ClustersTopicReader clusters) {
         try {
-            TopicAdmin topics = new TopicAdmin(admin, TOPICS_WITHIN);
+            TopicAdmin topics = new TopicAdmin(admin, TOPICS_TIMEOUT);
             topics.ensure(Topics.shared(partitions));
             topics.ensure(missing(topics.names(), clusters.read()));
             List<TopicFinding> findings = topics.check(Topics.shared());
             findings.forEach(f -> LOG.warn("A setting is not as it should be finding={}", f));
-            return new Prepared(
+            return new TopicSetup(
                     topics.replication(Topics.SPECS),
                     topics.shortestSession(),
                     leftOut(topics),
@@ -152,11 +157,11 @@ public final class StreamsProcess implements AutoCloseable {
      * Returns the topics that registered clusters need but that do not exist. Such topics were deleted, and nothing
      * else creates them again after the cluster has joined.
      */
-    private static List<TopicSpec> missing(Set<String> there, RegisteredClusters members) {
+    private static List<TopicSpec> missing(Set<String> existingTopics, RegisteredClusters members) {
         return members.names().stream()
                 .filter(DnsLabel::is)
                 .flatMap(cluster -> Topics.ofCluster(cluster).stream())
-                .filter(topic -> !there.contains(topic.name()))
+                .filter(topic -> !existingTopics.contains(topic.name()))
                 .toList();
     }
 
@@ -185,8 +190,8 @@ public final class StreamsProcess implements AutoCloseable {
     @Override
     public void close() {
         readiness.clear();
-        score.close(CLOSE_WITHIN);
-        assess.close(CLOSE_WITHIN);
+        score.close(CLOSE_TIMEOUT);
+        assess.close(CLOSE_TIMEOUT);
         admin.close(Duration.ZERO);
     }
 }

@@ -16,7 +16,7 @@ import org.apache.kafka.streams.processor.WallclockTimestampExtractor;
 /** Kafka Streams settings of an application. Comments explain where a value differs from the default. */
 final class StreamsProperties {
     /** Upper limit for a record and a changelog entry, in bytes. */
-    static final int LARGEST = 4 * 1024 * 1024;
+    static final int MAX_RECORD_BYTES = 4 * 1024 * 1024;
 
     /**
      * Linger time that batches the outputs and changelog entries of one record into one request. Sending separate
@@ -72,7 +72,7 @@ final class StreamsProperties {
                 settings.commitInterval(followsReports).toMillis());
         // timers run between polls. While work is pending, PollTimeoutPolicy shortens the polls further
         p.put(StreamsConfig.POLL_MS_CONFIG, settings.assessTick().toMillis());
-        // no cache: the cores already keep their state in memory, and a cache would delay changelog writes until a
+        // no cache: the processors already keep their state in memory, and a cache would delay changelog writes until a
         // commit
         p.put(StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG, 0);
         p.put(StreamsConfig.DEFAULT_KEY_SERDE_CLASS_CONFIG, Serdes.ByteArraySerde.class);
@@ -116,9 +116,9 @@ final class StreamsProperties {
         p.put(StreamsConfig.producerPrefix(ProducerConfig.ACKS_CONFIG), "all");
         p.put(
                 StreamsConfig.producerPrefix(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION),
-                ProducerOrderingConfig.REQUESTS_UNDER_WAY);
-        // allow the topics' record size, or a large accepted wish could not be written
-        p.put(StreamsConfig.producerPrefix(ProducerConfig.MAX_REQUEST_SIZE_CONFIG), LARGEST);
+                ProducerOrderingConfig.MAX_IN_FLIGHT_REQUESTS);
+        // allow the topics' record size, or a large accepted application version could not be written
+        p.put(StreamsConfig.producerPrefix(ProducerConfig.MAX_REQUEST_SIZE_CONFIG), MAX_RECORD_BYTES);
         return p;
     }
 }

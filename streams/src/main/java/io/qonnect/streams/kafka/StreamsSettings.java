@@ -1,9 +1,9 @@
 package io.qonnect.streams.kafka;
 
 import io.qonnect.kb.access.EnvironmentReader;
-import io.qonnect.kb.access.TimeProfile;
-import io.qonnect.kb.access.kafka.KafkaAccess;
-import io.qonnect.kb.topic.ApplicationPartitions;
+import io.qonnect.kb.access.TimeoutProfile;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.kb.topic.ApplicationTopicPartitionCount;
 import io.qonnect.streams.assess.AssessSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,14 +20,14 @@ import org.jspecify.annotations.Nullable;
  * @param kafka QONNECT_BOOTSTRAP_SERVERS, required, and QONNECT_KAFKA_CONFIG
  * @param name QONNECT_NAME, unique among the instances; default {@code streams-1}
  * @param profile QONNECT_PROFILE
- * @param partitions number of {@link ApplicationPartitions} if the federation is new
+ * @param partitions number of {@link ApplicationTopicPartitionCount} if the federation is new
  * @param stateDir QONNECT_STATE_DIR, a directory that no other instance uses
  * @param readyFile QONNECT_READY_FILE, a file that exists while both applications run; null = no file
  */
 public record StreamsSettings(
-        KafkaAccess kafka,
+        KafkaConnectionSettings kafka,
         String name,
-        TimeProfile profile,
+        TimeoutProfile profile,
         int partitions,
         Path stateDir,
         @Nullable Path readyFile) {
@@ -38,30 +38,30 @@ public record StreamsSettings(
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9._-]{1,128}");
 
     /** The result of reading the environment: either valid settings, or a list of all problems. */
-    public record Read(@Nullable StreamsSettings settings, List<String> problems) {
-        public Read {
+    public record ParseResult(@Nullable StreamsSettings settings, List<String> problems) {
+        public ParseResult {
             problems = List.copyOf(problems);
         }
     }
 
     /** Reads the environment; each problem is one sentence that names the variable. */
-    public static Read of(Map<String, String> environment) {
+    public static ParseResult of(Map<String, String> environment) {
         List<String> problems = new ArrayList<>();
-        KafkaAccess kafka = KafkaAccess.of(environment, problems);
+        KafkaConnectionSettings kafka = KafkaConnectionSettings.of(environment, problems);
         EnvironmentReader reader = new EnvironmentReader(environment, problems);
         String name = reader.parse(
                         "QONNECT_NAME",
                         "1 to 128 letters, digits, dots, underscores and hyphens",
                         text -> Optional.of(text).filter(NAME.asMatchPredicate()))
                 .orElse("streams-1");
-        TimeProfile profile = TimeProfile.of(environment, problems);
-        int partitions = ApplicationPartitions.configured(reader);
+        TimeoutProfile profile = TimeoutProfile.of(environment, problems);
+        int partitions = ApplicationTopicPartitionCount.configured(reader);
         Path state = reader.path("QONNECT_STATE_DIR").orElse(Path.of("target", "qonnect-" + name));
         Path ready = reader.readyFile();
         if (!problems.isEmpty()) {
-            return new Read(null, problems);
+            return new ParseResult(null, problems);
         }
-        return new Read(new StreamsSettings(kafka, name, profile, partitions, state, ready), problems);
+        return new ParseResult(new StreamsSettings(kafka, name, profile, partitions, state, ready), problems);
     }
 
     AssessSettings assess() {
@@ -93,14 +93,14 @@ public record StreamsSettings(
         return profile.choose(Duration.ofSeconds(5), Duration.ofSeconds(1));
     }
 
-    /** Interval at which Assess checks for silent clusters. */
+    /** Interval at which the Assess stage checks for silent clusters. */
     Duration assessTick() {
         return profile.choose(Duration.ofSeconds(1), Duration.ofMillis(100));
     }
 
     /**
-     * Returns how long the broker may delay a fetch of Assess in order to batch reports. Most reports are heartbeats,
-     * which can wait.
+     * Returns how long the broker may delay a fetch of the Assess stage in order to batch reports. Most reports are
+     * heartbeats, which can wait.
      */
     Duration reportBatchTime() {
         return profile.choose(Duration.ofSeconds(1), Duration.ofMillis(100));

@@ -1,7 +1,7 @@
 package io.qonnect.streams.kafka;
 
 /**
- * Names of the topology nodes that receive the effects of a core.
+ * Names of the topology nodes that receive the outputs of one stream stage.
  *
  * @param store name of the state store
  * @param publish name of the sink node of the output topic
@@ -10,9 +10,9 @@ package io.qonnect.streams.kafka;
  * @param deadLetters name of the sink node of dead letters
  */
 public record TopologyNodeNames(String store, String publish, String type, String events, String deadLetters) {
-    /** Name of the sink node of {@code versions}, which only Intake has. */
+    /** Name of the sink node of {@code versions}, which only the Intake stage has. */
     public static final String VERSIONS = "intake-versions";
 
-    /** Intake's sink for tenants. */
+    /** Name of the sink node of {@code tenants}, which only the Intake stage has. */
     public static final String TENANTS = "intake-tenants";
 }

@@ -22,7 +22,7 @@ final class MetricChangeTracker {
     /** For this time after a start without stored state, a new value may come from the replay of old records. */
     private static final Duration REPLAY = Duration.ofMinutes(10);
 
-    /** How far a lead's clock may be behind the clock of this process. */
+    /** How far a leader's clock may be behind the clock of this process. */
     private static final Duration SKEW = Duration.ofMinutes(1);
 
     private final Map<String, Set<String>> changed = new HashMap<>();
@@ -33,7 +33,7 @@ final class MetricChangeTracker {
         changed.put(cluster, new TreeSet<>(metrics == null ? Set.of() : metrics));
     }
 
-    /** Notes that the task has no stored profile at its start. */
+    /** Notes that the task has no stored cluster profile at its start. */
     void startsWithoutState(Instant now) {
         if (startWithoutState == null) {
             startWithoutState = now;

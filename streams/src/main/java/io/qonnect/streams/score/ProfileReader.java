@@ -3,7 +3,7 @@ package io.qonnect.streams.score;
 import io.qonnect.kb.cluster.Capacity;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.record.Json;
-import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.record.UnreadableRecordException;
 import java.util.Arrays;
 
 /** Decodes cluster profiles and rejects incomplete ones, which would break the scoring of every application. */
@@ -11,17 +11,17 @@ public final class ProfileReader {
     private ProfileReader() {}
 
     /**
-     * Reads a profile.
+     * Reads a cluster profile.
      *
-     * @throws UnreadableRecord when the value is not a profile, or a required field is missing
+     * @throws UnreadableRecordException when the value is not a profile, or a required field is missing
      */
-    public static ClusterProfile read(byte[] value) throws UnreadableRecord {
+    public static ClusterProfile read(byte[] value) throws UnreadableRecordException {
         ClusterProfile p = Json.read(value, ClusterProfile.class);
         // the JSON decoder may set any field to null, even one that is not declared nullable
         if (hasNull(p.cluster(), p.tier(), p.incarnation(), p.capacity())
                 || hasNull(p.facts().values().toArray())
                 || hasMissingField(p.capacity())) {
-            throw new UnreadableRecord("a ClusterProfile lacks a field or has null in it", null);
+            throw new UnreadableRecordException("a ClusterProfile lacks a field or has null in it", null);
         }
         return p;
     }

@@ -9,17 +9,20 @@ import java.util.Set;
 
 /**
  * Paces the scoring of applications whose readings have changed. Readings may change constantly, and each reading
- * affects many applications. These applications are therefore scored in sweeps, with a pause that grows with the size
- * of the sweep.
+ * affects many applications. These applications are therefore scored in rounds (sweeps), with a pause that grows with
+ * the size of the sweep.
  */
 final class RescoreThrottle {
 
-    /** Pause per application in a sweep. Scoring one application takes well under a hundredth of this time. */
+    /**
+     * Pause between two rounds of rescoring, per application in the round. Scoring one application takes well under a
+     * hundredth of this time.
+     */
     private static final Duration PAUSE_EACH = Duration.ofMillis(150);
 
     private final Set<AppKey> changed = new LinkedHashSet<>();
     private final Set<AppKey> due = new LinkedHashSet<>();
-    private Instant began = Instant.EPOCH;
+    private Instant startedAt = Instant.EPOCH;
     private Duration pause = Duration.ZERO;
 
     void add(AppKey application) {
@@ -36,10 +39,10 @@ final class RescoreThrottle {
         due.remove(application);
     }
 
-    /** Begins the next sweep if it is due. A clock that was set back does not delay the sweep. */
+    /** Begins the next round of rescoring if it is due. A clock that was set back does not delay the round. */
     void advance(Instant now) {
-        if (!changed.isEmpty() && Duration.between(began, now).abs().compareTo(pause) >= 0) {
-            began = now;
+        if (!changed.isEmpty() && Duration.between(startedAt, now).abs().compareTo(pause) >= 0) {
+            startedAt = now;
             pause = PAUSE_EACH.multipliedBy(changed.size());
             due.addAll(changed);
             changed.clear();

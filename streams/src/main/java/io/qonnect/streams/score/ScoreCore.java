@@ -8,13 +8,13 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.placement.Placement;
 import io.qonnect.kb.record.Json;
-import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.score.RescoreRequest;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.qos.filter.ProfileChange;
 import io.qonnect.qos.sheet.ScoreRequest;
 import io.qonnect.qos.sheet.Scorer;
-import io.qonnect.qos.sheet.ScoringTimes;
+import io.qonnect.qos.sheet.ScoringTimeContext;
 import io.qonnect.streams.core.Effect;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,9 +27,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Scores the applications of one task against all clusters. A new generation is scored at once. When a profile changes,
- * the affected applications are marked, and {@link #next} scores them one by one. If a cluster becomes infeasible, the
- * applications with a copy in that cluster are scored at once. Does no I/O; not thread safe.
+ * Scores the applications of one task against all clusters. A new application version is scored at once. When a profile
+ * changes, the affected applications are marked, and {@link #next} scores them one by one. If a cluster becomes
+ * infeasible, the applications with a component in that cluster are scored at once. Does no I/O; not thread safe.
  */
 public final class ScoreCore {
     private static final String WISH = "wish/";
@@ -51,18 +51,18 @@ public final class ScoreCore {
      */
     private final Map<AppKey, Long> deleted = new TreeMap<>();
 
-    private final CopyLocations copyLocations = new CopyLocations();
+    private final ComponentLocationTracker copyLocations = new ComponentLocationTracker();
     private final LinkedHashSet<AppKey> marked = new LinkedHashSet<>();
     private final LinkedHashSet<AppKey> toRepublish = new LinkedHashSet<>();
-    private final RescoreThrottle sweep = new RescoreThrottle();
+    private final RescoreThrottle rescoreThrottle = new RescoreThrottle();
 
     private final MetricChangeTracker changes = new MetricChangeTracker();
-    private final ProfileChangeMatcher matcher = new ProfileChangeMatcher(applications, copyLocations);
+    private final AffectedApplicationFinder matcher = new AffectedApplicationFinder(applications, copyLocations);
     private Instant now = Instant.EPOCH;
     private long profileOffset = -1;
 
-    /** Restores a value written by {@link Effect.Keep}. */
-    public void restore(String key, byte[] value) throws UnreadableRecord {
+    /** Restores a value written by {@link Effect.StoreValue}. */
+    public void restore(String key, byte[] value) throws UnreadableRecordException {
         if (key.startsWith(WISH)) {
             Wish wish = Json.read(value, Wish.class);
             setCurrentWish(wish);
@@ -79,18 +79,18 @@ public final class ScoreCore {
     }
 
     /**
-     * Sets the wall-clock time, which selects the values of calendars and paces the sweeps for changed readings. Must
-     * be called before records are handled.
+     * Sets the wall-clock time, which selects the pre-announced metric values and paces the rescoring for changed
+     * readings. Must be called before records are handled.
      */
     public void advance(Instant time) {
         if (profileOffset < 0) {
             changes.startsWithoutState(time);
         }
         now = time;
-        sweep.advance(time);
+        rescoreThrottle.advance(time);
     }
 
-    /** Handles a wish. A wish whose generation is not newer than the known generation is ignored. */
+    /** Handles an application version. A version whose generation is not newer than the known generation is ignored. */
     public List<Effect> wish(Wish wish) {
         ScoredApplication scored = applications.get(wish.application());
         long known = scored == null
@@ -102,7 +102,7 @@ public final class ScoreCore {
         Wish bare = ScoredApplication.withoutManifests(wish);
         setCurrentWish(bare);
         List<Effect> effects = new ArrayList<>();
-        effects.add(new Effect.Keep(WISH + wish.application(), bare));
+        effects.add(new Effect.StoreValue(WISH + wish.application(), bare));
         effects.addAll(score(wish.application(), true));
         return effects;
     }
@@ -120,28 +120,28 @@ public final class ScoreCore {
         }
     }
 
-    /** Handles a profile, given its offset in the task's own partition. */
+    /** Handles a cluster profile, given its offset in the task's own partition. */
     public List<Effect> profile(ClusterProfile profile, long offset) {
         profileOffset = Math.max(profileOffset, offset);
         ClusterProfile before = profiles.put(profile.cluster(), profile);
         ProfileChange change = before == null ? null : new ProfileChange(before, profile);
         if (change != null && change.isUnchanged()) {
-            // the profile is unchanged, as after a periodic republish: store only the offset, because storing the
-            // profile again would lengthen the changelog
-            return List.of(new Effect.Keep(PROFILE_OFFSET, profileOffset));
+            // the cluster profile is unchanged, as after a periodic republish: store only the offset, because storing
+            // the profile again would lengthen the changelog
+            return List.of(new Effect.StoreValue(PROFILE_OFFSET, profileOffset));
         }
         List<Effect> effects = new ArrayList<>();
         changes.add(profile.cluster(), change == null ? List.of() : change.newValues(), now);
         effects.add(keep(profile, offset));
-        ProfileChangeMatcher.Affected affected = matcher.match(before, profile, sweep::has);
+        AffectedApplicationFinder.AffectedApplications affected = matcher.match(before, profile, rescoreThrottle::has);
         marked.addAll(affected.soon());
-        affected.byReadings().forEach(sweep::add);
+        affected.byReadings().forEach(rescoreThrottle::add);
         affected.atOnce().forEach(key -> effects.addAll(score(key, false)));
         return effects;
     }
 
     private Effect keep(ClusterProfile profile, long offset) {
-        return new Effect.Keep(
+        return new Effect.StoreValue(
                 PROFILE + profile.cluster(), new StoredProfile(offset, profile, changes.of(profile.cluster())));
     }
 
@@ -152,12 +152,13 @@ public final class ScoreCore {
         }
         profileOffset = Math.max(profileOffset, offset);
         changes.forget(cluster);
-        // rescore all applications: their sheets still count the cluster as infeasible
+        // rescore all applications: their score sheets still count the cluster as infeasible
         marked.addAll(applications.keySet());
-        return List.of(new Effect.Keep(PROFILE_OFFSET, profileOffset), new Effect.Keep(PROFILE + cluster, null));
+        return List.of(
+                new Effect.StoreValue(PROFILE_OFFSET, profileOffset), new Effect.StoreValue(PROFILE + cluster, null));
     }
 
-    /** Handles a placement. */
+    /** Records where the leader has placed a component. */
     public List<Effect> placement(Placement placement) {
         List<Effect> effects = new ArrayList<>();
         if (changes.revealsReplay(placement.at())) {
@@ -170,7 +171,7 @@ public final class ScoreCore {
         boolean nowhere = !copyLocations
                 .of(placement.component().application())
                 .containsKey(placement.component().component());
-        effects.add(new Effect.Keep(PLACEMENT + placement.component(), nowhere ? null : placement));
+        effects.add(new Effect.StoreValue(PLACEMENT + placement.component(), nowhere ? null : placement));
         return effects;
     }
 
@@ -180,12 +181,12 @@ public final class ScoreCore {
             return List.of();
         }
         mark(component.application());
-        return List.of(new Effect.Keep(PLACEMENT + component, null));
+        return List.of(new Effect.StoreValue(PLACEMENT + component, null));
     }
 
     /**
-     * Scores an application at once because the lead found that candidates on its sheet are full. A request for another
-     * generation is ignored.
+     * Scores an application at once because the leader found that candidates on its score sheet are full. A request for
+     * another generation is ignored.
      */
     public List<Effect> rescore(RescoreRequest rescore) {
         ScoredApplication scored = applications.get(rescore.application());
@@ -198,8 +199,8 @@ public final class ScoreCore {
     }
 
     /**
-     * Queues every sheet to be published again. Sheets of deleted applications are included only if {@code deletedToo}
-     * is set.
+     * Queues every score sheet to be published again. Sheets of deleted applications are included only if
+     * {@code deletedToo} is set.
      */
     public void queueRepublish(boolean deletedToo) {
         toRepublish.addAll(applications.keySet());
@@ -210,7 +211,7 @@ public final class ScoreCore {
 
     /** Whether any application must be scored again because an input changed. */
     public boolean isMarked() {
-        return !marked.isEmpty() || sweep.next().isPresent();
+        return !marked.isEmpty() || rescoreThrottle.next().isPresent();
     }
 
     /** Whether {@link #next} has work to do. */
@@ -221,8 +222,8 @@ public final class ScoreCore {
     /** Scores the next waiting application; empty = none is waiting. */
     public Optional<List<Effect>> next() {
         boolean again = marked.isEmpty();
-        if (again && sweep.next().isPresent()) {
-            return sweep.next().map(this::scoreForReadings);
+        if (again && rescoreThrottle.next().isPresent()) {
+            return rescoreThrottle.next().map(this::scoreForReadings);
         }
         LinkedHashSet<AppKey> from = again ? toRepublish : marked;
         if (from.isEmpty()) {
@@ -241,10 +242,10 @@ public final class ScoreCore {
         }
     }
 
-    /** Scores an application. The sheet is published if it changed, or if {@code always} is set. */
+    /** Scores an application. The score sheet is published if it changed, or if {@code always} is set. */
     private List<Effect> score(AppKey key, boolean always) {
         marked.remove(key);
-        sweep.remove(key);
+        rescoreThrottle.remove(key);
         ScoredApplication scored = applications.get(key);
         if (scored == null) {
             toRepublish.remove(key);
@@ -254,8 +255,8 @@ public final class ScoreCore {
                     : List.of(new Effect.Publish(key.toString(), Scorer.deleted(key, generation, profileOffset)));
         }
         ScoreSheet sheet = sheet(key, scored);
-        boolean news = scored.recordSheet(sheet);
-        if (!news && !always) {
+        boolean hasChanged = scored.recordSheet(sheet);
+        if (!hasChanged && !always) {
             return List.of();
         }
         toRepublish.remove(key);
@@ -263,11 +264,11 @@ public final class ScoreCore {
     }
 
     /**
-     * Scores an application whose readings have changed. The sheet is published only if it could change the lead's
-     * choice.
+     * Scores an application whose readings have changed. The score sheet is published only if it could change the
+     * leader's choice.
      */
     private List<Effect> scoreForReadings(AppKey key) {
-        sweep.remove(key);
+        rescoreThrottle.remove(key);
         ScoredApplication scored = applications.get(key);
         if (scored == null) {
             return List.of();
@@ -291,7 +292,7 @@ public final class ScoreCore {
                         profileOffset,
                         copyLocations.of(key),
                         scored.full(),
-                        new ScoringTimes(now, copyLocations.moveTimes(key), changes.all())));
+                        new ScoringTimeContext(now, copyLocations.moveTimes(key), changes.all())));
     }
 
     /** Returns the applications that are not deleted. */
@@ -307,7 +308,7 @@ public final class ScoreCore {
                 : scored.wish().wanted().map(ApplicationSpec::components).orElse(List.of());
     }
 
-    /** Returns the clusters in which a component has a copy. */
+    /** Returns the clusters that host a component. */
     public Set<String> clusters(ComponentKey component) {
         return copyLocations.of(component.application()).getOrDefault(component.component(), Set.of());
     }

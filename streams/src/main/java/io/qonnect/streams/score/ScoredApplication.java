@@ -8,7 +8,7 @@ import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.Offers;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.kb.score.ScoreTerm;
-import io.qonnect.qos.filter.LargestRequest;
+import io.qonnect.qos.filter.MaxResourceRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,28 +18,28 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** State of one application in Score. */
+/** State of one application in the Score stage. */
 final class ScoredApplication {
     private final Wish wish;
-    private final LargestRequest largestRequest;
+    private final MaxResourceRequest largestRequest;
     private final Map<String, Set<String>> full = new TreeMap<>();
     private @Nullable ScoreSheet lastSheet;
 
     ScoredApplication(Wish wish) {
         this.wish = wish;
         ApplicationSpec spec = wish.spec();
-        this.largestRequest = spec == null ? LargestRequest.NONE : LargestRequest.of(spec);
+        this.largestRequest = spec == null ? MaxResourceRequest.NONE : MaxResourceRequest.of(spec);
     }
 
     Wish wish() {
         return wish;
     }
 
-    LargestRequest largestRequest() {
+    MaxResourceRequest largestRequest() {
         return largestRequest;
     }
 
-    /** Returns the wish without its manifests, which scoring does not need. */
+    /** Returns the application version without its manifests, which scoring does not need. */
     static Wish withoutManifests(Wish wish) {
         ApplicationSpec spec = wish.spec();
         if (spec == null) {
@@ -68,7 +68,7 @@ final class ScoredApplication {
         return new Wish(wish.application(), wish.generation(), wish.hash(), wish.deleted(), bare);
     }
 
-    /** Returns the clusters that the lead found full, by component. */
+    /** Returns the clusters that the leader found full, by component. */
     Map<String, Set<String>> full() {
         return full;
     }
@@ -91,42 +91,42 @@ final class ScoredApplication {
     }
 
     /**
-     * Records a sheet before it is published. Returns whether the sheet differs from the previous one. The profile
-     * offset and the times of observation are ignored in this comparison.
+     * Records a score sheet before it is published. Returns whether the sheet differs from the previous one. The
+     * profile offset and the times of observation are ignored in this comparison.
      */
     boolean recordSheet(ScoreSheet sheet) {
         ScoreSheet bare = bare(sheet);
-        boolean news = !bare.equals(lastSheet);
+        boolean hasChanged = !bare.equals(lastSheet);
         lastSheet = bare;
-        return news;
+        return hasChanged;
     }
 
-    /** Whether this sheet could lead to a different placement than the last published sheet. */
+    /** Whether this score sheet could lead to a different placement than the last published sheet. */
     boolean mayChangeChoice(ScoreSheet sheet) {
         return lastSheet == null || !choices(sheet).equals(choices(lastSheet));
     }
 
-    private static List<Choices> choices(ScoreSheet sheet) {
-        return sheet.components().stream().map(Choices::of).toList();
+    private static List<RankingSummary> choices(ScoreSheet sheet) {
+        return sheet.components().stream().map(RankingSummary::of).toList();
     }
 
     /**
-     * The parts of a component's scores that can change which cluster the lead chooses. The order of the candidates is
-     * left out, except for the preferred cluster.
+     * The parts of a component's scores that can change which cluster the leader chooses. The order of the candidates
+     * is left out, except for the preferred cluster.
      *
      * @param ranks the tier rank and the number of broken limits of each candidate
      * @param wanted the cluster to which the component should go, if any
      */
-    private record Choices(Map<String, List<Integer>> ranks, Map<String, Integer> reasons, List<String> wanted) {
+    private record RankingSummary(Map<String, List<Integer>> ranks, Map<String, Integer> reasons, List<String> wanted) {
 
-        static Choices of(ComponentScores scores) {
+        static RankingSummary of(ComponentScores scores) {
             Map<String, List<Integer>> ranks = scores.candidates().stream()
                     .collect(Collectors.toMap(Candidate::cluster, c -> List.of(c.tierRank(), c.broken())));
             Offers offers = scores.offers();
             Stream<String> wanted = offers == null || offers.from().isEmpty()
                     ? scores.candidates().stream().map(Candidate::cluster)
                     : offers.worthwhile().stream().map(Offers.Offer::cluster);
-            return new Choices(ranks, scores.reasons(), wanted.limit(1).toList());
+            return new RankingSummary(ranks, scores.reasons(), wanted.limit(1).toList());
         }
     }
 

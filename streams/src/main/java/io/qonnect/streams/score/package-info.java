@@ -1,4 +1,4 @@
-/** Score: updates the score sheets of applications when wishes or profiles change. */
+/** Score: updates the score sheets of applications when their specs or cluster profiles change. */
 @NullMarked
 package io.qonnect.streams.score;
 

@@ -10,7 +10,7 @@ import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.record.Json;
-import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.NodeReading;
 import io.qonnect.kb.report.NodeReport;
@@ -125,7 +125,7 @@ class AssessCoreTest {
                 .isEqualTo(10.0);
 
         List<Effect> later = new ArrayList<>();
-        for (long second = 0; second <= RetainedNodeValues.COUNTS_FOR.toSeconds(); second++) {
+        for (long second = 0; second <= RetainedNodeValues.RETENTION.toSeconds(); second++) {
             later.addAll(report("fog-1", "heartbeat", Report.of("next", 2 + second, new Heartbeat(1000, true, false))));
             later.addAll(pass(SECOND));
         }
@@ -151,12 +151,12 @@ class AssessCoreTest {
                         .fact(Metric.POWER)
                         .value())
                 .isEqualTo(2.0);
-        assertThat(published(live("fog-1", RetainedNodeValues.COUNTS_FOR))).isEmpty();
+        assertThat(published(live("fog-1", RetainedNodeValues.RETENTION))).isEmpty();
 
         List<Effect> effects = live("fog-1", Duration.ofSeconds(1));
         assertThat(profile(effects).fact(Metric.POWER).problem()).isEqualTo("node n2 does not say its power.node");
         assertThat(told(effects)).hasSize(1);
-        assertThat(published(live("fog-1", RetainedNodeValues.COUNTS_FOR))).isEmpty();
+        assertThat(published(live("fog-1", RetainedNodeValues.RETENTION))).isEmpty();
 
         assertThat(profile(node("fog-1", "n2", USED, power("4")))
                         .fact(Metric.POWER)
@@ -178,7 +178,7 @@ class AssessCoreTest {
     void keepsRemovedLabelForAWhile() {
         ready("fog-1");
         assertThat(published(node("fog-1", "n1", USED, Map.of()))).isEmpty();
-        live("fog-1", RetainedNodeValues.COUNTS_FOR);
+        live("fog-1", RetainedNodeValues.RETENTION);
         assertThat(profile(live("fog-1", Duration.ofSeconds(1))).facts()).doesNotContainKey("power.node");
     }
 
@@ -188,7 +188,7 @@ class AssessCoreTest {
         node("fog-1", "n1", USED, power("2"), Map.of("zone", "b"));
         assertThat(profile(node("fog-1", "n2", USED, power("2"), Map.of())).labels())
                 .containsEntry("zone", "b");
-        live("fog-1", RetainedNodeValues.COUNTS_FOR);
+        live("fog-1", RetainedNodeValues.RETENTION);
         assertThat(profile(live("fog-1", Duration.ofSeconds(1))).labels()).isEmpty();
 
         assertThat(profile(node("fog-1", "n2", USED, power("2"), Map.of("zone", "b")))
@@ -206,7 +206,7 @@ class AssessCoreTest {
         core.report("fog-1", record("fog-1", "node/n1", null), now);
         assertThat(profile(node("fog-1", "n1", USED, power("2"), Map.of())).labels())
                 .containsEntry("zone", "b");
-        live("fog-1", RetainedNodeValues.COUNTS_FOR);
+        live("fog-1", RetainedNodeValues.RETENTION);
         assertThat(profile(live("fog-1", Duration.ofSeconds(1))).labels()).isEmpty();
     }
 
@@ -242,7 +242,7 @@ class AssessCoreTest {
         assertThat(after.labels()).isEqualTo(before.labels()).containsEntry("zone", "b");
         assertThat(after.facts()).isEqualTo(before.facts()).containsKeys("power.node", "cpu.allocatable");
 
-        assertThat(published(live("fog-1", RetainedNodeValues.COUNTS_FOR.multipliedBy(2))))
+        assertThat(published(live("fog-1", RetainedNodeValues.RETENTION.multipliedBy(2))))
                 .isEmpty();
         assertThat(profile(node("fog-1", "n1", USED, power("3"), Map.of("zone", "c")))
                         .labels())
@@ -315,7 +315,8 @@ class AssessCoreTest {
         node("fog-1", "n1", NODE.minus(new Resources(60, 1L << 30, 1L << 30, 10)), power("2"));
         assertThat(published(node("fog-1", "n1", NODE.minus(new Resources(100, 1L << 30, 1L << 30, 10)), power("2"))))
                 .isEmpty();
-        assertThat(published(live("fog-1", DeadBand.OPEN_FOR))).isEmpty();
+        assertThat(published(live("fog-1", ProfileChangeFilter.SMALL_INCREASE_DELAY)))
+                .isEmpty();
 
         ClusterProfile profile = profile(live("fog-1", Duration.ofSeconds(1)));
         assertThat(profile.capacity().largestNodeFree().cpuMillis()).isEqualTo(100);
@@ -423,9 +424,9 @@ class AssessCoreTest {
         assertThat(core.tick(now))
                 .containsExactly(
                         new Effect.Unpublish("fog-1"),
-                        new Effect.Keep("node/fog-1/n1", null),
-                        new Effect.Keep("heartbeat/fog-1", null),
-                        new Effect.Keep("sent/fog-1", null));
+                        new Effect.StoreValue("node/fog-1/n1", null),
+                        new Effect.StoreValue("heartbeat/fog-1", null),
+                        new Effect.StoreValue("sent/fog-1", null));
         assertThat(published(core.republishAll(now)))
                 .extracting(ClusterProfile::cluster)
                 .as("who still reports would have no nodes when it joins again")
@@ -468,8 +469,9 @@ class AssessCoreTest {
     void refusesARegistrationWithEveryProblem() {
         List<Effect> effects =
                 register("fog-1", "{\"name\":\"fog-2\",\"tier\":\"swamp\",\"facts\":{\"cost.node\":\"-1\"}}");
-        assertThat(effects).hasAtLeastOneElementOfType(Effect.Refuse.class);
-        assertThat(((Effect.Refuse) effects.get(0)).letter().problems()).hasSize(3);
+        assertThat(effects).hasAtLeastOneElementOfType(Effect.WriteDeadLetter.class);
+        assertThat(((Effect.WriteDeadLetter) effects.get(0)).letter().problems())
+                .hasSize(3);
         assertThat(published(effects)).isEmpty();
     }
 
@@ -504,8 +506,8 @@ class AssessCoreTest {
         List<Effect> effects = report("fog-1", "heartbeat", Report.of("next", 2, new Heartbeat(1000, true, false)));
         assertThat(profile(effects).capacity().nodes()).isEqualTo(1);
         assertThat(effects)
-                .contains(new Effect.Keep("node/fog-1/n1", null), new Effect.Keep("node/fog-1/n2", null))
-                .doesNotContain(new Effect.Keep("node/fog-1/n3", null));
+                .contains(new Effect.StoreValue("node/fog-1/n1", null), new Effect.StoreValue("node/fog-1/n2", null))
+                .doesNotContain(new Effect.StoreValue("node/fog-1/n3", null));
     }
 
     @Test
@@ -520,7 +522,7 @@ class AssessCoreTest {
     }
 
     @Test
-    void restoresStateAndSilence() throws UnreadableRecord {
+    void restoresStateAndSilence() throws UnreadableRecordException {
         List<Effect> effects = new ArrayList<>(ready("fog-1"));
         effects.addAll(ready("fog-2"));
         now += 5 * SECOND;
@@ -539,7 +541,7 @@ class AssessCoreTest {
      * keeps for only a day.
      */
     @Test
-    void unregistersClusterRemovedDuringDowntime() throws UnreadableRecord {
+    void unregistersClusterRemovedDuringDowntime() throws UnreadableRecordException {
         List<Effect> before = new ArrayList<>(ready("fog-1"));
         before.addAll(ready("fog-2"));
         AssessCore restarted = restarted(before);
@@ -554,7 +556,7 @@ class AssessCoreTest {
     }
 
     @Test
-    void recreatedTopicUnregistersNoCluster() throws UnreadableRecord {
+    void recreatedTopicUnregistersNoCluster() throws UnreadableRecordException {
         assertThat(restarted(ready("fog-1")).members(new RegisteredClusters(Set.of(), 9), 8))
                 .isEmpty();
         assertThat(restarted(ready("fog-1")).members(new RegisteredClusters(Set.of("fog-2"), 1), 8))
@@ -566,18 +568,18 @@ class AssessCoreTest {
      * does not list the cluster.
      */
     @Test
-    void keepsClusterThatJoinsDuringRead() throws UnreadableRecord {
+    void keepsClusterThatJoinsDuringRead() throws UnreadableRecordException {
         AssessCore restarted = restarted(ready("fog-1"));
         restarted.registration(registration("fog-1", "{\"name\":\"fog-1\",\"tier\":\"edge\"}"), 8);
         assertThat(restarted.members(new RegisteredClusters(Set.of("fog-2"), 9), 8))
                 .isEmpty();
     }
 
-    private static AssessCore restarted(List<Effect> before) throws UnreadableRecord {
+    private static AssessCore restarted(List<Effect> before) throws UnreadableRecordException {
         TreeMap<String, Object> kept = new TreeMap<>();
         before.stream()
-                .filter(Effect.Keep.class::isInstance)
-                .map(Effect.Keep.class::cast)
+                .filter(Effect.StoreValue.class::isInstance)
+                .map(Effect.StoreValue.class::cast)
                 .forEach(k -> kept.put(k.key(), Objects.requireNonNull(k.value())));
         AssessCore restarted = new AssessCore(AssessSettings.defaults());
         for (Map.Entry<String, Object> entry : kept.entrySet()) {
@@ -597,8 +599,8 @@ class AssessCoreTest {
     private String refusal(String key, String value) {
         List<Effect> effects = core.report("fog-1", record("fog-1", key, value.getBytes(UTF_8)), now);
         return effects.stream()
-                .filter(Effect.Refuse.class::isInstance)
-                .map(e -> ((Effect.Refuse) e).letter().problems().get(0))
+                .filter(Effect.WriteDeadLetter.class::isInstance)
+                .map(e -> ((Effect.WriteDeadLetter) e).letter().problems().get(0))
                 .findFirst()
                 .orElse("not refused");
     }
@@ -699,8 +701,8 @@ class AssessCoreTest {
 
     private static List<String> told(List<Effect> effects) {
         return effects.stream()
-                .filter(Effect.Tell.class::isInstance)
-                .map(e -> ((Effect.Tell) e).message())
+                .filter(Effect.EmitEvent.class::isInstance)
+                .map(e -> ((Effect.EmitEvent) e).message())
                 .toList();
     }
 }

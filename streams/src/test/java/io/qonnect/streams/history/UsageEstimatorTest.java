@@ -21,7 +21,7 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.placement.Placement;
 import io.qonnect.kb.record.Json;
-import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.streams.core.Effect;
 import io.qonnect.streams.score.ScoreCore;
 import java.time.Duration;
@@ -129,7 +129,7 @@ class UsageEstimatorTest {
     }
 
     @Test
-    void keepsTheBaselineAndLosesNoTimeInARestart() throws UnreadableRecord {
+    void keepsTheBaselineAndLosesNoTimeInARestart() throws UnreadableRecordException {
         place("coal");
         place("sun");
         pass(7);
@@ -140,7 +140,7 @@ class UsageEstimatorTest {
     }
 
     @Test
-    void leavesOutALongPause() throws UnreadableRecord {
+    void leavesOutALongPause() throws UnreadableRecordException {
         place("coal");
         pass(10);
         restartAfter(600);
@@ -152,7 +152,7 @@ class UsageEstimatorTest {
     }
 
     @Test
-    void takesThePresentPlaceAsBaselineAfterAnUpgrade() throws UnreadableRecord {
+    void takesThePresentPlaceAsBaselineAfterAnUpgrade() throws UnreadableRecordException {
         place("coal");
         place("sun");
         store.clear();
@@ -189,7 +189,7 @@ class UsageEstimatorTest {
         assertThat(records).hasSize(5).allMatch(record -> Json.bytes(record).length < 25_000);
     }
 
-    private void restartAfter(int minutes) throws UnreadableRecord {
+    private void restartAfter(int minutes) throws UnreadableRecordException {
         now = now.plusSeconds(60L * minutes);
         estimator = new UsageEstimator(score, now);
         for (Map.Entry<String, byte[]> kept : store.entrySet()) {
@@ -247,7 +247,7 @@ class UsageEstimatorTest {
 
     private void run(List<Effect> effects) {
         for (Effect effect : effects) {
-            if (effect instanceof Effect.Keep keep) {
+            if (effect instanceof Effect.StoreValue keep) {
                 Object value = keep.value();
                 store.compute(keep.key(), (key, old) -> value == null ? null : Json.bytes(value));
             } else {

@@ -17,8 +17,8 @@ record BadRecord(int number, String what, String where, String code, Supplier<Li
     /** Returns the code of the dead letter among the effects; {@code taken} if there is none. */
     static String code(List<Effect> effects) {
         return effects.stream()
-                .filter(Effect.Refuse.class::isInstance)
-                .map(e -> ((Effect.Refuse) e).letter().code())
+                .filter(Effect.WriteDeadLetter.class::isInstance)
+                .map(e -> ((Effect.WriteDeadLetter) e).letter().code())
                 .findFirst()
                 .orElse("taken");
     }

@@ -32,11 +32,11 @@ class BadRecordTest {
         List<Effect> effects = bad.read().get();
         assertThat(BadRecord.code(effects)).as(effects.toString()).isEqualTo(bad.code());
         for (Effect effect : effects) {
-            if (effect instanceof Effect.Refuse refuse) {
+            if (effect instanceof Effect.WriteDeadLetter refuse) {
                 assertThat(Json.bytes(refuse.letter())).hasSizeLessThan(MOST_LETTER_BYTES);
                 assertThat(refuse.letter().problems()).allSatisfy(BadRecordTest::isFitToBeShown);
             }
-            if (effect instanceof Effect.Tell tell) {
+            if (effect instanceof Effect.EmitEvent tell) {
                 isFitToBeShown(tell.message());
                 assertThat(tell.severity()).isNotEqualTo(Event.Severity.UNKNOWN);
             }

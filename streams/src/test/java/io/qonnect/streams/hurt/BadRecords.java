@@ -7,7 +7,7 @@ import io.qonnect.kb.fixture.BadInput;
 import io.qonnect.kb.fixture.BadInputs;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.record.Json;
-import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.NodeReading;
 import io.qonnect.kb.report.NodeReport;
@@ -142,7 +142,7 @@ final class BadRecords {
                     String node = node("2.4", "W").replace("\"n\"", "\"n" + i + "\"");
                     core.restore("node/fog-1/n" + i, node.getBytes(UTF_8), 0);
                 }
-            } catch (UnreadableRecord e) {
+            } catch (UnreadableRecordException e) {
                 throw new IllegalStateException(e);
             }
         }

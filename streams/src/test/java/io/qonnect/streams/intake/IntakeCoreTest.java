@@ -3,14 +3,14 @@ package io.qonnect.streams.intake;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.application.WishHash;
-import io.qonnect.kb.application.reading.DeleteOptions;
+import io.qonnect.kb.application.reading.OrphanDeletionFormat;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.record.Json;
-import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.streams.core.Effect;
 import io.qonnect.streams.core.IncomingRecord;
@@ -31,7 +31,7 @@ class IntakeCoreTest {
         assertThat(wish.generation()).isEqualTo(12);
         assertThat(wish.application()).hasToString("shop/shop");
         assertThat(wish.deleted()).isFalse();
-        assertThat(effects).contains(new Effect.Keep("wish/shop/shop/" + wish.generation(), wish));
+        assertThat(effects).contains(new Effect.StoreValue("wish/shop/shop/" + wish.generation(), wish));
         assertThat(told(effects)).isEqualTo("SpecAccepted: shop/shop is accepted as generation 12: 1 component.");
     }
 
@@ -138,9 +138,9 @@ class IntakeCoreTest {
     void acceptsADeletionThatOrphans() {
         put(1, null, spec("shop", "web", 1));
 
-        Wish wish = published(put(2, "shop", new String(DeleteOptions.orphan(), StandardCharsets.UTF_8)));
+        Wish wish = published(put(2, "shop", new String(OrphanDeletionFormat.orphan(), StandardCharsets.UTF_8)));
 
-        assertThat(wish).isEqualTo(new Wish(AppKey.parse("shop"), 2, WishHash.DELETED, true, null, true));
+        assertThat(wish).isEqualTo(new Wish(AppKey.parse("shop"), 2, ApplicationSpecHasher.DELETED, true, null, true));
     }
 
     @Test
@@ -196,7 +196,7 @@ class IntakeCoreTest {
     }
 
     @Test
-    void remembersAcrossARestart() throws UnreadableRecord {
+    void remembersAcrossARestart() throws UnreadableRecordException {
         Wish wish = published(put(7, null, spec("shop", "web", 1)));
         IntakeCore restarted = new IntakeCore();
         restarted.restore("wish/shop/shop", Json.bytes(wish));
@@ -206,7 +206,7 @@ class IntakeCoreTest {
     }
 
     @Test
-    void ignoresLateStateOfDisconnectedInstance() throws UnreadableRecord {
+    void ignoresLateStateOfDisconnectedInstance() throws UnreadableRecordException {
         TreeMap<String, Object> kept = new TreeMap<>();
         keep(kept, put(9, null, spec("shop", "web", 1)));
         List<Effect> late = put(10, null, spec("shop", "web", 2));
@@ -219,7 +219,7 @@ class IntakeCoreTest {
         for (Map.Entry<String, Object> entry : kept.entrySet()) {
             restarted.restore(entry.getKey(), Json.bytes(entry.getValue()));
         }
-        assertThat(restarted.forgetSuperseded()).containsExactly(new Effect.Keep("wish/shop/shop/10", null));
+        assertThat(restarted.forgetSuperseded()).containsExactly(new Effect.StoreValue("wish/shop/shop/10", null));
         assertThat(restarted.forgetSuperseded()).isEmpty();
         assertThat(restarted.spec(incoming(11, null, spec("shop", "front", 2))))
                 .containsExactly(new Effect.Publish("shop/shop", newest));
@@ -230,7 +230,7 @@ class IntakeCoreTest {
      * its state but before committing its offset.
      */
     @Test
-    void keepsRefusalWhenReadAgain() throws UnreadableRecord {
+    void keepsRefusalWhenReadAgain() throws UnreadableRecordException {
         String other = spec("copy", "web", 1).replace("name: copy}", "name: copy, namespace: shop}");
         TreeMap<String, Object> kept = new TreeMap<>();
         keep(kept, put(10, null, spec("shop", "web", 1)));
@@ -251,15 +251,15 @@ class IntakeCoreTest {
         TreeMap<String, Object> kept = new TreeMap<>();
         keep(kept, put(1, null, spec("shop", "web", 1)));
         String other = spec("copy", "web", 1).replace("name: copy}", "name: copy, namespace: shop}");
-        for (int offset = 2; offset < RecentRefusals.MOST + 4; offset++) {
+        for (int offset = 2; offset < RecentRefusals.MAX_ENTRIES + 4; offset++) {
             refused(keep(kept, put(offset, null, other)));
         }
-        assertThat(kept).hasSize(2 + RecentRefusals.MOST).doesNotContainKeys("refused/2", "refused/3");
+        assertThat(kept).hasSize(2 + RecentRefusals.MAX_ENTRIES).doesNotContainKeys("refused/2", "refused/3");
     }
 
     private static List<Effect> keep(Map<String, Object> kept, List<Effect> effects) {
         for (Effect effect : effects) {
-            if (effect instanceof Effect.Keep keep) {
+            if (effect instanceof Effect.StoreValue keep) {
                 Object value = keep.value();
                 if (value == null) {
                     kept.remove(keep.key());
@@ -320,8 +320,8 @@ class IntakeCoreTest {
     private static DeadLetter refused(List<Effect> effects) {
         assertThat(effects).noneMatch(Effect.Publish.class::isInstance);
         return effects.stream()
-                .filter(Effect.Refuse.class::isInstance)
-                .map(e -> ((Effect.Refuse) e).letter())
+                .filter(Effect.WriteDeadLetter.class::isInstance)
+                .map(e -> ((Effect.WriteDeadLetter) e).letter())
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("nothing refused: " + effects));
     }
@@ -331,6 +331,6 @@ class IntakeCoreTest {
     }
 
     private static String text(Effect effect) {
-        return effect instanceof Effect.Tell tell ? tell.reason() + ": " + tell.message() : effect.toString();
+        return effect instanceof Effect.EmitEvent tell ? tell.reason() + ": " + tell.message() : effect.toString();
     }
 }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.Json;
-import io.qonnect.kb.record.UnreadableRecord;
-import io.qonnect.kb.tenant.TenantDocument;
+import io.qonnect.kb.record.UnreadableRecordException;
+import io.qonnect.kb.tenant.TenantDocumentCodec;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.streams.core.Effect;
 import io.qonnect.streams.core.IncomingRecord;
@@ -30,7 +30,7 @@ class IntakeOwnersTest {
     private IntakeCore core = new IntakeCore();
 
     @Test
-    void refusesOtherWritersUntilTheyTakeOver() throws UnreadableRecord {
+    void refusesOtherWritersUntilTheyTakeOver() throws UnreadableRecordException {
         assertThat(publish("web", "a", HUB)).isEqualTo("accepted");
         restart();
 
@@ -61,7 +61,7 @@ class IntakeOwnersTest {
     }
 
     @Test
-    void enforcesAQuotaOverAllApplicationsOfANamespace() throws UnreadableRecord {
+    void enforcesAQuotaOverAllApplicationsOfANamespace() throws UnreadableRecordException {
         tenant("spec: {clusters: [fog-1], quota: {components: 1}}");
         assertThat(publish("web", "a", ANYBODY)).isEqualTo("accepted");
         restart();
@@ -81,7 +81,7 @@ class IntakeOwnersTest {
     }
 
     @Test
-    void changesNoVerdictWhenTheInboxIsReadAgain() throws UnreadableRecord {
+    void changesNoVerdictWhenTheInboxIsReadAgain() throws UnreadableRecordException {
         tenant("spec: {clusters: [fog-1], quota: {components: 1}}");
         publish("web", "a", HUB);
         publish("api", "a", ANYBODY);
@@ -101,7 +101,7 @@ class IntakeOwnersTest {
 
     private void tenant(String body) {
         send(
-                TenantDocument.key("shop"),
+                TenantDocumentCodec.key("shop"),
                 "{apiVersion: qonnect.io/v1alpha1, kind: Tenant, metadata: {name: shop}, " + body + "}",
                 ANYBODY);
     }
@@ -129,19 +129,19 @@ class IntakeOwnersTest {
     private String run(List<Effect> effects) {
         String verdict = "unchanged";
         for (Effect effect : effects) {
-            if (effect instanceof Effect.Keep keep) {
+            if (effect instanceof Effect.StoreValue keep) {
                 store.compute(keep.key(), (key, old) -> keep.value() == null ? null : Json.bytes(keep.value()));
             } else if (effect instanceof Effect.Publish publish) {
                 wishes.put(publish.key(), (Wish) publish.value());
                 verdict = "accepted";
-            } else if (effect instanceof Effect.Refuse refuse) {
+            } else if (effect instanceof Effect.WriteDeadLetter refuse) {
                 verdict = refuse.letter().code() + " " + refuse.letter().problems();
             }
         }
         return verdict;
     }
 
-    private void restart() throws UnreadableRecord {
+    private void restart() throws UnreadableRecordException {
         core = new IntakeCore();
         for (Map.Entry<String, byte[]> entry : store.entrySet()) {
             core.restore(entry.getKey(), entry.getValue());

@@ -9,7 +9,7 @@ import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.record.ExpectedGeneration;
 import io.qonnect.kb.record.Json;
-import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.streams.core.Effect;
 import io.qonnect.streams.core.IncomingRecord;
@@ -34,7 +34,7 @@ class IntakeVersionsTest {
     private static final Instant START = Instant.parse("2026-03-02T09:00:00Z");
 
     private final List<IncomingRecord> inbox = new ArrayList<>();
-    private final List<Effect.Keep> changelog = new ArrayList<>();
+    private final List<Effect.StoreValue> changelog = new ArrayList<>();
     private final Map<String, byte[]> store = new TreeMap<>();
     private final Map<String, Wish> versions = new TreeMap<>();
     private final Map<Long, String> refused = new TreeMap<>();
@@ -42,7 +42,7 @@ class IntakeVersionsTest {
     private IntakeCore core = new IntakeCore();
 
     @Test
-    void acceptsOnlyTheExpectedGeneration() throws UnreadableRecord {
+    void acceptsOnlyTheExpectedGeneration() throws UnreadableRecordException {
         send("a", "any");
         send("a", "0");
         send("a", "none");
@@ -62,7 +62,7 @@ class IntakeVersionsTest {
     }
 
     @Test
-    void takesARecordThatIsSentTwiceForUnchanged() throws UnreadableRecord {
+    void takesARecordThatIsSentTwiceForUnchanged() throws UnreadableRecordException {
         send("a", "none");
         send("a", "none");
         send(null, "0");
@@ -72,7 +72,7 @@ class IntakeVersionsTest {
     }
 
     @Test
-    void refusesAConditionThatItCannotRead() throws UnreadableRecord {
+    void refusesAConditionThatItCannotRead() throws UnreadableRecordException {
         send("a", null);
         for (String wrong : List.of("", "-1", "00", "\"0\"", "zero\n")) {
             send("b", wrong);
@@ -82,7 +82,7 @@ class IntakeVersionsTest {
     }
 
     @Test
-    void keepsTheLastTenVersionsUnderTenKeys() throws UnreadableRecord {
+    void keepsTheLastTenVersionsUnderTenKeys() throws UnreadableRecordException {
         for (int i = 0; i < 25; i++) {
             send("v" + i, null);
         }
@@ -91,7 +91,7 @@ class IntakeVersionsTest {
     }
 
     @Test
-    void keepsTheWishOfAnOlderStreamsWhenItIsReplaced() throws UnreadableRecord {
+    void keepsTheWishOfAnOlderStreamsWhenItIsReplaced() throws UnreadableRecordException {
         send("a", null);
         versions.clear();
         changelog.removeIf(keep -> keep.key().startsWith(VersionArchive.KEY));
@@ -101,7 +101,7 @@ class IntakeVersionsTest {
     }
 
     @Test
-    void clearsVersionsOfDeletedApplicationsOnlyAndAgainAfterACrash() throws UnreadableRecord {
+    void clearsVersionsOfDeletedApplicationsOnlyAndAgainAfterACrash() throws UnreadableRecordException {
         Instant late = START.plus(Duration.ofDays(15));
         send("a", null);
         assertThat(core.expireVersions(late)).isEmpty();
@@ -120,13 +120,13 @@ class IntakeVersionsTest {
      * changelog may end anywhere after the last commit, and all versions written since that commit may be lost.
      */
     @Test
-    void decidesAndKeepsTheSameAfterACrash() throws UnreadableRecord {
+    void decidesAndKeepsTheSameAfterACrash() throws UnreadableRecordException {
         for (int seed = 0; seed < 40; seed++) {
             new IntakeVersionsTest().crash(new Random(seed));
         }
     }
 
-    private void crash(Random random) throws UnreadableRecord {
+    private void crash(Random random) throws UnreadableRecordException {
         int committed = random.nextInt(30);
         int committedChanges = 0;
         Map<String, Wish> committedVersions = Map.of();
@@ -161,7 +161,7 @@ class IntakeVersionsTest {
     }
 
     /** Sends a new version of the application to Intake; null content = a deletion. */
-    private void send(@Nullable String content, @Nullable String expected) throws UnreadableRecord {
+    private void send(@Nullable String content, @Nullable String expected) throws UnreadableRecordException {
         byte[] value = content == null ? null : """
                 apiVersion: qonnect.io/v1alpha1
                 kind: Application
@@ -178,7 +178,7 @@ class IntakeVersionsTest {
         run(core.spec(inbox.get(offset)));
     }
 
-    private void restart(int changes) throws UnreadableRecord {
+    private void restart(int changes) throws UnreadableRecordException {
         store.clear();
         changelog.subList(0, changes).forEach(this::keep);
         core = new IntakeCore();
@@ -188,23 +188,23 @@ class IntakeVersionsTest {
         run(core.forgetSuperseded());
     }
 
-    private void keep(Effect.Keep keep) {
+    private void keep(Effect.StoreValue keep) {
         Object value = keep.value();
         store.compute(keep.key(), (key, old) -> value == null ? null : Json.bytes(value));
     }
 
-    private void run(List<Effect> effects) throws UnreadableRecord {
+    private void run(List<Effect> effects) throws UnreadableRecordException {
         for (Effect effect : effects) {
-            if (effect instanceof Effect.Keep keep) {
+            if (effect instanceof Effect.StoreValue keep) {
                 changelog.add(keep);
                 keep(keep);
             } else if (effect instanceof Effect.Archive archive) {
                 versions.compute(archive.key(), (key, old) -> archive.wish());
-            } else if (effect instanceof Effect.ArchiveKept archive) {
+            } else if (effect instanceof Effect.ArchiveStored archive) {
                 versions.put(archive.key(), Json.read(Objects.requireNonNull(store.get(archive.kept())), Wish.class));
             } else if (effect instanceof Effect.Publish publish) {
                 accepted.add(((Wish) publish.value()).generation());
-            } else if (effect instanceof Effect.Refuse refuse) {
+            } else if (effect instanceof Effect.WriteDeadLetter refuse) {
                 DeadLetter letter = refuse.letter();
                 refused.put(
                         letter.offset(), letter.code() + " " + letter.problems().get(0));

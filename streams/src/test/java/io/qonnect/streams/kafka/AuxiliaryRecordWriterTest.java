@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.record.Json;
-import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.topic.Topics;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -48,7 +48,7 @@ class AuxiliaryRecordWriterTest {
     }
 
     @Test
-    void replacesLetterWithoutTopicByEvent() throws InterruptedException, UnreadableRecord {
+    void replacesLetterWithoutTopicByEvent() throws InterruptedException, UnreadableRecordException {
         try (AuxiliaryRecordWriter notes = new AuxiliaryRecordWriter(
                 brokers,
                 topic -> {

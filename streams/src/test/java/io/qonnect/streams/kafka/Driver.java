@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.RecordHeaders;
-import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.record.UnreadableRecordException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -63,7 +63,7 @@ public final class Driver implements AutoCloseable {
         for (TestRecord<byte[], byte[]> record : records(topic)) {
             try {
                 values.add(Json.read(record.value(), type));
-            } catch (UnreadableRecord e) {
+            } catch (UnreadableRecordException e) {
                 throw new AssertionError("unreadable on " + topic, e);
             }
         }

@@ -39,7 +39,7 @@ class FailedThreadTest {
                 StreamsProperties.of(settings, "test", 1, Duration.ofSeconds(6), false),
                 new FailingClients());
         try (streams) {
-            StreamsProcess.withFailureHandlers("test", streams, new Readiness(null, told::countDown))
+            StreamsProcess.withFailureHandlers("test", streams, new ReadyFileUpdater(null, told::countDown))
                     .start();
             assertThat(told.await(30, TimeUnit.SECONDS)).isTrue();
         }

@@ -16,7 +16,7 @@ class StreamsSettingsTest {
 
     @Test
     void reportsAllProblemsAtOnce() {
-        StreamsSettings.Read read = StreamsSettings.of(
+        StreamsSettings.ParseResult read = StreamsSettings.of(
                 Map.of("QONNECT_NAME", "a b", "QONNECT_PROFILE", "quick", "QONNECT_STATE_DIR", "\0"));
         assertThat(read.settings()).isNull();
         assertThat(read.problems())

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.record.Json;
-import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.topic.Topics;
 import java.util.Map;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 class WriteFailureHandlerTest {
     @Test
-    void replacesTooLargeRecordByEvent() throws UnreadableRecord {
+    void replacesTooLargeRecordByEvent() throws UnreadableRecordException {
         Response response = handle(Topics.APPLICATIONS, new RecordTooLargeException("too large"));
         assertThat(response.result()).isEqualTo(Result.RESUME);
         assertThat(response.deadLetterQueueRecords()).hasSize(1);

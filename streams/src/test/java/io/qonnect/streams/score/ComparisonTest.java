@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.qonnect.kb.application.RankingAlgorithm;
-import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.score.Candidate;
 import io.qonnect.kb.score.ClusterRejection;
-import io.qonnect.qos.explain.Explanation;
-import io.qonnect.qos.explain.MoveGain;
+import io.qonnect.qos.explain.PlacementExplainer;
+import io.qonnect.qos.explain.RelativeGainCalculator;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -33,7 +33,7 @@ class ComparisonTest {
     }
 
     private double gainOfTheBest() {
-        return MoveGain.percent(
+        return RelativeGainCalculator.percent(
                 signals.scores().candidates().get(0),
                 signals.scores().candidates().get(1));
     }
@@ -50,7 +50,7 @@ class ComparisonTest {
         cheapOrClean(50);
         signals.wish("weights: {cost: 2, carbon: 1}");
         assertThat(signals.ranking()).containsExactly("cheap", "clean");
-        assertThat(Explanation.remarks(signals.scores(), "cheap", RankingAlgorithm.Borda))
+        assertThat(PlacementExplainer.remarks(signals.scores(), "cheap", RankingAlgorithm.Borda))
                 .singleElement()
                 .asString()
                 .startsWith(
@@ -58,12 +58,12 @@ class ComparisonTest {
     }
 
     @Test
-    void givesATieToTheLargerGainOnceAValueChanges() throws UnreadableRecord {
+    void givesATieToTheLargerGainOnceAValueChanges() throws UnreadableRecordException {
         cheapOrClean(60);
         signals.wish("weights: {cost: 1, carbon: 1}");
         signals.place("cheap", 30);
         signals.restart();
-        assertThat(Explanation.of(signals.scores(), "clean"))
+        assertThat(PlacementExplainer.of(signals.scores(), "clean"))
                 .first()
                 .isEqualTo("web -> clean: equal in total to cheap; its values are better, for a gain of 43.5 %.");
         assertThat(signals.everOffered()).isEmpty();
@@ -78,7 +78,7 @@ class ComparisonTest {
      * not count as changes, and so must not cause an offer.
      */
     @Test
-    void takesReplayedValuesForNoChange() throws UnreadableRecord {
+    void takesReplayedValuesForNoChange() throws UnreadableRecordException {
         cheapOrClean(600);
         cheapOrClean(60);
         signals.wish("weights: {cost: 1, carbon: 1}");
@@ -131,7 +131,7 @@ class ComparisonTest {
         signals.wish("weights: {cost: 1}");
         signals.place("us", 30);
         assertThat(signals.everOffered()).isEmpty();
-        assertThat(Explanation.remarks(signals.scores(), "us", RankingAlgorithm.Borda))
+        assertThat(PlacementExplainer.remarks(signals.scores(), "us", RankingAlgorithm.Borda))
                 .anyMatch(sentence -> sentence.startsWith("cost of us is not compared, because it is in USD/h"));
 
         signals.write("{selector: {}, metric: exchange.rate, value: 0.9, unit: EUR/USD, source: bank}");
@@ -160,7 +160,7 @@ class ComparisonTest {
         signals.tick();
 
         signals.wish("weights: {water.usage: 1}");
-        assertThat(Explanation.of(signals.scores(), "b"))
+        assertThat(PlacementExplainer.of(signals.scores(), "b"))
                 .first()
                 .isEqualTo(
                         "web -> b: water.usage decides (weight 1.00): 0.4 l/kWh against 1.80 l/kWh of a, 77.8 % less.");

@@ -7,7 +7,7 @@ import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.ValueTrend;
 import io.qonnect.kb.reading.ServiceReading;
-import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.record.UnreadableRecordException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -83,7 +83,7 @@ class ReadingsTest {
     }
 
     @Test
-    void followsACalendarAfterARestart() throws UnreadableRecord {
+    void followsACalendarAfterARestart() throws UnreadableRecordException {
         signals.prices("a1", Duration.ofMinutes(1), 80, -5, 20);
         signals.pass(Duration.ofSeconds(30));
         long next = signals.assess.nextReading();

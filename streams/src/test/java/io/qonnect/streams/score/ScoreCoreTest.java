@@ -19,7 +19,7 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.placement.Placement;
 import io.qonnect.kb.record.Json;
-import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.score.Candidate;
 import io.qonnect.kb.score.RescoreRequest;
 import io.qonnect.kb.score.ScoreSheet;
@@ -82,12 +82,12 @@ class ScoreCoreTest {
      * new sequence numbers.
      */
     @Test
-    void storesOnlyOffsetOfUnchangedProfile() throws UnreadableRecord {
+    void storesOnlyOffsetOfUnchangedProfile() throws UnreadableRecordException {
         testbed();
         run(core.wish(Bookinfo.wish(7, Objective.energy)));
         ClusterProfile p = edit("fog-energy", null, null);
         List<Effect> effects = profile(with(p, p.labels(), p.facts(), p.sequence() + 600));
-        assertThat(effects).containsExactly(new Effect.Keep("profile-offset", offset));
+        assertThat(effects).containsExactly(new Effect.StoreValue("profile-offset", offset));
         run(effects);
         core.queueRepublish(false);
         ScoreSheet sheet = only(drain());
@@ -148,7 +148,7 @@ class ScoreCoreTest {
     }
 
     @Test
-    void dropsForgottenClusterFromSheets() throws UnreadableRecord {
+    void dropsForgottenClusterFromSheets() throws UnreadableRecordException {
         testbed();
         run(core.wish(Bookinfo.wish(7, Objective.energy)));
         assertThat(run(core.profileGone("fog-energy", ++offset))).isEmpty();
@@ -169,7 +169,7 @@ class ScoreCoreTest {
     }
 
     @Test
-    void exhaustedCapacityMarksRestoredApplication() throws UnreadableRecord {
+    void exhaustedCapacityMarksRestoredApplication() throws UnreadableRecordException {
         testbed();
         run(core.wish(Bookinfo.wish(7, Objective.energy)));
         ScoreCore restarted = restarted();
@@ -256,7 +256,7 @@ class ScoreCoreTest {
     }
 
     @Test
-    void remembersAcrossARestartWithoutManifests() throws UnreadableRecord {
+    void remembersAcrossARestartWithoutManifests() throws UnreadableRecordException {
         testbed();
         run(core.wish(Bookinfo.wish(7, Objective.energy)));
         run(core.placement(placement("reviews", "fog-energy", CopyState.Serving)));
@@ -273,7 +273,7 @@ class ScoreCoreTest {
                 .isEqualTo(7);
     }
 
-    private ScoreCore restarted() throws UnreadableRecord {
+    private ScoreCore restarted() throws UnreadableRecordException {
         ScoreCore restarted = new ScoreCore();
         for (Map.Entry<String, Object> entry : kept.entrySet()) {
             restarted.restore(entry.getKey(), Json.bytes(entry.getValue()));
@@ -301,7 +301,7 @@ class ScoreCoreTest {
 
     private List<ScoreSheet> run(List<Effect> effects) {
         for (Effect effect : effects) {
-            if (effect instanceof Effect.Keep keep) {
+            if (effect instanceof Effect.StoreValue keep) {
                 Object value = keep.value();
                 if (value == null) {
                     kept.remove(keep.key());

@@ -3,8 +3,8 @@ package io.qonnect.streams.score;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.application.WishHash;
 import io.qonnect.kb.application.reading.ApplicationReader;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
@@ -14,7 +14,7 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.placement.Placement;
 import io.qonnect.kb.record.Json;
-import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Report;
@@ -57,7 +57,7 @@ final class SignalFixture {
 
     private final Map<String, byte[]> scoreState = new TreeMap<>();
     private final ReadingValidator gate = new ReadingValidator();
-    private final List<ReadingValidator.Checked> unread = new ArrayList<>();
+    private final List<ReadingValidator.CheckedReading> unread = new ArrayList<>();
     private ScoreCore score = new ScoreCore();
     private long offset;
 
@@ -122,7 +122,7 @@ final class SignalFixture {
                 """.formatted(qos);
         ApplicationSpec spec =
                 ApplicationReader.read(yaml.getBytes(UTF_8)).orElseThrow().spec();
-        scored(score.wish(roundTrip(new Wish(APP, ++offset, WishHash.of(spec), false, spec), Wish.class)));
+        scored(score.wish(roundTrip(new Wish(APP, ++offset, ApplicationSpecHasher.of(spec), false, spec), Wish.class)));
     }
 
     /** Places the component, with the given duration of its last move in seconds. */
@@ -179,7 +179,7 @@ final class SignalFixture {
     }
 
     /** Starts both cores again from their stores. */
-    void restart() throws UnreadableRecord {
+    void restart() throws UnreadableRecordException {
         assess = new AssessCore(AssessSettings.defaults());
         score = new ScoreCore();
         for (Map.Entry<String, byte[]> kept : assessState.entrySet()) {
@@ -209,9 +209,9 @@ final class SignalFixture {
     private List<Object> run(List<Effect> effects, Map<String, byte[]> state) {
         List<Object> published = new ArrayList<>();
         for (Effect effect : effects) {
-            if (effect instanceof Effect.Keep keep) {
+            if (effect instanceof Effect.StoreValue keep) {
                 state.compute(keep.key(), (key, old) -> keep.value() == null ? null : Json.bytes(keep.value()));
-            } else if (effect instanceof Effect.Tell tell) {
+            } else if (effect instanceof Effect.EmitEvent tell) {
                 events.add(tell.reason() + ": " + tell.message());
             } else if (effect instanceof Effect.Publish publish) {
                 published.add(publish.value());

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.RankingAlgorithm;
 import io.qonnect.kb.cluster.FactState;
-import io.qonnect.qos.explain.Explanation;
+import io.qonnect.qos.explain.PlacementExplainer;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -216,7 +216,7 @@ class SteadinessTest {
     void movesOnlyIfThatPaysBeforeTheCurveTurns() {
         beginWithPrices(600, 30, 80, 80);
         assertThat(signals.offered()).isEmpty();
-        assertThat(Explanation.remarks(signals.scores(), "a", RankingAlgorithm.Proportional))
+        assertThat(PlacementExplainer.remarks(signals.scores(), "a", RankingAlgorithm.Proportional))
                 .containsExactly("b scores better, but a move of 600 s would not pay before the values turn.");
 
         signals.place("a", 30);

@@ -2,7 +2,7 @@ package io.qonnect.testbed.access;
 
 import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.kubernetes.CertificateFactory;
-import io.qonnect.testbed.kubernetes.CertificateFactory.Party;
+import io.qonnect.testbed.kubernetes.CertificateFactory.NamedKeyPair;
 import io.qonnect.testbed.kubernetes.Credentials;
 import io.qonnect.testbed.process.Folders;
 import java.io.IOException;
@@ -16,10 +16,10 @@ import javax.security.auth.x500.X500Principal;
  * Certificates are valid for one day by default.
  */
 public final class CertificateAuthority {
-    private static final Duration GOOD_FOR = Duration.ofDays(1);
+    private static final Duration VALIDITY = Duration.ofDays(1);
 
     private final Path folder;
-    private final Party issuer;
+    private final NamedKeyPair issuer;
     private final Duration validity;
 
     /**
@@ -34,17 +34,17 @@ public final class CertificateAuthority {
     private CertificateAuthority(Path folder, String name, Duration validity) {
         this.folder = folder;
         this.validity = validity;
-        this.issuer = Party.named(new X500Principal("CN=" + name));
+        this.issuer = NamedKeyPair.named(new X500Principal("CN=" + name));
     }
 
     /** Creates an authority that writes its certificates and keys to the given folder. */
     public static CertificateAuthority create(String name, Path folder) {
-        return create(name, folder, GOOD_FOR);
+        return create(name, folder, VALIDITY);
     }
 
     /** Creates an authority whose certificates are valid for the given time. */
     public static CertificateAuthority create(String name, Path folder, Duration goodFor) {
-        CertificateAuthority authority = new CertificateAuthority(Folders.make(folder), name, goodFor);
+        CertificateAuthority authority = new CertificateAuthority(Folders.create(folder), name, goodFor);
         write(authority.certificate(), authority.signed(authority.issuer));
         return authority;
     }
@@ -65,7 +65,7 @@ public final class CertificateAuthority {
      * @param file prefix of the names of the certificate and key files
      */
     public Identity identity(String file, X500Principal subject) {
-        Party owner = Party.named(subject);
+        NamedKeyPair owner = NamedKeyPair.named(subject);
         String certificate = signed(owner);
         String key =
                 CertificateFactory.pem("PRIVATE KEY", owner.keys().getPrivate().getEncoded());
@@ -77,7 +77,7 @@ public final class CertificateAuthority {
         return identity;
     }
 
-    private String signed(Party subject) {
+    private String signed(NamedKeyPair subject) {
         return CertificateFactory.pem(CertificateFactory.sign(issuer, subject, validity));
     }
 

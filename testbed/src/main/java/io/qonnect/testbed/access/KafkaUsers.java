@@ -1,7 +1,7 @@
 package io.qonnect.testbed.access;
 
-import io.qonnect.kb.access.kafka.KafkaAccess;
-import io.qonnect.kb.access.kafka.KafkaClientConfigFile;
+import io.qonnect.kb.access.kafka.KafkaClientConfigReader;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.kubernetes.Credentials;
 import java.io.IOException;
@@ -82,13 +82,13 @@ public final class KafkaUsers {
     }
 
     /** Returns the connection settings of one user. */
-    public KafkaAccess access(String bootstrapServers, String user) {
+    public KafkaConnectionSettings access(String bootstrapServers, String user) {
         List<String> problems = new ArrayList<>();
-        var settings = KafkaClientConfigFile.read("test", clientFile(user).toString(), problems);
+        var settings = KafkaClientConfigReader.read("test", clientFile(user).toString(), problems);
         if (!problems.isEmpty()) {
             throw new TestbedException(String.join(" ", problems));
         }
-        return new KafkaAccess(bootstrapServers, settings);
+        return new KafkaConnectionSettings(bootstrapServers, settings);
     }
 
     private Path clientFile(String user, String password) {

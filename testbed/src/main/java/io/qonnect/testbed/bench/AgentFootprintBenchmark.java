@@ -2,7 +2,7 @@ package io.qonnect.testbed.bench;
 
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.testbed.bench.load.SmallAppWorkload;
-import io.qonnect.testbed.bench.proc.CpuUse;
+import io.qonnect.testbed.bench.proc.CpuTimeSnapshot;
 import io.qonnect.testbed.bench.proc.MemoryUse;
 import io.qonnect.testbed.bench.proc.ProcessCategory;
 import java.util.ArrayList;
@@ -50,9 +50,9 @@ public final class AgentFootprintBenchmark {
         String cluster = target.kubeconfigs().keySet().iterator().next();
         SmallAppWorkload apps =
                 SmallAppWorkload.fresh(1).within(new ClusterAffinity(List.of(cluster), Map.of(), List.of()));
-        List<Map<String, Object>> looks = new ArrayList<>();
+        List<Map<String, Object>> samples = new ArrayList<>();
         try (MeasurementConditions conditions = MeasurementConditions.of(target, progressLog);
-                ApplicationLoad load = new ApplicationLoad(target, apps, progressLog)) {
+                ApplicationLoadGenerator load = new ApplicationLoadGenerator(target, apps, progressLog)) {
             int there = 0;
             int missing = 0;
             for (int wanted : settings.applications()) {
@@ -63,16 +63,16 @@ public final class AgentFootprintBenchmark {
                 if (!load.awaitAvailable(0, there)) {
                     progressLog.accept("not all applications are available: the agent is not idle");
                 }
-                looks.add(measure(cluster, wanted));
+                samples.add(measure(cluster, wanted));
             }
-            Map<String, Object> report = BenchmarkReports.begin(
+            Map<String, Object> report = BenchmarkReportFactory.begin(
                     "agent",
                     "memory by /proc/<pid>/smaps_rollup, CPU time by /proc/<pid>/stat, with nothing to do for "
                             + settings.settleSeconds() + " s before");
             report.put("cluster", cluster);
             report.put("missing", missing);
             report.put("windowSeconds", settings.windowSeconds());
-            report.put("looks", looks);
+            report.put("looks", samples);
             conditions.addTo(report);
             load.remove(0, there);
             return report;
@@ -85,27 +85,27 @@ public final class AgentFootprintBenchmark {
             throw new IllegalStateException("the federation has no " + part);
         }
         TimeUnit.SECONDS.sleep(settings.settleSeconds());
-        CpuUse before = CpuUse.now(target.pids());
+        CpuTimeSnapshot before = CpuTimeSnapshot.now(target.pids());
         TimeUnit.SECONDS.sleep(settings.windowSeconds());
-        CpuUse after = CpuUse.now(target.pids());
-        Map<String, Object> look = new LinkedHashMap<>();
-        look.put("applications", applications);
-        look.putAll(use(part, before, after));
+        CpuTimeSnapshot after = CpuTimeSnapshot.now(target.pids());
+        Map<String, Object> sample = new LinkedHashMap<>();
+        sample.put("applications", applications);
+        sample.putAll(use(part, before, after));
         Map<String, Object> others = new TreeMap<>();
         target.pids().keySet().stream()
                 .filter(other -> ProcessCategory.of(other) != ProcessCategory.members && !other.startsWith("agent-"))
                 .filter(other -> Double.isFinite(after.share(other, before)))
                 .forEach(other -> others.put(other, use(other, before, after)));
-        look.put("others", others);
-        return look;
+        sample.put("others", others);
+        return sample;
     }
 
-    private Map<String, Object> use(String part, CpuUse before, CpuUse after) {
+    private Map<String, Object> use(String part, CpuTimeSnapshot before, CpuTimeSnapshot after) {
         MemoryUse memory = MemoryUse.of(Objects.requireNonNull(target.pids().get(part)));
         Map<String, Object> use = new LinkedHashMap<>();
-        use.put("rssMiB", BenchmarkReports.rounded(memory.rssBytes() / MIB));
-        use.put("pssMiB", BenchmarkReports.rounded(memory.pssBytes() / MIB));
-        use.put("cpuPercentOfOneCore", BenchmarkReports.rounded(after.share(part, before) * 100));
+        use.put("rssMiB", BenchmarkReportFactory.rounded(memory.rssBytes() / MIB));
+        use.put("pssMiB", BenchmarkReportFactory.rounded(memory.pssBytes() / MIB));
+        use.put("cpuPercentOfOneCore", BenchmarkReportFactory.rounded(after.share(part, before) * 100));
         progressLog.accept(
                 part + ": " + use.get("rssMiB") + " MiB RSS, " + use.get("cpuPercentOfOneCore") + " % of a core");
         return use;

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Measures the time from publishing an application until its Deployment exists in a member's API server. The load is an
- * open loop: each application has a due time that does not depend on earlier applications. Its latency is measured from
- * that due time.
+ * Measures the time from publishing an application until its Deployment exists in a member cluster's API server. The
+ * load is an open loop: each application has a due time that does not depend on earlier applications. Its latency is
+ * measured from that due time.
  */
 public final class ApplyLatencyBenchmark {
     private final BenchmarkTarget target;
@@ -33,29 +33,32 @@ public final class ApplyLatencyBenchmark {
     /** Runs the measurement, removes all applications, and returns the report. */
     public Map<String, Object> run() throws InterruptedException {
         try (MeasurementConditions conditions = MeasurementConditions.of(target, progressLog);
-                ApplicationLoad load = new ApplicationLoad(target, SmallAppWorkload.fresh(1), progressLog);
-                HopRecorder tail = new HopRecorder(target.bootstrapServers(), load.times(), new WallClockConverter())) {
+                ApplicationLoadGenerator load =
+                        new ApplicationLoadGenerator(target, SmallAppWorkload.fresh(1), progressLog);
+                StageTimestampRecorder tail =
+                        new StageTimestampRecorder(target.bootstrapServers(), load.times(), new WallClockConverter())) {
             tail.start();
-            WarmUpPlan ramp = load.warmUp(settings.rate(), settings.warmup());
+            WarmUpPlan warmUpPlan = load.warmUp(settings.rate(), settings.warmup());
             progressLog.accept("measuring: " + settings.count() + " applications at " + settings.rate() + "/s");
             conditions.resetHiccups();
-            load.publish(ramp.published(), settings.count(), settings.rate());
+            load.publish(warmUpPlan.published(), settings.count(), settings.rate());
             load.awaitCreated();
             tail.collect();
-            Map<String, Object> report = report(load, ramp, conditions);
-            load.remove(0, ramp.published() + settings.count());
+            Map<String, Object> report = report(load, warmUpPlan, conditions);
+            load.remove(0, warmUpPlan.published() + settings.count());
             return report;
         }
     }
 
-    private Map<String, Object> report(ApplicationLoad load, WarmUpPlan ramp, MeasurementConditions conditions) {
-        List<String> keys = load.keys(ramp.published(), settings.count());
+    private Map<String, Object> report(
+            ApplicationLoadGenerator load, WarmUpPlan warmUpPlan, MeasurementConditions conditions) {
+        List<String> keys = load.keys(warmUpPlan.published(), settings.count());
         Percentiles all = new Percentiles(load.times().between(keys, PipelineStage.intended, PipelineStage.created));
-        Map<String, Object> report = BenchmarkReports.begin(
+        Map<String, Object> report = BenchmarkReportFactory.begin(
                 "publish-to-applied",
                 "from the time a spec is due to the watch event of its Deployment; hops by the times in record headers");
         report.put("ratePerSecond", settings.rate());
-        ramp.addTo(report);
+        warmUpPlan.addTo(report);
         report.put("missing", settings.count() - all.count());
         report.put("failedSends", load.failedSends());
         report.putAll(all.summary());

@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * @param bootstrapServers its Kafka bootstrap servers
  * @param kubeconfigs kubeconfigs of its member clusters, by cluster name
  * @param clusterKind kind of the member clusters, such as {@code kube}
- * @param pids its process ids, by name of the part
+ * @param pids its process ids, by process name
  */
 public record BenchmarkTarget(
         String bootstrapServers, Map<String, Path> kubeconfigs, String clusterKind, Map<String, Long> pids) {

@@ -1,7 +1,7 @@
 package io.qonnect.testbed.bench;
 
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.DecisionFold;
+import io.qonnect.kb.decision.DecisionLogReducer;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
 import java.time.Duration;
@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * Reads {@code decisions} from its start and passes the effective decisions to a sink. Barriers, which only open a
- * term, are skipped.
+ * Reads the {@code decisions} topic from its start and passes each effective (not stale or repeated) decision to a
+ * sink. Skips the barrier records with which a new leader opens its term.
  */
 public final class EffectiveDecisionReader implements AutoCloseable {
     /** Receives a decision and its arrival time as {@link System#nanoTime()}. */
@@ -19,7 +19,7 @@ public final class EffectiveDecisionReader implements AutoCloseable {
     }
 
     private final TopicReader tail;
-    private final DecisionFold fold = new DecisionFold();
+    private final DecisionLogReducer reducer = new DecisionLogReducer();
 
     public EffectiveDecisionReader(String bootstrap) {
         tail = new TopicReader(bootstrap, Topics.DECISIONS, 1, true);
@@ -34,10 +34,10 @@ public final class EffectiveDecisionReader implements AutoCloseable {
         long now = System.nanoTime();
         Optional<Decision> decision = Json.tryRead(record.value(), Decision.class);
         if (decision.isEmpty()) {
-            fold.acceptUnreadable(record.offset());
+            reducer.acceptUnreadable(record.offset());
             return;
         }
-        boolean effective = fold.accept(record.offset(), decision.get()) == DecisionFold.Verdict.Effective;
+        boolean effective = reducer.accept(record.offset(), decision.get()) == DecisionLogReducer.Verdict.Effective;
         if (effective && decision.get().application() != null) {
             sink.take(decision.get(), now);
         }

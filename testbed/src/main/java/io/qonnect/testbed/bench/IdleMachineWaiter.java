@@ -1,6 +1,6 @@
 package io.qonnect.testbed.bench;
 
-import io.qonnect.testbed.bench.proc.CoreTicks;
+import io.qonnect.testbed.bench.proc.CpuTicks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,21 +28,21 @@ public final class IdleMachineWaiter {
      */
     public void await() throws InterruptedException {
         long end = System.nanoTime() + TIMEOUT.toNanos();
-        CoreTicks before = CoreTicks.now();
+        CpuTicks before = CpuTicks.now();
         double share = 1;
-        int calm = 0;
-        while (calm < IDLE_SECONDS && System.nanoTime() - end < 0) {
+        int idleSamples = 0;
+        while (idleSamples < IDLE_SECONDS && System.nanoTime() - end < 0) {
             Thread.sleep(1_000); // interval of the CPU measurement
-            CoreTicks now = CoreTicks.now();
+            CpuTicks now = CpuTicks.now();
             share = now.shareSince(before);
             before = now;
-            calm = share <= MAX_SHARE ? calm + 1 : 0;
+            idleSamples = share <= MAX_SHARE ? idleSamples + 1 : 0;
         }
-        if (calm < IDLE_SECONDS) {
+        if (idleSamples < IDLE_SECONDS) {
             progressLog.accept(
                     "the machine does not become idle: " + Math.round(100 * share) + " % of its cores are in use");
         }
-        shares.add(BenchmarkReports.rounded(share));
+        shares.add(BenchmarkReportFactory.rounded(share));
     }
 
     /** Returns the share of all cores in use just before each run. */

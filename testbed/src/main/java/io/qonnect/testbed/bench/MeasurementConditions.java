@@ -4,7 +4,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** The conditions needed to interpret a measurement's figures: latency floors, load, hiccups, versions and hardware. */
+/**
+ * The conditions needed to interpret a measurement's figures: baseline latencies, load, scheduling delays, versions and
+ * hardware.
+ */
 public final class MeasurementConditions implements AutoCloseable {
     private final BenchmarkTarget target;
     private final String loadBefore = MachineDescription.load();
@@ -17,13 +20,14 @@ public final class MeasurementConditions implements AutoCloseable {
         this.hiccups = new HiccupMeter();
     }
 
-    /** Measures the latency floors, which takes some seconds, and starts recording hiccups. */
-    public static MeasurementConditions of(BenchmarkTarget target, Consumer<String> say) throws InterruptedException {
-        say.accept("floors: one append, one hop, one API write, one fsync");
-        return new MeasurementConditions(target, LatencyFloors.measure(target));
+    /** Measures the machine's baseline latencies, which takes some seconds, and starts a {@link HiccupMeter}. */
+    public static MeasurementConditions of(BenchmarkTarget target, Consumer<String> progressLog)
+            throws InterruptedException {
+        progressLog.accept("floors: one append, one hop, one API write, one fsync");
+        return new MeasurementConditions(target, BaselineLatencyBenchmark.measure(target));
     }
 
-    /** Restarts the recording of hiccups. */
+    /** Restarts the recording of the machine's scheduling delays (hiccups). */
     void resetHiccups() {
         hiccups.close();
         hiccups = new HiccupMeter();

@@ -7,15 +7,15 @@ package io.qonnect.testbed.bench;
 public enum PipelineStage {
     /** The time at which the spec was due to be sent. */
     intended,
-    /** The spec record in the inbox topic. */
+    /** The spec is in the {@code specs} topic, as the user published it. */
     specs,
-    /** The accepted application record. */
+    /** The spec is validated and in the topic of accepted applications. */
     applications,
-    /** The application's score sheet. */
+    /** The clusters' scores for the application are published. */
     sheets,
-    /** The decision. */
+    /** The leader has logged its placement decision. */
     decisions,
-    /** The command to the cluster. */
+    /** A command to run the application is in the chosen cluster's topic. */
     commands,
     /** The object exists in the API server, as seen by a watch. */
     created

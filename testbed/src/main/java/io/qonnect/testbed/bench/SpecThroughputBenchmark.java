@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Finds the highest steady rate of new applications at which 99 % of the applications get their decision within the
- * time limit. Each step publishes at one rate for some seconds, starting with an unmeasured warm-up. The applications
- * of a step are removed before the next step.
+ * Finds the highest steady rate of new applications at which 99 % of the applications get their placement decision
+ * within the time limit. Each step publishes at one rate for some seconds, starting with an unmeasured warm-up. The
+ * applications of a step are removed before the next step.
  */
 public final class SpecThroughputBenchmark {
     private final BenchmarkTarget target;
@@ -20,7 +20,7 @@ public final class SpecThroughputBenchmark {
     private final Consumer<String> progressLog;
 
     /**
-     * Settings of the search.
+     * Settings of the search for the highest sustainable rate.
      *
      * @param components number of components per application
      * @param startRate rate of the first step, in applications per second
@@ -49,14 +49,15 @@ public final class SpecThroughputBenchmark {
 
     /** Runs all steps and returns the report. */
     public Map<String, Object> run() throws InterruptedException {
-        RateSteps steps = new RateSteps(settings.startRate(), settings.factor(), settings.mostRate());
+        SustainableRateSearch steps =
+                new SustainableRateSearch(settings.startRate(), settings.factor(), settings.mostRate());
         List<Map<String, Object>> tried = new ArrayList<>();
         try (MeasurementConditions conditions = MeasurementConditions.of(target, progressLog);
-                ApplicationLoad load =
-                        new ApplicationLoad(target, SmallAppWorkload.fresh(settings.components()), progressLog);
-                Follower decisions = new Follower(target, load.times())) {
-            WarmUpPlan ramp = load.warmUp(settings.startRate(), settings.warmup());
-            int first = ramp.published();
+                ApplicationLoadGenerator load = new ApplicationLoadGenerator(
+                        target, SmallAppWorkload.fresh(settings.components()), progressLog);
+                DecisionArrivalRecorder decisions = new DecisionArrivalRecorder(target, load.times())) {
+            WarmUpPlan warmUpPlan = load.warmUp(settings.startRate(), settings.warmup());
+            int first = warmUpPlan.published();
             load.remove(0, first);
             conditions.resetHiccups();
             while (steps.hasNext()) {
@@ -68,17 +69,22 @@ public final class SpecThroughputBenchmark {
                 first += before + measured;
             }
             Map<String, Object> report = report(steps, tried);
-            ramp.addTo(report);
+            warmUpPlan.addTo(report);
             conditions.addTo(report);
             return report;
         }
     }
 
     private Map<String, Object> step(
-            ApplicationLoad load, Follower decisions, int first, int before, int measured, RateSteps steps)
+            ApplicationLoadGenerator load,
+            DecisionArrivalRecorder decisions,
+            int first,
+            int before,
+            int measured,
+            SustainableRateSearch steps)
             throws InterruptedException {
         double rate = steps.rate();
-        progressLog.accept(BenchmarkReports.rounded(rate) + "/s: " + (before + measured) + " applications");
+        progressLog.accept(BenchmarkReportFactory.rounded(rate) + "/s: " + (before + measured) + " applications");
         load.publish(first, before + measured, rate);
         load.awaitCreated();
         decisions.check();
@@ -92,7 +98,7 @@ public final class SpecThroughputBenchmark {
         progressLog.accept("p99 decided " + decided.millis(99) + " ms, applied " + applied.millis(99) + " ms: "
                 + (passed ? "sustained" : "too slow"));
         Map<String, Object> step = new LinkedHashMap<>();
-        step.put("ratePerSecond", BenchmarkReports.rounded(rate));
+        step.put("ratePerSecond", BenchmarkReportFactory.rounded(rate));
         step.put("passed", passed);
         step.put("undecided", measured - decided.count());
         step.put("unapplied", measured - applied.count());
@@ -101,33 +107,33 @@ public final class SpecThroughputBenchmark {
         return step;
     }
 
-    private Map<String, Object> report(RateSteps steps, List<Map<String, Object>> tried) {
-        Map<String, Object> report = BenchmarkReports.begin(
+    private Map<String, Object> report(SustainableRateSearch steps, List<Map<String, Object>> tried) {
+        Map<String, Object> report = BenchmarkReportFactory.begin(
                 "specs",
                 "from the time a spec is due to the arrival of its first effective decision at a reader; beside it, to"
                         + " the watch event of its last Deployment");
         report.put("components", settings.components());
         report.put("limitMillis", settings.limitMillis());
-        report.put("sustainedPerSecond", BenchmarkReports.rounded(steps.sustained()));
+        report.put("sustainedPerSecond", BenchmarkReportFactory.rounded(steps.sustained()));
         report.put("limitFound", steps.limitFound());
         report.put("steps", tried);
         return report;
     }
 
     /** Records when each application's first decision arrives, in its own thread. */
-    private static final class Follower implements AutoCloseable {
+    private static final class DecisionArrivalRecorder implements AutoCloseable {
         private final EffectiveDecisionReader decisions;
-        private final HopTimes times;
+        private final StageTimestamps times;
         private final Ticker ticker;
 
-        Follower(BenchmarkTarget target, HopTimes times) {
+        DecisionArrivalRecorder(BenchmarkTarget target, StageTimestamps times) {
             this.times = times;
             this.decisions = new EffectiveDecisionReader(target.bootstrapServers());
-            this.ticker = new Ticker(0, turn -> decisions.poll(Duration.ofMillis(100), this::note));
+            this.ticker = new Ticker(0, iteration -> decisions.poll(Duration.ofMillis(100), this::onDecision));
         }
 
-        private void note(Decision decision, long atNanos) {
-            times.note(String.valueOf(decision.application()), PipelineStage.decisions, atNanos);
+        private void onDecision(Decision decision, long atNanos) {
+            times.recordStage(String.valueOf(decision.application()), PipelineStage.decisions, atNanos);
         }
 
         void check() {

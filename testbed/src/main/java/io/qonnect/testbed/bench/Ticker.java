@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Repeats a task in its own thread until closed. */
 public final class Ticker implements AutoCloseable {
-    /** The task to repeat. {@code turn} is the number of the run, counted from 0. */
+    /** The task to repeat. {@code iteration} is the number of the run, counted from 0. */
     public interface Tick {
-        void tick(int turn) throws InterruptedException;
+        void tick(int iteration) throws InterruptedException;
     }
 
     private final CountDownLatch closing = new CountDownLatch(1);
@@ -19,8 +19,10 @@ public final class Ticker implements AutoCloseable {
         thread = new Thread(
                 () -> {
                     try {
-                        for (int turn = 0; !closing.await(turn == 0 ? 0 : everyMillis, TimeUnit.MILLISECONDS); turn++) {
-                            tick.tick(turn);
+                        for (int iteration = 0;
+                                !closing.await(iteration == 0 ? 0 : everyMillis, TimeUnit.MILLISECONDS);
+                                iteration++) {
+                            tick.tick(iteration);
                         }
                     } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();

@@ -1,4 +1,6 @@
-/** End-to-end measurements. Each report includes latency floors, machine load and software versions. */
+/**
+ * End-to-end measurements. Each report includes the machine's baseline latencies, machine load and software versions.
+ */
 @NullMarked
 package io.qonnect.testbed.bench;
 

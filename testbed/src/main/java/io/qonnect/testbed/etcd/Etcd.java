@@ -2,10 +2,10 @@ package io.qonnect.testbed.etcd;
 
 import io.qonnect.testbed.access.CertificateAuthority;
 import io.qonnect.testbed.process.ChildProcess;
-import io.qonnect.testbed.process.ChildProcessPart;
 import io.qonnect.testbed.process.ChildProcessSpec;
 import io.qonnect.testbed.process.Folders;
 import io.qonnect.testbed.process.HttpProbe;
+import io.qonnect.testbed.process.ManagedChildProcess;
 import io.qonnect.testbed.process.PortAllocator;
 import io.qonnect.testbed.process.ReadinessWaiter;
 import io.qonnect.testbed.process.ServerLocation;
@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** One etcd server on a loopback port, or several that form a cluster. Restarts keep port and data. */
-public final class Etcd extends ChildProcessPart {
+public final class Etcd extends ManagedChildProcess {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     /**

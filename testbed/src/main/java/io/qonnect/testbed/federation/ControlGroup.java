@@ -19,7 +19,10 @@ record ControlGroup(String name) {
     private static final Map<Path, String> MEMORY_WITHOUT_FILES =
             Map.of(Path.of("memory", "%s", "memory.stat"), "total_rss ", Path.of("%s", "memory.stat"), "anon ");
 
-    /** Returns the first entry of the map whose file exists. The returned path is resolved for this control group. */
+    /**
+     * Returns the first of several alternative cgroup files that exists, with its value in the map. The returned path
+     * is resolved for this control group.
+     */
     private Optional<Map.Entry<Path, String>> file(Map<Path, String> files) {
         return files.entrySet().stream()
                 .map(file -> Map.entry(TOP.resolve(file.getKey().toString().replace("%s", name)), file.getValue()))

@@ -1,21 +1,21 @@
 package io.qonnect.testbed.federation;
 
-import io.qonnect.client.text.Texts;
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.testbed.ManagedProcess;
 import io.qonnect.testbed.MemberCluster;
 import io.qonnect.testbed.ProgressListener;
 import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.etcd.Etcd;
 import io.qonnect.testbed.kafka.Broker;
-import io.qonnect.testbed.kafka.KnowledgeBaseSetup;
+import io.qonnect.testbed.kafka.FederationTopicInitializer;
 import io.qonnect.testbed.kubernetes.KubeCluster;
 import io.qonnect.testbed.process.Folders;
-import io.qonnect.testbed.process.ParallelSteps;
+import io.qonnect.testbed.process.ParallelTaskRunner;
 import io.qonnect.testbed.process.ServerLocation;
 import io.qonnect.testbed.sim.SimCluster;
-import io.qonnect.testbed.sim.SimProcess;
-import io.qonnect.testbed.tools.Tools;
+import io.qonnect.testbed.sim.SimClusterProcess;
+import io.qonnect.testbed.tools.ExternalToolProvider;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -46,9 +46,9 @@ public final class Federation implements AutoCloseable {
     private final Map<String, MemberCluster> members = new ConcurrentHashMap<>();
     private final Map<String, ProductProcess> products = new ConcurrentHashMap<>();
     private final ConcurrentLinkedDeque<AutoCloseable> started = new ConcurrentLinkedDeque<>();
-    private @Nullable SharedServers shared;
+    private @Nullable KafkaAndEtcdServers shared;
     private @Nullable Etcd membersEtcd;
-    private @Nullable SimProcess simulated;
+    private @Nullable SimClusterProcess simulated;
     private @Nullable ProductLauncher launcher;
     private @Nullable RealMemberClusters real;
     private @Nullable LocalGateway gateway;
@@ -74,7 +74,7 @@ public final class Federation implements AutoCloseable {
     /**
      * Starts a federation that uses an external Kafka.
      *
-     * @param kafka environment of the processes: {@link KafkaAccess#SERVERS}, {@link KafkaAccess#FILE} if clients
+     * @param kafka environment of the processes: {@link KafkaConnectionSettings#SERVERS}, {@link KafkaConnectionSettings#FILE} if clients
      *     must authenticate, and any other variables
      */
     public static Federation start(
@@ -93,20 +93,20 @@ public final class Federation implements AutoCloseable {
     }
 
     private void startAll(Distribution distribution, ProgressListener progress) {
-        Folders.make(options.folder());
-        Tools tools = Tools.ofUser();
+        Folders.create(options.folder());
+        ExternalToolProvider tools = ExternalToolProvider.ofUser();
         Path etcdBinary = tools.etcd(progress);
         if (options.clusterKind() == ClusterKind.real) {
             real = closeAtEnd(RealMemberClusters.create(options, distribution, progress));
         }
-        ServerLocation place = real == null ? ServerLocation.LOOPBACK : real.core();
-        SharedServers core = new SharedServers(options, place, started::push);
-        shared = core;
+        ServerLocation location = real == null ? ServerLocation.LOOPBACK : real.core();
+        KafkaAndEtcdServers sharedServers = new KafkaAndEtcdServers(options, location, started::push);
+        shared = sharedServers;
         List<Runnable> servers = new ArrayList<>();
         if (externalKafka.isEmpty()) {
-            servers.add(core::startKafka);
+            servers.add(sharedServers::startKafka);
         }
-        servers.add(() -> core.startEtcd(etcdBinary));
+        servers.add(() -> sharedServers.startEtcd(etcdBinary));
         if (real != null) {
             servers.addAll(real.startTasks(clusters, members::put, progress));
         } else if (options.clusterKind() == ClusterKind.sim) {
@@ -115,9 +115,9 @@ public final class Federation implements AutoCloseable {
         } else {
             servers.addAll(controlPlanes(tools, progress));
         }
-        ParallelSteps.run(servers, STARTS_AT_ONCE);
+        ParallelTaskRunner.run(servers, STARTS_AT_ONCE);
         progress.step("creating topics and registering the clusters");
-        KnowledgeBaseSetup.prepare(
+        FederationTopicInitializer.prepare(
                 kafkaAccess(),
                 clusters.stream()
                         .map(real == null ? TestbedClusterSpec::registration : real::registration)
@@ -130,8 +130,8 @@ public final class Federation implements AutoCloseable {
         }
     }
 
-    private List<Runnable> controlPlanes(Tools tools, ProgressListener progress) {
-        Tools.Kubernetes kubernetes = tools.kubernetes(progress);
+    private List<Runnable> controlPlanes(ExternalToolProvider tools, ProgressListener progress) {
+        ExternalToolProvider.Kubernetes kubernetes = tools.kubernetes(progress);
         progress.step("starting Kafka, etcd and " + clusters.size() + " Kubernetes clusters");
         Etcd objects = closeAtEnd(Etcd.start(
                 "members-etcd", kubernetes.etcd(), options.folder().resolve("members-etcd"), Etcd.Options.TEST));
@@ -145,8 +145,8 @@ public final class Federation implements AutoCloseable {
     }
 
     private void startSimulated(ProgressListener progress) {
-        long begun = System.nanoTime();
-        SimProcess process = closeAtEnd(SimProcess.start(
+        long startedAtNanos = System.nanoTime();
+        SimClusterProcess process = closeAtEnd(SimClusterProcess.start(
                 clusters.stream().map(TestbedClusterSpec::name).toList(),
                 options.folder().resolve("members"),
                 options.kube().pods(),
@@ -157,15 +157,16 @@ public final class Federation implements AutoCloseable {
             member.setNode(cluster.node());
             members.put(cluster.name(), member);
         }
-        progress.step(clusters.size() + " clusters answer after " + seconds(begun));
+        progress.step(clusters.size() + " clusters answer after " + seconds(startedAtNanos));
     }
 
-    static String seconds(long beganNanos) {
-        return String.format(Locale.ROOT, "%.1f s", (System.nanoTime() - beganNanos) / 1e9);
+    static String seconds(long startNanos) {
+        return String.format(Locale.ROOT, "%.1f s", (System.nanoTime() - startNanos) / 1e9);
     }
 
-    private void startMember(int index, String etcdEndpoint, Tools.Kubernetes kubernetes, ProgressListener progress) {
-        long begun = System.nanoTime();
+    private void startMember(
+            int index, String etcdEndpoint, ExternalToolProvider.Kubernetes kubernetes, ProgressListener progress) {
+        long startedAtNanos = System.nanoTime();
         TestbedClusterSpec cluster = clusters.get(index);
         members.put(
                 cluster.name(),
@@ -177,13 +178,13 @@ public final class Federation implements AutoCloseable {
                         kubernetes,
                         options.folder().resolve("members").resolve(cluster.name()),
                         options.kube())));
-        progress.step("cluster " + cluster.name() + " answers after " + seconds(begun));
+        progress.step("cluster " + cluster.name() + " answers after " + seconds(startedAtNanos));
     }
 
     private void startProducts(ProductLauncher launcher, ProgressListener progress) {
-        long begun = System.nanoTime();
+        long startedAtNanos = System.nanoTime();
         this.launcher = launcher;
-        progress.step("starting " + Texts.count(options.leads(), "lead") + ", " + options.streams()
+        progress.step("starting " + DisplayFormatter.count(options.leads(), "lead") + ", " + options.streams()
                 + " Streams instances and " + (options.agents() ? clusters.size() : 0) + " agents");
         for (int i = 1; i <= options.streams(); i++) {
             add(launcher.streams("streams-" + i));
@@ -196,7 +197,7 @@ public final class Federation implements AutoCloseable {
         }
         for (String name : productNames()) {
             product(name).awaitReady();
-            progress.step(name + " ready after " + seconds(begun));
+            progress.step(name + " ready after " + seconds(startedAtNanos));
         }
     }
 
@@ -210,16 +211,18 @@ public final class Federation implements AutoCloseable {
     }
 
     public String bootstrapServers() {
-        return Objects.requireNonNull(kafka().get(KafkaAccess.SERVERS));
+        return Objects.requireNonNull(kafka().get(KafkaConnectionSettings.SERVERS));
     }
 
     private Map<String, String> kafka() {
-        return externalKafka.isEmpty() ? Map.of(KafkaAccess.SERVERS, shared().bootstrapServers()) : externalKafka;
+        return externalKafka.isEmpty()
+                ? Map.of(KafkaConnectionSettings.SERVERS, shared().bootstrapServers())
+                : externalKafka;
     }
 
-    private KafkaAccess kafkaAccess() {
+    private KafkaConnectionSettings kafkaAccess() {
         List<String> problems = new ArrayList<>();
-        KafkaAccess access = KafkaAccess.of(kafka(), problems);
+        KafkaConnectionSettings access = KafkaConnectionSettings.of(kafka(), problems);
         if (!problems.isEmpty()) {
             throw new TestbedException(String.join(" ", problems));
         }
@@ -231,7 +234,7 @@ public final class Federation implements AutoCloseable {
         return shared().etcdEndpoints();
     }
 
-    private SharedServers shared() {
+    private KafkaAndEtcdServers shared() {
         return requireStarted(shared, "the federation");
     }
 
@@ -271,7 +274,7 @@ public final class Federation implements AutoCloseable {
      * set.
      */
     public Path auditLog(String cluster) {
-        return SimProcess.auditLog(options.folder().resolve("members"), cluster);
+        return SimClusterProcess.auditLog(options.folder().resolve("members"), cluster);
     }
 
     /** Returns the kind of the member clusters. */
@@ -311,7 +314,7 @@ public final class Federation implements AutoCloseable {
     /** Starts a second agent that uses another address for Kafka, which may be unreachable; returns at once. */
     public ProductProcess secondAgent(String cluster, String servers) {
         ProductLauncher usual = requireStarted(launcher, "the federation");
-        return closeAtEnd(usual.with(usual.distribution(), Map.of(KafkaAccess.SERVERS, servers))
+        return closeAtEnd(usual.with(usual.distribution(), Map.of(KafkaConnectionSettings.SERVERS, servers))
                 .agent("second-agent-" + cluster, cluster, member(cluster).agentKubeconfig()));
     }
 
@@ -334,8 +337,8 @@ public final class Federation implements AutoCloseable {
     }
 
     /**
-     * Starts one watchdog process for the given clusters; returns when the watchdog is ready. Exclusive components need
-     * a watchdog.
+     * Starts one watchdog process for the given clusters; returns when the watchdog is ready. Components that must
+     * never run in two clusters need a watchdog.
      */
     public ProductProcess startWatchdog(List<String> watched) {
         add(requireStarted(launcher, "the federation")
@@ -345,8 +348,9 @@ public final class Federation implements AutoCloseable {
     }
 
     /**
-     * Starts the process that polls the sources listed in a file; returns when it is ready. The process runs on this
-     * machine even if the clusters have real nodes, so that it can read the user's files and reach the user's servers.
+     * Starts the process that polls the metric sources listed in a file; returns when it is ready. The process runs on
+     * this machine even if the clusters have real nodes, so that it can read the user's files and reach the user's
+     * servers.
      */
     public ProductProcess startSignals(Distribution distribution, Path sources) {
         add(new ProductLauncher(distribution, options, kafka(), etcdEndpoints()).signals(sources));
@@ -371,8 +375,8 @@ public final class Federation implements AutoCloseable {
     }
 
     /**
-     * Starts a hub, which ends with the federation. To mirror the hub, start a gateway with
-     * {@link LocalHub#environment}.
+     * Starts a hub, a cluster that holds Application resources; it ends with the federation. To mirror the hub, start a
+     * gateway with {@link LocalHub#environment}.
      */
     public LocalHub startHub(ProgressListener progress) {
         LocalHub local = closeAtEnd(LocalHub.start(options.folder().resolve("hub"), options.kube(), progress));
@@ -380,12 +384,12 @@ public final class Federation implements AutoCloseable {
         return local;
     }
 
-    /** Returns the hub, if it was started. */
+    /** Returns the cluster that holds Application resources, if it was started. */
     public Optional<LocalHub> hub() {
         return Optional.ofNullable(hub);
     }
 
-    /** Returns the gateway, if it was started. */
+    /** Returns the server of the web console and HTTP API, if it was started. */
     public Optional<LocalGateway> gateway() {
         return Optional.ofNullable(gateway);
     }
@@ -425,7 +429,7 @@ public final class Federation implements AutoCloseable {
                 : requireStarted(part, name);
     }
 
-    /** Returns all parts by name, those of the member clusters included. */
+    /** Returns all processes by name, those of the member clusters included. */
     public Map<String, ManagedProcess> parts() {
         Map<String, ManagedProcess> parts = new TreeMap<>(products);
         if (real != null) {
@@ -433,9 +437,9 @@ public final class Federation implements AutoCloseable {
         }
         Stream.<ManagedProcess>concat(shared().brokers().stream(), shared().etcds().stream())
                 .forEach(server -> parts.put(server.name(), server));
-        for (ManagedProcess of : new @Nullable ManagedProcess[] {membersEtcd, simulated}) {
-            if (of != null) {
-                parts.put(of.name(), of);
+        for (ManagedProcess managedProcess : new @Nullable ManagedProcess[] {membersEtcd, simulated}) {
+            if (managedProcess != null) {
+                parts.put(managedProcess.name(), managedProcess);
             }
         }
         members.values().forEach(member -> member.processes().forEach(part -> parts.put(part.name(), part)));

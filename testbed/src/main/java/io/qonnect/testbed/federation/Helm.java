@@ -48,9 +48,9 @@ record Helm(Path program, Path charts) {
                     .redirectErrorStream(true)
                     .redirectInput(new File("/dev/null"))
                     .start();
-            String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            String outputText = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (process.waitFor() != 0) {
-                throw new TestbedException("helm did not install " + chart + ": " + said.strip());
+                throw new TestbedException("helm did not install " + chart + ": " + outputText.strip());
             }
         } catch (IOException failed) {
             throw new TestbedException("helm cannot be run: " + failed.getMessage(), failed);

@@ -18,7 +18,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The gateway of a federation on this machine. Every user of the machine has read access; changes require the token.
+ * The gateway (web console and HTTP API) of a federation on this machine. Every user of the machine has read access;
+ * changes require the token.
  *
  * @param address URL of the gateway, such as {@code http://127.0.0.1:8480}
  * @param tokenFile file with the token, which only the file's owner can read
@@ -28,13 +29,13 @@ public record LocalGateway(URI address, Path tokenFile) {
      * The preferred port of the gateway. Using the same port whenever it is free keeps bookmarks working from run to
      * run.
      */
-    private static final int USUAL_PORT = 8480;
+    private static final int DEFAULT_PORT = 8480;
 
     /** Chooses a port, and writes a new token into a folder. */
     static LocalGateway prepare(Path folder) {
         byte[] token = new byte[24];
         new SecureRandom().nextBytes(token);
-        Path file = Folders.make(folder).resolve("token");
+        Path file = Folders.create(folder).resolve("token");
         try {
             Files.deleteIfExists(file);
             Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
@@ -42,10 +43,10 @@ public record LocalGateway(URI address, Path tokenFile) {
             throw new UncheckedIOException(failed);
         }
         Folders.write(file, HexFormat.of().formatHex(token) + "\n");
-        return new LocalGateway(URI.create("http://127.0.0.1:" + PortAllocator.preferring(USUAL_PORT)), file);
+        return new LocalGateway(URI.create("http://127.0.0.1:" + PortAllocator.preferring(DEFAULT_PORT)), file);
     }
 
-    /** Returns the gateway that {@code up} recorded in a context. */
+    /** Returns the gateway that {@code qonnect up} recorded in a context. */
     public static Optional<LocalGateway> of(FederationContext context) {
         JsonNode gateway = context.content().path("gateway");
         return gateway.isObject()

@@ -2,7 +2,7 @@ package io.qonnect.testbed.federation;
 
 import io.qonnect.gateway.hub.HubSettings;
 import io.qonnect.kb.application.reading.ApplicationReader;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.NodeSpec;
 import io.qonnect.testbed.ProgressListener;
@@ -14,7 +14,7 @@ import io.qonnect.testbed.kubernetes.KubeOptions;
 import io.qonnect.testbed.process.Folders;
 import io.qonnect.testbed.process.PortAllocator;
 import io.qonnect.testbed.process.ReadinessWaiter;
-import io.qonnect.testbed.tools.Tools;
+import io.qonnect.testbed.tools.ExternalToolProvider;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -53,7 +53,7 @@ public final class LocalHub implements AutoCloseable {
 
     /** Starts a hub; returns when it accepts Application resources. */
     public static LocalHub start(Path folder, KubeOptions options, ProgressListener progress) {
-        Tools.Kubernetes programs = Tools.ofUser().kubernetes(progress);
+        ExternalToolProvider.Kubernetes programs = ExternalToolProvider.ofUser().kubernetes(progress);
         Etcd etcd = Etcd.start("hub-etcd", programs.etcd(), folder.resolve("etcd"), Etcd.Options.TEST);
         KubeCluster cluster = null;
         try {
@@ -65,7 +65,7 @@ public final class LocalHub implements AutoCloseable {
                     programs,
                     folder,
                     options);
-            LocalHub hub = new LocalHub(etcd, cluster, Folders.make(folder.resolve("webhook")));
+            LocalHub hub = new LocalHub(etcd, cluster, Folders.create(folder.resolve("webhook")));
             hub.define();
             hub.registerWebhook();
             return hub;
@@ -82,7 +82,7 @@ public final class LocalHub implements AutoCloseable {
                 .create(
                         DEFINITIONS,
                         null,
-                        StrictReader.readAll(Folders.resource(LocalHub.class, "application-crd.yaml")
+                        StrictDocumentParser.readAll(Folders.resource(LocalHub.class, "application-crd.yaml")
                                         .getBytes(StandardCharsets.UTF_8))
                                 .orElseThrow()
                                 .get(0)
@@ -146,7 +146,7 @@ public final class LocalHub implements AutoCloseable {
                                         List.of(webhook))));
     }
 
-    /** Returns the settings with which a gateway mirrors this hub. */
+    /** Returns the settings with which a gateway mirrors this cluster's Application resources to Kafka. */
     public Map<String, String> environment() {
         return Map.of(
                 HubSettings.NAME,

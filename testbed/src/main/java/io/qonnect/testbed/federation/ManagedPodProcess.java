@@ -5,7 +5,7 @@ import io.qonnect.testbed.ManagedProcess;
 import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import io.qonnect.testbed.kubernetes.ClusterView;
-import io.qonnect.testbed.process.Signals;
+import io.qonnect.testbed.process.UnixSignalSender;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
@@ -35,7 +35,7 @@ public final class ManagedPodProcess implements ManagedProcess {
     private String ended = "";
 
     /**
-     * Creates a part for the pods of a component.
+     * Creates a handle for the pods of a component.
      *
      * @param component value of the label {@code app.kubernetes.io/component}: {@code agent}, {@code lead},
      *     {@code streams}
@@ -107,19 +107,19 @@ public final class ManagedPodProcess implements ManagedProcess {
         long pid = pid();
         if (pid != NONE) {
             ended = pod().map(ManagedPodProcess::run).orElse("");
-            Signals.send(signal, pid);
+            UnixSignalSender.send(signal, pid);
             ProcessHandle.of(pid).ifPresent(process -> process.onExit().join());
         }
     }
 
     @Override
     public void pause() {
-        Signals.send("STOP", pid());
+        UnixSignalSender.send("STOP", pid());
     }
 
     @Override
     public void resume() {
-        Signals.send("CONT", pid());
+        UnixSignalSender.send("CONT", pid());
     }
 
     @Override

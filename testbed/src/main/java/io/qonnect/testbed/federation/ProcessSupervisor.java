@@ -54,7 +54,7 @@ public final class ProcessSupervisor {
         this.restarted = restarted;
     }
 
-    /** Restarts dead parts until the latch opens, then waits for restarts under way. */
+    /** Restarts dead processes until the latch opens, then waits for restarts under way. */
     public void keepUntil(CountDownLatch stop) throws InterruptedException {
         ExecutorService starts = Executors.newCachedThreadPool();
         try {
@@ -73,7 +73,7 @@ public final class ProcessSupervisor {
         }
     }
 
-    /** Restarts a dead part if its waiting time is over. The part must not be restarting already. */
+    /** Restarts a dead process if its waiting time is over. The process must not be restarting already. */
     void restartIfDue(ManagedProcess part, long nowNanos, Executor starts) {
         RestartState state = restartStates.get(part.name());
         if (state == null || !state.waits()) {
@@ -87,8 +87,8 @@ public final class ProcessSupervisor {
     }
 
     private RestartState recordDeath(ManagedProcess part, @Nullable RestartState before, long nowNanos) {
-        boolean again = before != null && nowNanos - before.atNanos() <= STABLE_TIME.toNanos();
-        int deaths = before != null && again ? before.deaths() + 1 : 1;
+        boolean crashLooping = before != null && nowNanos - before.atNanos() <= STABLE_TIME.toNanos();
+        int deaths = before != null && crashLooping ? before.deaths() + 1 : 1;
         Duration wait = waitBefore(deaths);
         progress.step(part.name() + " died" + (wait.isZero() ? "" : "; it starts again in " + wait.toSeconds() + " s"));
         RestartState now = new RestartState(deaths, true, nowNanos + wait.toNanos());

@@ -1,6 +1,6 @@
 package io.qonnect.testbed.federation;
 
-import io.qonnect.signals.config.SourceFile;
+import io.qonnect.signals.config.MetricSourceFileReader;
 import io.qonnect.testbed.process.ChildProcessSpec;
 import io.qonnect.testbed.process.Folders;
 import io.qonnect.testbed.process.PortAllocator;
@@ -86,7 +86,7 @@ record ProductLauncher(Distribution distribution, Path folder, Map<String, Strin
         return start(
                 "signals",
                 distribution.signals(),
-                Map.of(SourceFile.VARIABLE, sources.toAbsolutePath().toString()));
+                Map.of(MetricSourceFileReader.VARIABLE, sources.toAbsolutePath().toString()));
     }
 
     ProductProcess gateway(LocalGateway gateway) {
@@ -100,7 +100,7 @@ record ProductLauncher(Distribution distribution, Path folder, Map<String, Strin
     }
 
     private ProductProcess start(String name, List<String> command, Map<String, String> own) {
-        Path state = Folders.make(folder.resolve(name));
+        Path state = Folders.create(folder.resolve(name));
         Path ready = state.resolve("ready");
         Map<String, String> environment = new TreeMap<>(common);
         environment.put("QONNECT_NAME", name);

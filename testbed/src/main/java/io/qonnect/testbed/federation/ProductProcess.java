@@ -2,8 +2,8 @@ package io.qonnect.testbed.federation;
 
 import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.process.ChildProcess;
-import io.qonnect.testbed.process.ChildProcessPart;
 import io.qonnect.testbed.process.ChildProcessSpec;
+import io.qonnect.testbed.process.ManagedChildProcess;
 import io.qonnect.testbed.process.ReadinessWaiter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** A QONNECT process. It signals that it is ready by creating its ready file. */
-public final class ProductProcess extends ChildProcessPart {
+public final class ProductProcess extends ManagedChildProcess {
     static final String METRICS = "QONNECT_METRICS_ADDRESS";
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -19,7 +19,7 @@ public record RealClusterImages(Path small, ProductImage agent, ProductImage con
      * Builds the images that are not in the cache, which takes minutes the first time. Fails if this machine lacks a
      * requirement.
      */
-    public static RealClusterImages make(Distribution distribution, ProgressListener progress) {
+    public static RealClusterImages build(Distribution distribution, ProgressListener progress) {
         RealMemberClusters.missing().ifPresent(what -> {
             throw new TestbedException(what);
         });

@@ -3,7 +3,7 @@ package io.qonnect.testbed.federation;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.link.Driver;
-import io.qonnect.kb.link.Exposure;
+import io.qonnect.kb.link.ServiceExposureMode;
 import io.qonnect.kb.placement.Placement;
 import io.qonnect.testbed.ManagedProcess;
 import io.qonnect.testbed.ProgressListener;
@@ -13,12 +13,12 @@ import io.qonnect.testbed.images.TestbedImages;
 import io.qonnect.testbed.images.TestbedImages.ProductImage;
 import io.qonnect.testbed.kafka.PlacementFollower;
 import io.qonnect.testbed.process.Folders;
-import io.qonnect.testbed.process.ParallelSteps;
+import io.qonnect.testbed.process.ParallelTaskRunner;
 import io.qonnect.testbed.process.ServerLocation;
 import io.qonnect.testbed.real.HostRequirements;
 import io.qonnect.testbed.real.RealCluster;
 import io.qonnect.testbed.real.RealNetwork;
-import io.qonnect.testbed.tools.Tools;
+import io.qonnect.testbed.tools.ExternalToolProvider;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +46,7 @@ public final class RealMemberClusters implements AutoCloseable {
     private final RealClusterImages images;
     private final Map<String, RealCluster> clusters = new ConcurrentHashMap<>();
     private final Map<String, ManagedPodProcess> pods = new ConcurrentHashMap<>();
-    private final List<PodLogs> logs = new ArrayList<>();
+    private final List<PodLogCopier> logs = new ArrayList<>();
 
     /**
      * Helm values of the agent's chart that were set after the federation started. Later upgrades of the chart pass
@@ -80,7 +80,7 @@ public final class RealMemberClusters implements AutoCloseable {
         return Stream.<Supplier<Optional<String>>>of(
                         HostRequirements::missing,
                         TestbedImages::missing,
-                        () -> Tools.ofUser().missingHelm())
+                        () -> ExternalToolProvider.ofUser().missingHelm())
                 .map(Supplier::get)
                 .flatMap(Optional::stream)
                 .findFirst();
@@ -88,8 +88,9 @@ public final class RealMemberClusters implements AutoCloseable {
 
     /** Builds the images and creates the network, without clusters. */
     static RealMemberClusters create(FederationOptions options, Distribution distribution, ProgressListener progress) {
-        RealClusterImages images = RealClusterImages.make(distribution, progress);
-        Helm helm = new Helm(Tools.ofUser().helm(), distribution.home().resolve("charts"));
+        RealClusterImages images = RealClusterImages.build(distribution, progress);
+        Helm helm = new Helm(
+                ExternalToolProvider.ofUser().helm(), distribution.home().resolve("charts"));
         return new RealMemberClusters(options, helm, images);
     }
 
@@ -125,9 +126,9 @@ public final class RealMemberClusters implements AutoCloseable {
         for (TestbedClusterSpec cluster : wanted) {
             boolean withLead = wanted.indexOf(cluster) < options.leads();
             starts.add(() -> {
-                long begun = System.nanoTime();
+                long startNanos = System.nanoTime();
                 started.accept(cluster.name(), start(cluster, withLead));
-                progress.step("cluster " + cluster.name() + " has its nodes after " + Federation.seconds(begun));
+                progress.step("cluster " + cluster.name() + " has its nodes after " + Federation.seconds(startNanos));
             });
         }
         return starts;
@@ -140,7 +141,7 @@ public final class RealMemberClusters implements AutoCloseable {
     /** Installs the charts; returns when all pods are ready. */
     void install(
             List<TestbedClusterSpec> wanted, String bootstrapServers, String etcdEndpoints, ProgressListener progress) {
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         progress.step("installing " + options.leads() + " leads with an instance of Streams each, and "
                 + (options.agents() ? wanted.size() : 0) + " agents");
         List<Runnable> installs = new ArrayList<>();
@@ -154,11 +155,11 @@ public final class RealMemberClusters implements AutoCloseable {
             }
         }
         if (!installs.isEmpty()) {
-            ParallelSteps.run(installs, Federation.STARTS_AT_ONCE);
+            ParallelTaskRunner.run(installs, Federation.STARTS_AT_ONCE);
         }
         pods().values().forEach(pod -> {
             pod.awaitReady();
-            progress.step(pod.name() + " ready after " + Federation.seconds(begun));
+            progress.step(pod.name() + " ready after " + Federation.seconds(startNanos));
         });
     }
 
@@ -218,18 +219,18 @@ public final class RealMemberClusters implements AutoCloseable {
 
     /** Adds Camel K, KEDA and QONNECT's Kamelets to every cluster; returns when they work. */
     public void installCamelK(String bootstrapServers, ProgressListener progress) {
-        CamelKSetup setup = new CamelKSetup(
+        CamelKInstaller setup = new CamelKInstaller(
                 new CamelImages(progress), helm, core(), options.folder().resolve("camel-k"));
         progress.step("installing Camel K and KEDA in " + clusters.size() + " clusters");
-        long begun = System.nanoTime();
-        addedValues.put("kamelets.namespace", CamelKSetup.NAMESPACE);
+        long startNanos = System.nanoTime();
+        addedValues.put("kamelets.namespace", CamelKInstaller.NAMESPACE);
         List<Runnable> installs = new ArrayList<>();
         clusters.forEach((name, cluster) -> installs.add(() -> {
             setup.install(cluster);
             install("qonnect-agent", "qonnect-agent", AGENTS, name, agentValues(name, bootstrapServers));
-            progress.step("Camel K and KEDA work in " + name + " after " + Federation.seconds(begun));
+            progress.step("Camel K and KEDA work in " + name + " after " + Federation.seconds(startNanos));
         }));
-        ParallelSteps.run(installs, Federation.STARTS_AT_ONCE);
+        ParallelTaskRunner.run(installs, Federation.STARTS_AT_ONCE);
     }
 
     /**
@@ -249,7 +250,7 @@ public final class RealMemberClusters implements AutoCloseable {
         values.put("cluster", cluster);
         if (options.links()) {
             values.put("connectivity.driver", Driver.SERVICE.id());
-            values.put("connectivity.expose", Exposure.NODES.id());
+            values.put("connectivity.expose", ServiceExposureMode.NODES.id());
         }
         values.putAll(addedValues);
         return values;
@@ -304,7 +305,7 @@ public final class RealMemberClusters implements AutoCloseable {
         ManagedPodProcess part = new ManagedPodProcess(name, in.view(), namespace, component, log);
         pods.put(name, part);
         synchronized (logs) {
-            logs.add(PodLogs.follow(part, namespace, in.kubeconfig()));
+            logs.add(PodLogCopier.follow(part, namespace, in.kubeconfig()));
         }
     }
 
@@ -344,7 +345,7 @@ public final class RealMemberClusters implements AutoCloseable {
     @Override
     public void close() {
         synchronized (logs) {
-            logs.forEach(PodLogs::close);
+            logs.forEach(PodLogCopier::close);
         }
         network.close();
     }

@@ -4,7 +4,7 @@ import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.link.Connectivity;
-import io.qonnect.kb.link.Exposure;
+import io.qonnect.kb.link.ServiceExposureMode;
 import io.qonnect.testbed.NodeSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,7 +103,7 @@ public record TestbedClusterSpec(String name, Tier tier, Profile profile) {
                 : List.of(first);
     }
 
-    /** Returns the worker node with the labels of the paper. */
+    /** Returns the worker node with the labels that the QONNECT paper uses. */
     public NodeSpec node() {
         return new NodeSpec(
                 "worker",
@@ -138,7 +138,7 @@ public record TestbedClusterSpec(String name, Tier tier, Profile profile) {
      */
     public ClusterRegistration realRegistration(boolean flat) {
         return unlinkedRegistration()
-                .withConnectivity(new Connectivity(null, flat ? "testbed" : null, Exposure.NODES, Map.of()));
+                .withConnectivity(new Connectivity(null, flat ? "testbed" : null, ServiceExposureMode.NODES, Map.of()));
     }
 
     /**

@@ -25,14 +25,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks how each copy changes from one effective decision to the next. A change must be justified by the reports that
- * were in the log at the time of the decision. The simulation calls this class during a run, and {@link HistoryChecker}
- * replays recorded topics into it.
+ * Checks how each {@link Copy} changes from one effective decision to the next. A change must be justified by the
+ * reports that were in the log at the time of the decision. The simulation calls this class during a run, and
+ * {@link HistoryChecker} replays recorded topics into it.
  */
 public final class CopyTransitionChecker {
     /**
-     * Allowed state transitions of a copy. A Preparing or Stranded copy may skip Serving and go directly to Draining.
-     * This happens if the copy becomes available, or its cluster returns, after another copy has already replaced it.
+     * Allowed state transitions of a {@link Copy}. A Preparing or Stranded copy may skip Serving and go directly to
+     * Draining. This happens if the copy becomes available, or its cluster returns, after another copy has already
+     * replaced it.
      */
     private static final Map<CopyState, Set<CopyState>> NEXT = Map.of(
             Preparing, Set.of(Preparing, Serving, Draining, Stranded, Retired),
@@ -41,16 +42,16 @@ public final class CopyTransitionChecker {
             Draining, Set.of(Draining, Serving, Retired),
             Retired, Set.of(Retired, Preparing));
 
-    private final Wishes wishes;
+    private final ApplicationVersionLookup wishes;
     private final Predicate<String> hasReports;
-    private final Consumer<Breach> breaches;
+    private final Consumer<RuleViolation> breaches;
     private final Map<ReportKey, Stamp> highestReported = new HashMap<>();
 
-    /** The rules of the protocol. */
+    /** The rules that every state change of a {@link Copy} must follow. */
     public enum Rule {
-        /** A copy goes through its states in their order, and is forgotten only when it is Retired. */
+        /** A {@link Copy} goes through its states in their order, and is forgotten only when it is Retired. */
         Transition,
-        /** The stamp of a copy changes if and only if the copy needs a new command to its cluster. */
+        /** The decision stamp of a {@link Copy} changes if and only if the copy needs a new command to its cluster. */
         Stamping,
         /**
          * A copy changes state only after the report that confirms the change. While a component is still wanted, one
@@ -59,20 +60,20 @@ public final class CopyTransitionChecker {
         Succession
     }
 
-    /** A step of a copy that breaks a rule. */
-    public record Breach(Rule rule, Decision decision, Copy copy, String sentence) {
+    /** A state change of a {@link Copy} that breaks a rule. */
+    public record RuleViolation(Rule rule, Decision decision, Copy copy, String sentence) {
         /** Returns the component and the cluster of the copy. */
         public String place() {
             return key(decision, copy) + " in " + copy.cluster();
         }
     }
 
-    /** The information that the protocol needs about the wish behind each decision. */
-    public interface Wishes {
+    /** Answers questions about the application version for which a decision was made. */
+    public interface ApplicationVersionLookup {
         /** Whether the application is exclusive, that is, must never run in two clusters at once. */
         boolean isExclusive(Decision decision);
 
-        /** Whether the wish behind the decision contains the component. */
+        /** Whether the application version that the decision is for contains the component. */
         boolean wants(Decision decision, String component);
     }
 
@@ -84,13 +85,14 @@ public final class CopyTransitionChecker {
      * @param hasReports whether the reports of a cluster are known; if not, the steps of that cluster's copies count as
      *     confirmed
      */
-    public CopyTransitionChecker(Wishes wishes, Predicate<String> hasReports, Consumer<Breach> breaches) {
+    public CopyTransitionChecker(
+            ApplicationVersionLookup wishes, Predicate<String> hasReports, Consumer<RuleViolation> breaches) {
         this.wishes = wishes;
         this.hasReports = hasReports;
         this.breaches = breaches;
     }
 
-    /** Records a report that is in the log. */
+    /** Records an agent's status report, which may justify later decisions. */
     public void reported(String cluster, ComponentReport report) {
         highestReported.merge(
                 new ReportKey(cluster, report.component(), report.condition()),
@@ -107,9 +109,9 @@ public final class CopyTransitionChecker {
         Set<String> places = new HashSet<>();
         for (Copy copy : after.copies()) {
             if (!places.add(copy.component() + "@" + copy.cluster())) {
-                breach(Rule.Transition, after, copy, "a component has two copies in one cluster");
+                reportViolation(Rule.Transition, after, copy, "a component has two copies in one cluster");
             }
-            Copy old = EffectiveLog.copy(before, copy.component(), copy.cluster());
+            Copy old = EffectiveDecisionLog.copy(before, copy.component(), copy.cluster());
             if (old != null) {
                 checkStep(old, copy, Objects.requireNonNull(before), after);
             } else if (before != null || after.kind() != Decision.Kind.Refresh) {
@@ -118,7 +120,7 @@ public final class CopyTransitionChecker {
             }
         }
         for (Copy old : before == null ? List.<Copy>of() : before.copies()) {
-            if (EffectiveLog.copy(after, old.component(), old.cluster()) == null) {
+            if (EffectiveDecisionLog.copy(after, old.component(), old.cluster()) == null) {
                 checkForgotten(old, after);
             }
         }
@@ -128,13 +130,13 @@ public final class CopyTransitionChecker {
         boolean onlyRemoves = copy.replicas() == 0 || (before != null && removesClaims(before, copy));
         boolean inherits = copy.state() == Serving && before != null && takesOver(before, after, copy, Serving::equals);
         if (copy.state() != Preparing && !inherits && !(copy.state() == Retired && onlyRemoves)) {
-            breach(Rule.Transition, after, copy, "a copy went from nothing to " + copy.state());
+            reportViolation(Rule.Transition, after, copy, "a copy went from nothing to " + copy.state());
         }
         checkStamp(copy, after.stamp(), after);
     }
 
     /**
-     * Whether a new copy takes over objects from another copy in the same cluster. Only copies whose state in
+     * Whether a new {@link Copy} takes over objects from another copy in the same cluster. Only copies whose state in
      * {@code before} matches the predicate are considered.
      */
     public static boolean takesOver(Decision before, Decision after, Copy copy, Predicate<CopyState> state) {
@@ -145,7 +147,7 @@ public final class CopyTransitionChecker {
                         before.objectsOf(donor.component(), donor.cluster()).all(), listed));
     }
 
-    /** Whether the copy exists only to delete the volume claims that an earlier copy left behind. */
+    /** Whether the {@link Copy} exists only to delete the volume claims that an earlier copy left behind. */
     private static boolean removesClaims(Decision before, Copy copy) {
         return copy.forGood()
                 && before.kept().stream()
@@ -155,7 +157,7 @@ public final class CopyTransitionChecker {
 
     private void checkForgotten(Copy old, Decision after) {
         if (old.state() != Retired) {
-            breach(Rule.Transition, after, old, "a copy was forgotten that was " + old.state());
+            reportViolation(Rule.Transition, after, old, "a copy was forgotten that was " + old.state());
         }
         checkReported(old, CopyCondition.Gone, after, "it was forgotten");
     }
@@ -180,7 +182,7 @@ public final class CopyTransitionChecker {
         if (restarts) {
             checkReported(old, CopyCondition.Fenced, after, "it was started again");
         } else if (!isAllowedTransition(old, now)) {
-            breach(Rule.Transition, after, now, "a copy went from " + old.state() + " to " + now.state());
+            reportViolation(Rule.Transition, after, now, "a copy went from " + old.state() + " to " + now.state());
         }
         checkStamp(now, restarts || holdsOthers || needsCommand(old, now) ? after.stamp() : old.stamp(), after);
         if (old.state() == Preparing
@@ -207,9 +209,9 @@ public final class CopyTransitionChecker {
     }
 
     /**
-     * Whether a decision starts an existing copy again, which is allowed only after the watchdog has stopped the copy.
-     * A restart shows as the state Preparing with a new stamp that no regular change explains. For example, the copy
-     * was Serving before, or nothing but the stamp has changed.
+     * Whether a decision starts an existing {@link Copy} again, which is allowed only after the watchdog has stopped
+     * the copy. A restart shows as the state Preparing with a new decision stamp that no regular change explains. For
+     * example, the copy was Serving before, or nothing but the stamp has changed.
      */
     private static boolean restarts(Copy old, Copy now) {
         return now.state() == Preparing
@@ -219,8 +221,8 @@ public final class CopyTransitionChecker {
 
     /**
      * Whether a copy may stay Serving although the agent has not reported it Available for its newest command. The copy
-     * must have been Available earlier, and must be awaiting replacement: the wish is newer, another cluster is chosen,
-     * or the component is pending. Until the replacement runs, users may have no other copy.
+     * must have been Available earlier, and must be awaiting replacement: the application has a newer version, another
+     * cluster is chosen, or the component is pending. Until the replacement runs, users may have no other copy.
      */
     private boolean mayKeepServing(Copy old, Decision after) {
         boolean leaves = old.generation() < after.generation()
@@ -237,34 +239,35 @@ public final class CopyTransitionChecker {
     }
 
     private static boolean stopsServing(Copy old, Copy now) {
-        boolean goes = now.state() != old.state() && (now.state() == Draining || now.state() == Retired);
+        boolean isLeaving = now.state() != old.state() && (now.state() == Draining || now.state() == Retired);
         boolean neverServed = old.state() == Preparing && now.state() == Retired;
-        return goes && !neverServed;
+        return isLeaving && !neverServed;
     }
 
     /**
-     * Checks that another copy serves when a copy is taken out of use. If a serving copy starts to drain, its successor
-     * must also be reported Available. A copy that is retired without draining has failed, so any other serving copy is
-     * enough.
+     * Checks that another {@link Copy} serves when a copy is taken out of use. If a serving copy starts to drain, its
+     * successor must also be reported Available. A copy that is retired without draining has failed, so any other
+     * serving copy is enough.
      */
     private void checkSuccessor(Copy old, Copy now, Decision before, Decision after) {
         List<Copy> serving = after.copies().stream()
                 .filter(c -> c.component().equals(old.component()) && c.state() == Serving)
                 .toList();
         if (serving.isEmpty()) {
-            breach(Rule.Succession, after, old, "a copy goes that is wanted, and no other serves");
+            reportViolation(Rule.Succession, after, old, "a copy goes that is wanted, and no other serves");
         } else if (old.state() == Serving
                 && now.state() == Draining
                 && serving.stream()
                         .noneMatch(c -> isReported(lastWithSamePods(before, c), CopyCondition.Available, after))) {
-            breach(Rule.Succession, after, old, "a copy drains before its successor is Available at its newest stamp");
+            reportViolation(
+                    Rule.Succession, after, old, "a copy drains before its successor is Available at its newest stamp");
         }
     }
 
     /**
-     * Returns the copy as it was in the previous decision, if its new stamp does not change its pods; otherwise returns
-     * the current copy. For example, a stamp that only resumes a CronJob or changes the objects held for a hand-over
-     * does not change the pods.
+     * Returns the {@link Copy} as it was in the previous decision, if its new decision stamp does not change its pods;
+     * otherwise returns the current copy. For example, a stamp that only resumes a CronJob or changes the objects held
+     * for a hand-over does not change the pods.
      */
     private static Copy lastWithSamePods(Decision before, Copy now) {
         Copy old = before.copy(now.component(), now.cluster());
@@ -278,7 +281,7 @@ public final class CopyTransitionChecker {
 
     private void checkStamp(Copy copy, Stamp right, Decision after) {
         if (!copy.stamp().equals(right)) {
-            breach(
+            reportViolation(
                     Rule.Stamping,
                     after,
                     copy,
@@ -288,7 +291,7 @@ public final class CopyTransitionChecker {
 
     private void checkReported(Copy copy, CopyCondition condition, Decision after, String step) {
         if (!isReported(copy, condition, after)) {
-            breach(
+            reportViolation(
                     Rule.Succession,
                     after,
                     copy,
@@ -309,7 +312,7 @@ public final class CopyTransitionChecker {
         return Objects.requireNonNull(decision.application()).component(copy.component());
     }
 
-    private void breach(Rule rule, Decision decision, Copy copy, String sentence) {
-        breaches.accept(new Breach(rule, decision, copy, sentence));
+    private void reportViolation(Rule rule, Decision decision, Copy copy, String sentence) {
+        breaches.accept(new RuleViolation(rule, decision, copy, sentence));
     }
 }

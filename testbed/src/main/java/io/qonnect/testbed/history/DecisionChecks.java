@@ -1,9 +1,9 @@
 package io.qonnect.testbed.history;
 
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.testbed.history.EffectiveLog.Entry;
-import io.qonnect.testbed.history.ReferenceFold.Standing;
-import io.qonnect.testbed.history.Violation.Harm;
+import io.qonnect.testbed.history.EffectiveDecisionLog.Entry;
+import io.qonnect.testbed.history.ReferenceLogReducer.RecordStatus;
+import io.qonnect.testbed.history.Violation.Impact;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -11,20 +11,20 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks the terms in the decision log against promise C4: only one term decides at a time, and each term knows the
- * earlier decisions.
+ * Checks the leadership terms in the decision log against guarantee C4: only one term decides at a time, and each term
+ * knows the earlier decisions.
  */
 final class DecisionChecks {
     private final IndexedHistory history;
-    private final ViolationCollector findings;
+    private final ViolationCollector violations;
 
-    private DecisionChecks(IndexedHistory history, ViolationCollector findings) {
+    private DecisionChecks(IndexedHistory history, ViolationCollector violations) {
         this.history = history;
-        this.findings = findings;
+        this.violations = violations;
     }
 
-    static void check(IndexedHistory history, ViolationCollector findings) {
-        DecisionChecks checks = new DecisionChecks(history, findings);
+    static void check(IndexedHistory history, ViolationCollector violations) {
+        DecisionChecks checks = new DecisionChecks(history, violations);
         checks.count();
         checks.terms();
     }
@@ -32,13 +32,13 @@ final class DecisionChecks {
     private void count() {
         for (Entry entry : history.log().entries()) {
             boolean barrier = entry.decision().application() == null;
-            String what = entry.standing() == Standing.Effective
+            String what = entry.standing() == RecordStatus.Effective
                     ? barrier ? "effective barriers" : "effective decisions"
                     : "records never effective: " + entry.standing();
-            findings.count(what, 1);
+            violations.count(what, 1);
         }
-        findings.count("records never effective: Unreadable", history.log().unreadable());
-        findings.count(
+        violations.count("records never effective: Unreadable", history.log().unreadable());
+        violations.count(
                 "terms",
                 history.log().effective().stream()
                         .map(e -> e.decision().epoch())
@@ -47,8 +47,8 @@ final class DecisionChecks {
     }
 
     /**
-     * Checks that each term has one epoch and one lead, and that its records follow its barrier without gaps. A
-     * violation is reported even if readers of the log would ignore the offending record.
+     * Checks that each leadership term has one epoch and one lead, and that its records follow its opening (barrier)
+     * record without gaps. A violation is reported even if readers of the log would ignore the offending record.
      */
     private void terms() {
         Map<String, Decision> ofTerm = new HashMap<>();
@@ -74,19 +74,19 @@ final class DecisionChecks {
             if (gone.contains(d.term()) && d.application() != null) {
                 term(entry, "a lead decided whose barrier was not the first of its epoch", d.lead());
             }
-            if (entry.standing() == Standing.Foreign && d.application() == null) {
+            if (entry.standing() == RecordStatus.Foreign && d.application() == null) {
                 gone.add(d.term());
             }
-            if (entry.standing() == Standing.Gap) {
+            if (entry.standing() == RecordStatus.Gap) {
                 term(entry, "a record comes before its barrier, or one before it in its term is missing", d.lead());
             }
         }
     }
 
     private void term(Entry entry, String sentence, Object... what) {
-        findings.add(
-                CheckedPromise.C4,
-                Harm.Other,
+        violations.add(
+                CheckedGuarantee.C4,
+                Impact.Other,
                 entry.decision().stamp().text() + " of term " + entry.decision().term(),
                 sentence,
                 entry.record().place(),

@@ -7,8 +7,8 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.testbed.history.History.End;
-import io.qonnect.testbed.history.IndexedHistory.Place;
-import io.qonnect.testbed.history.Violation.Harm;
+import io.qonnect.testbed.history.IndexedHistory.CopyKey;
+import io.qonnect.testbed.history.Violation.Impact;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,20 +17,20 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Checks clauses C8 and C9: the final state is correct, and nothing changes that state any more. */
+/** Checks guarantees C8 and C9: the final state is correct, and nothing changes that state any more. */
 final class FinalStateChecks {
     private final IndexedHistory history;
-    private final ViolationCollector findings;
+    private final ViolationCollector violations;
 
-    private FinalStateChecks(IndexedHistory history, ViolationCollector findings) {
+    private FinalStateChecks(IndexedHistory history, ViolationCollector violations) {
         this.history = history;
-        this.findings = findings;
+        this.violations = violations;
     }
 
-    static void check(IndexedHistory history, ViolationCollector findings) {
+    static void check(IndexedHistory history, ViolationCollector violations) {
         End end = history.history().end();
         if (end != null) {
-            FinalStateChecks checks = new FinalStateChecks(history, findings);
+            FinalStateChecks checks = new FinalStateChecks(history, violations);
             checks.checkLastWishes();
             checks.checkFinalObjects();
             checks.checkQuietPeriod(end);
@@ -40,14 +40,14 @@ final class FinalStateChecks {
     private void checkLastWishes() {
         history.lastWishes().forEach((application, wish) -> {
             Decision decision = history.log().last().get(application);
-            findings.count(wish.deleted() ? "applications deleted at the end" : "applications wanted at the end", 1);
+            violations.count(wish.deleted() ? "applications deleted at the end" : "applications wanted at the end", 1);
             if (wish.deleted()) {
                 if (decision != null && !decision.isLast()) {
-                    add(Harm.Other, application, "it is deleted, and something of it is left", place(decision));
+                    add(Impact.Other, application, "it is deleted, and something of it is left", place(decision));
                 }
             } else if (decision == null || decision.generation() != wish.generation()) {
                 add(
-                        Harm.SpecLost,
+                        Impact.SpecLost,
                         application,
                         "the last decision is not about its last wish, generation " + wish.generation(),
                         place(decision));
@@ -66,10 +66,10 @@ final class FinalStateChecks {
         boolean serves = copies.size() == 1
                 && copies.get(0).state() == CopyState.Serving
                 && copies.get(0).generation() == wish.generation();
-        findings.count(pending ? "components pending at the end" : "components wanted at the end", 1);
+        violations.count(pending ? "components pending at the end" : "components wanted at the end", 1);
         if (!serves && !pending) {
             add(
-                    Harm.Other,
+                    Impact.Other,
                     application.component(component.name()),
                     "it is wanted, and not one copy of the last wish serves",
                     place(decision),
@@ -83,23 +83,23 @@ final class FinalStateChecks {
 
     /** Checks that the member clusters have exactly the objects of the last decisions. */
     private void checkFinalObjects() {
-        Map<Place, Copy> right = new HashMap<>();
+        Map<CopyKey, Copy> right = new HashMap<>();
         history.log()
                 .last()
                 .forEach((application, decision) -> decision.copies().stream()
                         .filter(c -> c.state().runs())
-                        .forEach(c -> right.put(new Place(c.cluster(), application.component(c.component())), c)));
-        Set<Place> found = new HashSet<>();
+                        .forEach(c -> right.put(new CopyKey(c.cluster(), application.component(c.component())), c)));
+        Set<CopyKey> found = new HashSet<>();
         for (OwnedObject object : history.history().objects()) {
-            findings.count("objects at the end", 1);
-            Place place = new Place(
+            violations.count("objects at the end", 1);
+            CopyKey place = new CopyKey(
                     object.cluster(),
                     new AppKey(object.namespace(), object.application()).component(object.component()));
             Copy copy = right.get(place);
             found.add(place);
             if (copy == null || !copy.stamp().text().equals(object.stamp())) {
                 add(
-                        Harm.Other,
+                        Impact.Other,
                         place,
                         copy == null
                                 ? "an object is there of a copy that is not to run"
@@ -111,7 +111,7 @@ final class FinalStateChecks {
         right.forEach((place, copy) -> {
             if (!found.contains(place)) {
                 add(
-                        Harm.Other,
+                        Impact.Other,
                         place,
                         "nothing is there of a copy that is to run",
                         copy.stamp().text());
@@ -122,20 +122,20 @@ final class FinalStateChecks {
     private void checkQuietPeriod(End end) {
         for (ApiWrite write : history.history().writes()) {
             if (within(write.at(), end) && !cleansUp(write)) {
-                findings.add(
-                        CheckedPromise.C9,
-                        Harm.Other,
+                violations.add(
+                        CheckedGuarantee.C9,
+                        Impact.Other,
                         write.object(),
                         "an agent wrote although nothing was left to do",
                         write);
             }
         }
-        for (EffectiveLog.Entry entry : history.log().entries()) {
+        for (EffectiveDecisionLog.Entry entry : history.log().entries()) {
             boolean decides = entry.decision().kind() == Decision.Kind.Change;
             if (decides && within(entry.record().time(), end)) {
-                findings.add(
-                        CheckedPromise.C9,
-                        Harm.Other,
+                violations.add(
+                        CheckedGuarantee.C9,
+                        Impact.Other,
                         String.valueOf(entry.decision().application()),
                         "a lead decided although nothing was left to do",
                         entry.record().place(),
@@ -157,14 +157,14 @@ final class FinalStateChecks {
                             .noneMatch(c -> c.cluster().equals(write.cluster())
                                     && c.state().runs());
         }
-        return AgentChecks.isInventory(write) && AgentChecks.allComponentsGone(write);
+        return AgentWriteChecks.isInventory(write) && AgentWriteChecks.allComponentsGone(write);
     }
 
     private static boolean within(Instant at, End end) {
         return at.isAfter(end.quietFrom()) && at.isBefore(end.until());
     }
 
-    private void add(Harm harm, Object subject, String sentence, Object... what) {
-        findings.add(CheckedPromise.C8, harm, subject, sentence, what);
+    private void add(Impact impact, Object subject, String sentence, Object... what) {
+        violations.add(CheckedGuarantee.C8, impact, subject, sentence, what);
     }
 }

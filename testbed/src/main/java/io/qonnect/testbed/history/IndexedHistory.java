@@ -19,24 +19,22 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A history, parsed and indexed once for all checks. */
-final class IndexedHistory implements CopyTransitionChecker.Wishes {
+final class IndexedHistory implements CopyTransitionChecker.ApplicationVersionLookup {
     /** The place of a copy: a component in a cluster. */
-    record Place(String cluster, ComponentKey component) {
+    record CopyKey(String cluster, ComponentKey component) {
         @Override
         public String toString() {
             return component + " in " + cluster;
         }
     }
 
-    /**
-     * A copy as it was at one stamp, together with the first effective decision that contains the copy with that stamp.
-     */
-    record Known(Copy copy, EffectiveLog.Entry first) {}
+    /** A {@link Copy} as of one decision stamp, with the decision that first contained it in that form. */
+    record CopyVersion(Copy copy, EffectiveDecisionLog.Entry first) {}
 
     private final History history;
     private final Map<String, List<TopicRecord>> topics = new TreeMap<>();
-    private final EffectiveLog log;
-    private final Map<Place, Map<Stamp, Known>> copies = new HashMap<>();
+    private final EffectiveDecisionLog log;
+    private final Map<CopyKey, Map<Stamp, CopyVersion>> copies = new HashMap<>();
     private final Map<AppKey, TreeMap<Long, Wish>> wishes = new HashMap<>();
 
     IndexedHistory(History history) {
@@ -44,7 +42,7 @@ final class IndexedHistory implements CopyTransitionChecker.Wishes {
         history.records()
                 .forEach(r -> topics.computeIfAbsent(r.topic(), t -> new ArrayList<>())
                         .add(r));
-        this.log = EffectiveLog.of(records(Topics.DECISIONS));
+        this.log = EffectiveDecisionLog.of(records(Topics.DECISIONS));
         log.effective().forEach(this::index);
         for (TopicRecord record : records(Topics.APPLICATIONS)) {
             read(record, Wish.class)
@@ -53,14 +51,14 @@ final class IndexedHistory implements CopyTransitionChecker.Wishes {
         }
     }
 
-    private void index(EffectiveLog.Entry entry) {
+    private void index(EffectiveDecisionLog.Entry entry) {
         AppKey application = entry.decision().application();
         if (application != null) {
             for (Copy copy : entry.decision().copies()) {
                 copies.computeIfAbsent(
-                                new Place(copy.cluster(), application.component(copy.component())),
+                                new CopyKey(copy.cluster(), application.component(copy.component())),
                                 p -> new TreeMap<>())
-                        .putIfAbsent(copy.stamp(), new Known(copy, entry));
+                        .putIfAbsent(copy.stamp(), new CopyVersion(copy, entry));
             }
         }
     }
@@ -69,7 +67,7 @@ final class IndexedHistory implements CopyTransitionChecker.Wishes {
         return history;
     }
 
-    EffectiveLog log() {
+    EffectiveDecisionLog log() {
         return log;
     }
 
@@ -93,20 +91,20 @@ final class IndexedHistory implements CopyTransitionChecker.Wishes {
         return Optional.ofNullable(record.value()).flatMap(v -> Json.tryRead(v.getBytes(StandardCharsets.UTF_8), type));
     }
 
-    /** Returns a copy at one of its stamps; null = no effective decision contains the copy at that stamp. */
+    /** Returns a component's copy as of a decision stamp; null = no effective decision has the copy at that stamp. */
     @Nullable
-    Known copy(Place place, Stamp stamp) {
+    CopyVersion copy(CopyKey place, Stamp stamp) {
         return copies.getOrDefault(place, Map.of()).get(stamp);
     }
 
-    /** Returns the accepted wishes of an application by generation. */
+    /** Returns the accepted versions of an application by generation. */
     Map<Long, Wish> wishes(@Nullable AppKey application) {
         return application == null ? Map.of() : wishes.getOrDefault(application, new TreeMap<>());
     }
 
     /**
-     * Whether the wish behind a decision lists a component. If the history lacks that wish, every component counts as
-     * listed.
+     * Whether the application version that a decision is for lists a component. If the history lacks that version,
+     * every component counts as listed.
      */
     @Override
     public boolean wants(Decision decision, String component) {
@@ -122,7 +120,7 @@ final class IndexedHistory implements CopyTransitionChecker.Wishes {
         return wish != null && wish.wanted().map(ApplicationSpec::isExclusive).orElse(false);
     }
 
-    /** Returns the last accepted wish of each application. */
+    /** Returns the last accepted version of each application. */
     Map<AppKey, Wish> lastWishes() {
         Map<AppKey, Wish> last = new TreeMap<>();
         wishes.forEach(

@@ -1,7 +1,7 @@
 package io.qonnect.testbed.history;
 
 /**
- * An object managed by QONNECT that a member cluster has at the end.
+ * An object managed by QONNECT that a member cluster has at the end of a recorded test.
  *
  * @param cluster the member cluster
  * @param resource plural resource name, such as {@code deployments}
@@ -9,7 +9,7 @@ package io.qonnect.testbed.history;
  * @param name object name
  * @param application application name, from the label
  * @param component component name, from the label
- * @param stamp stamp, from the annotation; empty without one
+ * @param stamp stamp of the decision that wrote the object, from the annotation; empty without one
  */
 public record OwnedObject(
         String cluster,

@@ -1,6 +1,6 @@
 package io.qonnect.testbed.history;
 
-import io.qonnect.testbed.history.Violation.Harm;
+import io.qonnect.testbed.history.Violation.Impact;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +9,7 @@ import java.util.TreeMap;
 /**
  * The result of checking a history.
  *
- * @param violations all violated promises
+ * @param violations all violated guarantees
  * @param counts how many items were checked and how often rare code paths were taken, by counter name
  */
 public record Verdict(List<Violation> violations, Map<String, Long> counts) {
@@ -20,7 +20,7 @@ public record Verdict(List<Violation> violations, Map<String, Long> counts) {
 
     /** Returns the number of acknowledged specs that were lost. */
     public long specsLost() {
-        return of(Harm.SpecLost);
+        return of(Impact.SpecLost);
     }
 
     /**
@@ -28,15 +28,15 @@ public record Verdict(List<Violation> violations, Map<String, Long> counts) {
      * deletion has no recorded cause.
      */
     public long wrongDeletes() {
-        return of(Harm.WrongDelete);
+        return of(Impact.WrongDelete);
     }
 
-    /** Returns the number of effects caused by records that were never effective or were superseded. */
+    /** Returns the number of actions caused by a decision that never took effect or was superseded. */
     public long staleEffects() {
-        return of(Harm.StaleEffect);
+        return of(Impact.StaleEffect);
     }
 
-    private long of(Harm harm) {
-        return violations.stream().filter(v -> v.harm() == harm).count();
+    private long of(Impact impact) {
+        return violations.stream().filter(v -> v.harm() == impact).count();
     }
 }

@@ -3,22 +3,22 @@ package io.qonnect.testbed.history;
 import java.util.List;
 
 /**
- * A violated promise.
+ * A violated guarantee.
  *
- * @param clause the violated clause
+ * @param clause the violated guarantee
  * @param harm kind of harm
  * @param subject the application, component, object or record concerned
  * @param sentence what is wrong
  * @param facts evidence: places of records, times, stamps
  */
-public record Violation(CheckedPromise clause, Harm harm, String subject, String sentence, List<String> facts) {
+public record Violation(CheckedGuarantee clause, Impact harm, String subject, String sentence, List<String> facts) {
     /** Kinds of harm, counted separately. */
-    public enum Harm {
+    public enum Impact {
         /** An acknowledged spec is not in the log, or was never processed. */
         SpecLost,
         /** An agent deleted an object that does not belong to QONNECT, or deleted an object without a cause. */
         WrongDelete,
-        /** An effect was caused by a record that was never effective or was superseded. */
+        /** An action was caused by a decision that never took effect or was superseded. */
         StaleEffect,
         /** Any other harm. */
         Other

@@ -1,6 +1,6 @@
 package io.qonnect.testbed.history;
 
-import io.qonnect.testbed.history.Violation.Harm;
+import io.qonnect.testbed.history.Violation.Impact;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -12,10 +12,10 @@ final class ViolationCollector {
     private final List<Violation> violations = new ArrayList<>();
     private final Map<String, Long> counts = new TreeMap<>();
 
-    void add(CheckedPromise clause, Harm harm, Object subject, String sentence, Object... facts) {
+    void add(CheckedGuarantee clause, Impact impact, Object subject, String sentence, Object... facts) {
         violations.add(new Violation(
                 clause,
-                harm,
+                impact,
                 subject.toString(),
                 sentence,
                 Arrays.stream(facts).map(String::valueOf).toList()));

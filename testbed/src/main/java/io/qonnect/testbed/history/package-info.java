@@ -1,5 +1,5 @@
 /**
- * Checks a recorded history of a federation against the promises of the product. Shares no logic with the production
+ * Checks a recorded history of a federation against the guarantees of the product. Shares no logic with the production
  * code.
  */
 @NullMarked

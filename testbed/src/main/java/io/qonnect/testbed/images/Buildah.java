@@ -21,7 +21,7 @@ final class Buildah {
     private final CommandRunner command;
 
     Buildah(Path storage, CommandRunner command) {
-        this.storage = Folders.make(storage);
+        this.storage = Folders.create(storage);
         this.command = command;
     }
 

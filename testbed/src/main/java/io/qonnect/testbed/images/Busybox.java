@@ -46,7 +46,7 @@ final class Busybox {
     /** Copies busybox into the root folder of an image, with the folders and files that programs expect. */
     void copyInto(Path root) {
         try {
-            Path bin = Folders.make(root.resolve("bin"));
+            Path bin = Folders.create(root.resolve("bin"));
             Files.copy(program, bin.resolve("busybox"), StandardCopyOption.REPLACE_EXISTING);
             for (String name :
                     CommandRunner.output(program.toString(), "--list").split("\n", -1)) {
@@ -55,8 +55,8 @@ final class Busybox {
                 }
             }
             Files.setPosixFilePermissions(
-                    Folders.make(root.resolve("tmp")), PosixFilePermissions.fromString("rwxrwxrwx"));
-            Path etc = Folders.make(root.resolve("etc"));
+                    Folders.create(root.resolve("tmp")), PosixFilePermissions.fromString("rwxrwxrwx"));
+            Path etc = Folders.create(root.resolve("etc"));
             Files.writeString(
                     etc.resolve("passwd"), "root:x:0:0:root:/:/bin/sh\nnobody:x:65534:65534:nobody:/:/bin/sh\n");
             Files.writeString(etc.resolve("group"), "root:x:0:\nnobody:x:65534:\n");

@@ -2,7 +2,7 @@ package io.qonnect.testbed.images;
 
 import io.qonnect.testbed.ProgressListener;
 import io.qonnect.testbed.process.Folders;
-import io.qonnect.testbed.tools.Tools;
+import io.qonnect.testbed.tools.ExternalToolProvider;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -25,19 +25,20 @@ public final class CamelImages {
 
     private static final String BASE = "localhost/camel-java:1";
 
-    private final ImageCache cache = new ImageCache(Tools.userCache().resolve("images"));
+    private final ImageCache cache =
+            new ImageCache(ExternalToolProvider.userCache().resolve("images"));
     private final CommandRunner command = new CommandRunner(cache.folder().resolve("images.log"));
-    private final CamelPrograms programs;
+    private final CamelBinaries programs;
     private final Path base;
     private final List<Path> archives;
 
     /** Obtains the programs and builds the images that are not in the cache, which takes a quarter of an hour the first time. */
     public CamelImages(ProgressListener progress) {
-        programs = new CamelPrograms(progress);
+        programs = new CamelBinaries(progress);
         Path runtime = programs.runtime();
         Path kamel = programs.kamel();
         Path keda = programs.keda();
-        String java = JavaRuntime.version() + runtime.getFileName();
+        String java = JavaRuntimeLinker.version() + runtime.getFileName();
         base = image(BASE, java, progress, this::addJava);
         archives = List.of(
                 image(RUNTIME, java, progress, root -> {
@@ -57,7 +58,7 @@ public final class CamelImages {
                         root -> copy(keda, root.resolve("keda"))));
     }
 
-    public CamelPrograms programs() {
+    public CamelBinaries programs() {
         return programs;
     }
 
@@ -79,7 +80,7 @@ public final class CamelImages {
                     "User",
                     "1000",
                     "Env",
-                    List.of("PATH=" + JavaRuntime.HOME + "/bin:/bin", "JAVA_HOME=" + JavaRuntime.HOME)));
+                    List.of("PATH=" + JavaRuntimeLinker.HOME + "/bin:/bin", "JAVA_HOME=" + JavaRuntimeLinker.HOME)));
             cache.withTempFolder(file, root -> {
                 fill.accept(root);
                 new ImageArchive(command).write(root, List.of(new ImageArchive.Image(List.of(name), config)), archive);
@@ -89,10 +90,10 @@ public final class CamelImages {
 
     private void addJava(Path root) {
         Busybox.find().copyInto(root);
-        JavaRuntime.linkWithCompilerInto(root, command);
+        JavaRuntimeLinker.linkWithCompilerInto(root, command);
     }
 
     private void copy(Path from, Path to) {
-        command.run(Folders.make(to.resolveSibling("")), "cp", "-rL", from.toString(), to.toString());
+        command.run(Folders.create(to.resolveSibling("")), "cp", "-rL", from.toString(), to.toString());
     }
 }

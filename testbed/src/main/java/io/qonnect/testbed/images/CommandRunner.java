@@ -19,7 +19,7 @@ final class CommandRunner {
 
     CommandRunner(Path log) {
         this.log = log;
-        Folders.make(log.toAbsolutePath().resolveSibling(""));
+        Folders.create(log.toAbsolutePath().resolveSibling(""));
     }
 
     /** Runs a program. If the program fails, throws an exception that contains the last lines of the log. */

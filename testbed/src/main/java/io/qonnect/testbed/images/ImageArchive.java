@@ -37,7 +37,7 @@ final class ImageArchive {
 
     /** Writes the archive atomically. */
     void write(Path folder, List<Image> images, Path archive) {
-        Path work = Folders.make(archive.resolveSibling(archive.getFileName() + ".new"));
+        Path work = Folders.create(archive.resolveSibling(archive.getFileName() + ".new"));
         try {
             Path layer = work.resolve("layer");
             tar(folder, layer, List.of("."));

@@ -31,7 +31,7 @@ final class ImageCache {
     private final Path folder;
 
     ImageCache(Path folder) {
-        this.folder = Folders.make(folder);
+        this.folder = Folders.create(folder);
     }
 
     Path folder() {
@@ -62,7 +62,7 @@ final class ImageCache {
         Path root = folder.resolve(name + "-root");
         Folders.delete(root);
         try {
-            work.accept(Folders.make(root));
+            work.accept(Folders.create(root));
         } finally {
             Folders.delete(root);
         }

@@ -1,7 +1,7 @@
 package io.qonnect.testbed.images;
 
 import io.qonnect.testbed.ProgressListener;
-import io.qonnect.testbed.tools.Tools;
+import io.qonnect.testbed.tools.ExternalToolProvider;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -51,10 +51,10 @@ public final class TestbedImages {
                     "docker.io/library/nginx:1.30"));
 
     private final ImageCache cache;
-    private final Tools tools;
+    private final ExternalToolProvider tools;
     private final ProgressListener progress;
 
-    private TestbedImages(ImageCache cache, Tools tools, ProgressListener progress) {
+    private TestbedImages(ImageCache cache, ExternalToolProvider tools, ProgressListener progress) {
         this.cache = cache;
         this.tools = tools;
         this.progress = progress;
@@ -62,16 +62,19 @@ public final class TestbedImages {
 
     /** Returns an instance that keeps its images in the current user's cache. */
     public static TestbedImages ofUser(ProgressListener progress) {
-        return new TestbedImages(new ImageCache(Tools.userCache().resolve("images")), Tools.ofUser(), progress);
+        return new TestbedImages(
+                new ImageCache(ExternalToolProvider.userCache().resolve("images")),
+                ExternalToolProvider.ofUser(),
+                progress);
     }
 
     /** Returns the first missing requirement for building images, with instructions; empty if there is none. */
     public static Optional<String> missing() {
         return Stream.of(
                         Buildah.missing(),
-                        JavaRuntime.missing(),
+                        JavaRuntimeLinker.missing(),
                         Busybox.missing(),
-                        Tools.ofUser().missingBook())
+                        ExternalToolProvider.ofUser().missingBook())
                 .flatMap(Optional::stream)
                 .findFirst();
     }
@@ -173,7 +176,7 @@ public final class TestbedImages {
 
     private static String javaDigest() {
         return new CacheKeyDigest()
-                .add(JavaRuntime.version())
+                .add(JavaRuntimeLinker.version())
                 .content(Busybox.find().program())
                 .name();
     }
@@ -186,9 +189,12 @@ public final class TestbedImages {
                 archive -> cache.withTempFolder("java", root -> {
                     progress.step("linking a small Java for the images");
                     Busybox.find().copyInto(root);
-                    JavaRuntime.linkInto(root, command());
+                    JavaRuntimeLinker.linkInto(root, command());
                     Map<String, Object> config = new TreeMap<>(Map.of(
-                            "Env", List.of("PATH=" + JavaRuntime.HOME + "/bin:/bin", "JAVA_HOME=" + JavaRuntime.HOME)));
+                            "Env",
+                            List.of(
+                                    "PATH=" + JavaRuntimeLinker.HOME + "/bin:/bin",
+                                    "JAVA_HOME=" + JavaRuntimeLinker.HOME)));
                     archive().write(root, List.of(new ImageArchive.Image(List.of(JAVA), config)), archive);
                 }));
     }

@@ -1,12 +1,12 @@
 package io.qonnect.testbed.kafka;
 
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.testbed.access.KafkaUsers;
 import io.qonnect.testbed.process.ChildProcess;
-import io.qonnect.testbed.process.ChildProcessPart;
 import io.qonnect.testbed.process.ChildProcessSpec;
 import io.qonnect.testbed.process.Folders;
 import io.qonnect.testbed.process.JvmCommand;
+import io.qonnect.testbed.process.ManagedChildProcess;
 import io.qonnect.testbed.process.PortAllocator;
 import io.qonnect.testbed.process.ReadinessWaiter;
 import io.qonnect.testbed.process.ServerLocation;
@@ -30,14 +30,14 @@ import org.apache.kafka.clients.admin.Admin;
 import org.jspecify.annotations.Nullable;
 
 /** One Kafka broker, which is also a KRaft controller, in its own JVM. Restarts keep port and data. */
-public final class Broker extends ChildProcessPart {
+public final class Broker extends ManagedChildProcess {
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
     private final String address;
     private final int port;
-    private final KafkaAccess access;
+    private final KafkaConnectionSettings access;
 
-    private Broker(ChildProcess proc, String address, int port, KafkaAccess access) {
+    private Broker(ChildProcess proc, String address, int port, KafkaConnectionSettings access) {
         super(proc);
         this.address = address;
         this.port = port;
@@ -58,10 +58,10 @@ public final class Broker extends ChildProcessPart {
      * Starts a broker that some clients reach only through proxies. Each proxy needs its own listener, because clients
      * connect to the address that a listener advertises.
      *
-     * @param detours ports of the proxies, by the listener's port
+     * @param proxyPorts ports of the proxies, by the listener's port
      */
-    public static Broker start(String name, Path folder, boolean detached, Map<Integer, Integer> detours) {
-        return start(name, folder, detached, null, detours, ServerLocation.LOOPBACK);
+    public static Broker start(String name, Path folder, boolean detached, Map<Integer, Integer> proxyPorts) {
+        return start(name, folder, detached, null, proxyPorts, ServerLocation.LOOPBACK);
     }
 
     /** Starts a broker that accepts only the given users; it ends with this JVM. */
@@ -70,8 +70,8 @@ public final class Broker extends ChildProcessPart {
     }
 
     /** Starts a broker at the given location; it ends with this JVM. */
-    public static Broker start(String name, Path folder, ServerLocation place) {
-        return start(name, folder, false, null, Map.of(), place);
+    public static Broker start(String name, Path folder, ServerLocation location) {
+        return start(name, folder, false, null, Map.of(), location);
     }
 
     /**
@@ -80,12 +80,13 @@ public final class Broker extends ChildProcessPart {
      *
      * @param launched receives each broker before it answers, so that the caller can end the broker after a failure
      */
-    public static List<Broker> start(int count, Path folder, ServerLocation place, Consumer<Broker> launched) {
-        Quorum quorum = Quorum.of(count);
+    public static List<Broker> start(int count, Path folder, ServerLocation location, Consumer<Broker> launched) {
+        KraftQuorum quorum = KraftQuorum.of(count);
         List<Broker> brokers = new ArrayList<>();
         for (int nodeId = 1; nodeId <= count; nodeId++) {
             String name = "broker-" + nodeId;
-            Broker broker = launch(new Node(name, quorum, nodeId), folder.resolve(name), false, null, Map.of(), place);
+            Broker broker =
+                    launch(new Node(name, quorum, nodeId), folder.resolve(name), false, null, Map.of(), location);
             launched.accept(broker);
             brokers.add(broker);
         }
@@ -98,29 +99,29 @@ public final class Broker extends ChildProcessPart {
             Path folder,
             boolean detached,
             @Nullable KafkaUsers users,
-            Map<Integer, Integer> detours,
-            ServerLocation place) {
-        Broker broker = launch(new Node(name, Quorum.of(1), 1), folder, detached, users, detours, place);
+            Map<Integer, Integer> proxyPorts,
+            ServerLocation location) {
+        Broker broker = launch(new Node(name, KraftQuorum.of(1), 1), folder, detached, users, proxyPorts, location);
         broker.awaitReady();
         return broker;
     }
 
-    private record Node(String name, Quorum quorum, int id) {}
+    private record Node(String name, KraftQuorum quorum, int id) {}
 
     private static Broker launch(
             Node node,
             Path folder,
             boolean detached,
             @Nullable KafkaUsers users,
-            Map<Integer, Integer> detours,
-            ServerLocation place) {
+            Map<Integer, Integer> proxyPorts,
+            ServerLocation location) {
         int port = PortAllocator.free();
         Path data = folder.resolve("data");
-        Path settings = Folders.make(folder).resolve("server.properties");
+        Path settings = Folders.create(folder).resolve("server.properties");
         Path logging = folder.resolve("logback.xml");
-        write(settings, BrokerSettings.of(place.address(), port, node.quorum(), node.id(), data, users, detours));
+        write(settings, BrokerSettings.of(location.address(), port, node.quorum(), node.id(), data, users, proxyPorts));
         copyResource("logback.xml", logging);
-        ChildProcess proc = ChildProcess.start(place.enter()
+        ChildProcess proc = ChildProcess.start(location.enter()
                 .apply(new ChildProcessSpec(
                         node.name(),
                         // The heap has a fixed size, because each growth step needs a full collection. On busy cores
@@ -135,12 +136,12 @@ public final class Broker extends ChildProcessPart {
                         Map.of(),
                         folder.resolve("broker.log"),
                         detached)));
-        String servers = place.address() + ":" + port;
+        String servers = location.address() + ":" + port;
         return new Broker(
                 proc,
-                place.address(),
+                location.address(),
                 port,
-                users == null ? KafkaAccess.open(servers) : users.access(servers, KafkaUsers.ADMIN));
+                users == null ? KafkaConnectionSettings.open(servers) : users.access(servers, KafkaUsers.ADMIN));
     }
 
     private static void write(Path file, Map<String, String> settings) {
@@ -169,7 +170,7 @@ public final class Broker extends ChildProcessPart {
     }
 
     /** Returns the settings with which a client connects to this broker as an administrator. */
-    public KafkaAccess access() {
+    public KafkaConnectionSettings access() {
         return access;
     }
 

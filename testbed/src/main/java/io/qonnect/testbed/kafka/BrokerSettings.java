@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Server properties of a broker that restarts fast. */
 final class BrokerSettings {
-    private static final int LARGEST_RECORD = 5 * 1024 * 1024;
+    private static final int MAX_RECORD_BYTES = 5 * 1024 * 1024;
 
     private BrokerSettings() {}
 
@@ -17,16 +17,16 @@ final class BrokerSettings {
      *
      * @param address address that clients connect to
      * @param users accepted users; null for plain text without authentication
-     * @param detours ports of additional listeners, each with its advertised port
+     * @param proxyPorts ports of additional listeners, each with its advertised port
      */
     static Map<String, String> of(
             String address,
             int port,
-            Quorum quorum,
+            KraftQuorum quorum,
             int nodeId,
             Path data,
             @Nullable KafkaUsers users,
-            Map<Integer, Integer> detours) {
+            Map<Integer, Integer> proxyPorts) {
         Map<String, String> all = new TreeMap<>();
         all.put("process.roles", "broker,controller");
         all.put("node.id", Integer.toString(nodeId));
@@ -37,10 +37,10 @@ final class BrokerSettings {
         StringBuilder advertised = new StringBuilder("CLIENTS://" + address + ":" + port);
         StringBuilder protocols =
                 new StringBuilder("CLIENTS:" + (users == null ? "PLAINTEXT" : "SASL_SSL") + ",CONTROLLER:PLAINTEXT");
-        detours.forEach((own, told) -> {
+        proxyPorts.forEach((own, advertisedPort) -> {
             String name = "DETOUR" + own;
             listeners.append("," + name + "://127.0.0.1:" + own);
-            advertised.append("," + name + "://127.0.0.1:" + told);
+            advertised.append("," + name + "://127.0.0.1:" + advertisedPort);
             protocols.append("," + name + ":PLAINTEXT");
         });
         all.put("listeners", listeners.toString());
@@ -57,8 +57,8 @@ final class BrokerSettings {
                 "default.replication.factor", "1",
                 "min.insync.replicas", "1",
                 "unclean.leader.election.enable", "false",
-                "message.max.bytes", Integer.toString(LARGEST_RECORD),
-                "replica.fetch.max.bytes", Integer.toString(LARGEST_RECORD)));
+                "message.max.bytes", Integer.toString(MAX_RECORD_BYTES),
+                "replica.fetch.max.bytes", Integer.toString(MAX_RECORD_BYTES)));
         all.putAll(Map.of(
                 "offsets.topic.num.partitions", "1",
                 "offsets.topic.replication.factor", Integer.toString(quorum.size()),
@@ -69,7 +69,7 @@ final class BrokerSettings {
                 "share.coordinator.state.topic.min.isr", "1"));
         all.putAll(Map.of(
                 "group.initial.rebalance.delay.ms", "0",
-                // the fast profile uses sessions of 1 s
+                // QONNECT_PROFILE=fast uses consumer sessions of 1 s
                 "group.min.session.timeout.ms", "500",
                 // The timeout is short, because a killed broker cannot start again until its old session has expired.
                 // The timeout must not be too short either: a broker that gets no CPU time for longer is fenced, and

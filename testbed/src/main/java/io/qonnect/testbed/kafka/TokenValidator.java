@@ -23,13 +23,15 @@ public final class TokenValidator implements AuthenticateCallbackHandler {
     @Override
     public void handle(Callback[] callbacks) throws UnsupportedCallbackException {
         for (Callback callback : callbacks) {
-            if (callback instanceof OAuthBearerValidatorCallback asked) {
+            if (callback instanceof OAuthBearerValidatorCallback validatorCallback) {
                 String claims = new String(
-                        Base64.getUrlDecoder().decode(asked.tokenValue().split("\\.", 3)[1]), UTF_8);
+                        Base64.getUrlDecoder()
+                                .decode(validatorCallback.tokenValue().split("\\.", 3)[1]),
+                        UTF_8);
                 if (claims.contains("\"sub\":\"qonnect\"")) {
-                    asked.token(new Token(asked.tokenValue()));
+                    validatorCallback.token(new Token(validatorCallback.tokenValue()));
                 } else {
-                    asked.error("invalid_token", null, null);
+                    validatorCallback.error("invalid_token", null, null);
                 }
             } else if (callback instanceof OAuthBearerExtensionsValidatorCallback none) {
                 none.inputExtensions().map().keySet().forEach(none::valid);

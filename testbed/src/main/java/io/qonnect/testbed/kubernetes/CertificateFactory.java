@@ -36,10 +36,10 @@ public final class CertificateFactory {
     private static final Duration BACKDATING = Duration.ofDays(1);
 
     /** The issuer or subject of a certificate: an X.500 name and its key pair. */
-    public record Party(X500Principal name, KeyPair keys) {
-        /** Returns a party with new keys. */
-        public static Party named(X500Principal name) {
-            return new Party(name, keyPair());
+    public record NamedKeyPair(X500Principal name, KeyPair keys) {
+        /** Generates a key pair for the given name. */
+        public static NamedKeyPair named(X500Principal name) {
+            return new NamedKeyPair(name, keyPair());
         }
     }
 
@@ -59,7 +59,7 @@ public final class CertificateFactory {
      * Signs a certificate for {@code 127.0.0.1} and {@code localhost}. A self-signed certificate is also marked as a
      * certificate authority.
      */
-    public static X509Certificate sign(Party issuer, Party subject, Duration validity) {
+    public static X509Certificate sign(NamedKeyPair issuer, NamedKeyPair subject, Duration validity) {
         Instant now = Instant.now();
         var certificate = new JcaX509v3CertificateBuilder(
                 issuer.name(),

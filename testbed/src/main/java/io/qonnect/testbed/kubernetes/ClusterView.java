@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a member cluster's objects from its API server, and offers the few writes that tests need. Throws a
- * {@link TestbedException} if the API server does not answer and an {@link ApiRefused} if it returns an error. Thread
+ * {@link TestbedException} if the API server does not answer and an {@link ApiErrorResponseException} if it returns an error. Thread
  * safe.
  */
 public final class ClusterView {
@@ -35,7 +35,7 @@ public final class ClusterView {
      * Mapper for responses. It allows deeper nesting than QONNECT's own mapper, because an API server can store such
      * objects.
      */
-    private static final ObjectMapper ANSWERS = deeperMapper();
+    private static final ObjectMapper RESPONSE_MAPPER = deeperMapper();
 
     private final String cluster;
     private final String apiUrl;
@@ -53,7 +53,7 @@ public final class ClusterView {
         this.token = token;
         this.client = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
-                .sslContext(TrustedCertificates.contextFor(authority))
+                .sslContext(TlsContextFactory.contextFor(authority))
                 // the timeout includes the TLS handshake, which takes seconds between JVMs that have just started on a
                 // busy machine
                 .connectTimeout(Duration.ofSeconds(10))
@@ -104,7 +104,7 @@ public final class ClusterView {
     public Optional<JsonNode> get(ApiResource resource, @Nullable String namespace, String name) {
         try {
             return Optional.of(json(send("GET", resource.path(namespace, name), null, null)));
-        } catch (ApiRefused refused) {
+        } catch (ApiErrorResponseException refused) {
             if (refused.status() == 404) {
                 return Optional.empty();
             }
@@ -136,7 +136,7 @@ public final class ClusterView {
         try {
             send("DELETE", resource.path(namespace, name) + "?propagationPolicy=Background", null, null);
             return true;
-        } catch (ApiRefused refused) {
+        } catch (ApiErrorResponseException refused) {
             if (refused.status() == 404) {
                 return false;
             }
@@ -177,7 +177,7 @@ public final class ClusterView {
         try {
             HttpResponse<byte[]> answer = client.send(request.build(), BodyHandlers.ofByteArray());
             if (answer.statusCode() >= 300) {
-                throw new ApiRefused(
+                throw new ApiErrorResponseException(
                         answer.statusCode(),
                         method + " " + path + " in " + cluster + " was refused with " + answer.statusCode() + ": "
                                 + new String(answer.body(), StandardCharsets.UTF_8));
@@ -199,7 +199,7 @@ public final class ClusterView {
 
     private static JsonNode json(byte[] body) {
         try {
-            return ANSWERS.readTree(body);
+            return RESPONSE_MAPPER.readTree(body);
         } catch (IOException unreadable) {
             throw new TestbedException("the API server's answer is not JSON", unreadable);
         }

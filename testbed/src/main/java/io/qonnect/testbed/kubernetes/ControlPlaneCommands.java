@@ -2,7 +2,7 @@ package io.qonnect.testbed.kubernetes;
 
 import io.qonnect.testbed.kubernetes.Credentials.User;
 import io.qonnect.testbed.process.ChildProcessSpec;
-import io.qonnect.testbed.tools.Tools;
+import io.qonnect.testbed.tools.ExternalToolProvider;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,7 @@ record ControlPlaneCommands(
         String etcdEndpoint,
         Path folder,
         Credentials credentials,
-        Tools.Kubernetes binaries,
+        ExternalToolProvider.Kubernetes binaries,
         KubeOptions options) {
     private static final int RANGES = 120;
 

@@ -8,7 +8,7 @@ import io.qonnect.testbed.process.ChildProcess;
 import io.qonnect.testbed.process.Folders;
 import io.qonnect.testbed.process.PortAllocator;
 import io.qonnect.testbed.process.ReadinessWaiter;
-import io.qonnect.testbed.tools.Tools;
+import io.qonnect.testbed.tools.ExternalToolProvider;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -63,10 +63,10 @@ public final class KubeCluster implements MemberCluster {
             int index,
             NodeSpec node,
             String etcdEndpoint,
-            Tools.Kubernetes binaries,
+            ExternalToolProvider.Kubernetes binaries,
             Path folder,
             KubeOptions options) {
-        Folders.make(folder);
+        Folders.create(folder);
         ControlPlaneCommands plane = new ControlPlaneCommands(
                 name,
                 index,
@@ -84,7 +84,7 @@ public final class KubeCluster implements MemberCluster {
         ChildProcess apiServer = ChildProcess.start(plane.apiServer());
         try {
             ClusterView view = awaitApi(plane, apiServer);
-            NodeObject.put(view, node);
+            NodeObjectWriter.put(view, node);
             List<ChildProcess> others = List.of(
                     ChildProcess.start(plane.controllerManager()),
                     ChildProcess.start(plane.scheduler()),
@@ -214,7 +214,7 @@ public final class KubeCluster implements MemberCluster {
 
     @Override
     public void setNode(NodeSpec node) {
-        NodeObject.put(view, node);
+        NodeObjectWriter.put(view, node);
     }
 
     @Override

@@ -9,7 +9,7 @@ package io.qonnect.testbed.kubernetes;
  */
 public record KubeOptions(PodBehaviour pods, boolean audit, boolean detached) {
     /** For tests: default pod behaviour, no audit log, ends with this JVM. */
-    public static final KubeOptions TEST = new KubeOptions(PodBehaviour.USUAL, false, false);
+    public static final KubeOptions TEST = new KubeOptions(PodBehaviour.DEFAULT, false, false);
 
     public KubeOptions withAudit() {
         return new KubeOptions(pods, true, detached);

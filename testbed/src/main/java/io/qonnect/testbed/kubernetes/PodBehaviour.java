@@ -17,7 +17,7 @@ public record PodBehaviour(Duration startMin, Duration startMax, Duration stop) 
     public static final String FAIL = "testbed.qonnect.dev/fail";
 
     /** The default behaviour: pods start in 300 to 700 ms and stop in 100 ms. */
-    public static final PodBehaviour USUAL =
+    public static final PodBehaviour DEFAULT =
             new PodBehaviour(Duration.ofMillis(300), Duration.ofMillis(700), Duration.ofMillis(100));
 
     /** Expression for kwok's stages that tests whether a pod is meant to fail. */

@@ -12,7 +12,7 @@ import java.util.stream.LongStream;
  */
 public final class MutantSearch {
     /** The seed that found the mutant, the number of seeds tried, and the finding. */
-    public record Caught(long seed, int tried, SimulationFinding finding) {}
+    public record Detection(long seed, int tried, SimulationFinding finding) {}
 
     private final ProjectSources sources = ProjectSources.ofWorkingTree();
     private final MutantCompiler compiler = new MutantCompiler();
@@ -26,7 +26,7 @@ public final class MutantSearch {
     private final Map<Long, Boolean> unmutatedResults = new HashMap<>();
 
     public MutantSearch() {
-        this(changed -> new MutantLoader(changed).simulation());
+        this(changed -> new MutantClassLoader(changed).simulation());
     }
 
     /**
@@ -49,14 +49,14 @@ public final class MutantSearch {
     }
 
     /** Tries the seeds in order and stops at the first that finds the mutant; empty = the mutant survived. */
-    public Optional<Caught> findDetectingSeed(Mutant mutant, LongStream seeds) {
+    public Optional<Detection> findDetectingSeed(Mutant mutant, LongStream seeds) {
         SeedRunner simulation = simulations.apply(compile(mutant));
         int tried = 0;
         for (long seed : (Iterable<Long>) seeds::iterator) {
             tried++;
             Optional<SimulationFinding> found = simulation.run(seed);
             if (found.isPresent() && passesUnmutated(seed)) {
-                return Optional.of(new Caught(seed, tried, found.get()));
+                return Optional.of(new Detection(seed, tried, found.get()));
             }
         }
         return Optional.empty();

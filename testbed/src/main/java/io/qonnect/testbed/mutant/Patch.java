@@ -3,7 +3,7 @@ package io.qonnect.testbed.mutant;
 /**
  * A text replacement in one source file.
  *
- * @param source path below a source root, such as {@code io/qonnect/kb/decision/DecisionFold.java}
+ * @param source path below a source root, such as {@code io/qonnect/kb/decision/DecisionLogReducer.java}
  * @param find text that occurs exactly once in the file
  * @param put the replacement
  */

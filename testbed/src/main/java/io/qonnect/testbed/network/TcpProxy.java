@@ -65,11 +65,11 @@ public final class TcpProxy implements AutoCloseable {
         }
         client.setTcpNoDelay(true);
         server.setTcpNoDelay(true);
-        ProxyConnection link = new ProxyConnection(client, server);
+        ProxyConnection connection = new ProxyConnection(client, server);
         links.removeIf(ProxyConnection::isClosed);
-        links.add(link);
+        links.add(connection);
         for (ProxyDirection direction : ProxyDirection.values()) {
-            link.startForwarding(direction, gate, () -> toxics.getOrDefault(direction, NetworkFault.NONE));
+            connection.startForwarding(direction, gate, () -> toxics.getOrDefault(direction, NetworkFault.NONE));
         }
     }
 
@@ -79,23 +79,23 @@ public final class TcpProxy implements AutoCloseable {
     }
 
     /** Applies a fault to all data in one direction, until replaced. */
-    public void applyToxic(ProxyDirection direction, NetworkFault fault) {
+    public void applyFault(ProxyDirection direction, NetworkFault fault) {
         toxics.put(direction, fault);
     }
 
     /** Blocks both directions. */
     public void cut() {
-        gate.shut(EnumSet.allOf(ProxyDirection.class));
+        gate.block(EnumSet.allOf(ProxyDirection.class));
     }
 
     /** Blocks one direction. Without responses, a client cannot know whether its requests were executed. */
     public void cut(ProxyDirection direction) {
-        gate.shut(EnumSet.of(direction));
+        gate.block(EnumSet.of(direction));
     }
 
     /** Unblocks both directions; data held back is delivered now. */
     public void heal() {
-        gate.shut(EnumSet.noneOf(ProxyDirection.class));
+        gate.block(EnumSet.noneOf(ProxyDirection.class));
     }
 
     /** Resets all current connections; clients may connect again. */

@@ -17,7 +17,7 @@ public final class ChildProcess implements ManagedProcess {
 
     private ChildProcess(ChildProcessSpec spec) {
         this.spec = spec;
-        this.process = Launcher.start(spec);
+        this.process = ChildProcessLauncher.start(spec);
     }
 
     public static ChildProcess start(ChildProcessSpec spec) {
@@ -72,18 +72,18 @@ public final class ChildProcess implements ManagedProcess {
 
     @Override
     public void pause() {
-        Signals.send("STOP", pid());
+        UnixSignalSender.send("STOP", pid());
     }
 
     @Override
     public void resume() {
-        Signals.send("CONT", pid());
+        UnixSignalSender.send("CONT", pid());
     }
 
     @Override
     public synchronized void restart() {
         kill();
-        process = Launcher.start(spec);
+        process = ChildProcessLauncher.start(spec);
     }
 
     /** Waits until the current run has ended; returns false on timeout. */

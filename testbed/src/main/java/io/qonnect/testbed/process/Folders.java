@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class Folders {
     private Folders() {}
 
-    public static Path make(Path folder) {
+    public static Path create(Path folder) {
         try {
             return Files.createDirectories(folder);
         } catch (IOException failed) {
@@ -78,7 +78,7 @@ public final class Folders {
     /** Writes a text file, and creates its folder. */
     public static void write(Path file, String text) {
         try {
-            make(file.toAbsolutePath().resolveSibling(""));
+            create(file.toAbsolutePath().resolveSibling(""));
             Files.writeString(file, text);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);

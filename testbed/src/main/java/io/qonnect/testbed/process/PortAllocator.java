@@ -21,7 +21,7 @@ import java.util.concurrent.ThreadLocalRandom;
 public final class PortAllocator {
     private static final int FIRST = 15_000;
     private static final int AFTER_LAST = 32_000;
-    private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
+    private static final Set<Integer> ALLOCATED_PORTS = ConcurrentHashMap.newKeySet();
 
     /**
      * Lock file with one byte per port; a JVM reserves a port by locking that byte. The locks are held until the JVM
@@ -37,7 +37,7 @@ public final class PortAllocator {
     }
 
     private static boolean reserve(int port) {
-        return GIVEN.add(port) && tryLockPort(port) && isFree(port);
+        return ALLOCATED_PORTS.add(port) && tryLockPort(port) && isFree(port);
     }
 
     /** Returns a port that nothing listens on and that no running JVM of this user has allocated. */

@@ -48,7 +48,7 @@ record AddressPlan(int number) {
         return address(0, 1);
     }
 
-    /** Returns the host's address on the link between the host and the core machine. */
+    /** Returns the host's address on the link between the host and the machine of Kafka and etcd. */
     String host() {
         return address(0, 2);
     }

@@ -161,8 +161,8 @@ final class ControlGroups {
             killed.forEach(ProcessHandle::destroyForcibly);
             pause();
         }
-        long patience = System.nanoTime() + ENTRY_NANOS;
-        while (killed.stream().anyMatch(ProcessHandle::isAlive) && System.nanoTime() - patience < 0) {
+        long deadline = System.nanoTime() + ENTRY_NANOS;
+        while (killed.stream().anyMatch(ProcessHandle::isAlive) && System.nanoTime() - deadline < 0) {
             pause();
         }
     }

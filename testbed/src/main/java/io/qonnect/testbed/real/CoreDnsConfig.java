@@ -28,7 +28,7 @@ final class CoreDnsConfig {
             """.formatted(kubeconfig, cluster));
     }
 
-    /** Returns the configuration of the DNS server on the core machine. */
+    /** Returns the configuration of the DNS server on the core machine, which runs Kafka and etcd. */
     static String ofCore(String address, Path hosts) {
         return server(address, hosts, "");
     }
@@ -49,12 +49,12 @@ final class CoreDnsConfig {
 
     /** Grants CoreDNS read access to the objects it needs. */
     static void allow(ClusterView view) {
-        InitialObjects.create(view, ROLES, ConfigFiles.json("""
+        InitialObjectCreator.create(view, ROLES, ConfigFiles.json("""
             {"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "ClusterRole", "metadata": {"name": "system:coredns"}, "rules": [
               {"apiGroups": [""], "resources": ["endpoints", "services", "pods", "namespaces"], "verbs": ["list", "watch"]},
               {"apiGroups": ["discovery.k8s.io"], "resources": ["endpointslices"], "verbs": ["list", "watch"]}]}
             """));
-        InitialObjects.create(view, BINDINGS, ConfigFiles.json("""
+        InitialObjectCreator.create(view, BINDINGS, ConfigFiles.json("""
             {"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "ClusterRoleBinding", "metadata": {"name": "system:coredns"},
              "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": "system:coredns"},
              "subjects": [{"apiGroup": "rbac.authorization.k8s.io", "kind": "User", "name": "system:coredns"}]}

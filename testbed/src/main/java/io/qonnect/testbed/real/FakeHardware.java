@@ -1,6 +1,6 @@
 package io.qonnect.testbed.real;
 
-import io.qonnect.kb.quantity.KubernetesQuantity;
+import io.qonnect.kb.quantity.KubernetesQuantityParser;
 import io.qonnect.testbed.NodeSpec;
 import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.process.Folders;
@@ -35,7 +35,7 @@ record FakeHardware(Path folder) {
             MemAvailable: %1$d kB
             SwapTotal: 0 kB
             """.formatted(number(node.memory()) / 1024);
-        Path cpu = Folders.make(folder.resolve("cpu"));
+        Path cpu = Folders.create(folder.resolve("cpu"));
         Path meminfo = folder.resolve("meminfo");
         try {
             boolean same =
@@ -58,7 +58,7 @@ record FakeHardware(Path folder) {
     }
 
     private static long number(String quantity) {
-        var parsed = KubernetesQuantity.units(quantity);
+        var parsed = KubernetesQuantityParser.units(quantity);
         return parsed.value().orElseThrow(() -> new TestbedException("the size of a node " + parsed.problem()));
     }
 
@@ -73,8 +73,8 @@ record FakeHardware(Path folder) {
         Path disk = folder.resolve("disk.img");
         if (!Files.exists(disk)) {
             Path next = folder.resolve("disk.new");
-            SystemCommands.run("truncate", "--size=" + (long) (storage * DISK_PER_STORAGE), next.toString());
-            SystemCommands.run(
+            SystemCommandRunner.run("truncate", "--size=" + (long) (storage * DISK_PER_STORAGE), next.toString());
+            SystemCommandRunner.run(
                     List.of("mkfs.ext4", "-q", "-m", "0", "-i", "65536", "-O", "^has_journal", next.toString()), "");
             Files.move(next, disk);
         }

@@ -40,7 +40,9 @@ public final class HostRequirements {
     /** Returns the first missing requirement, with instructions; empty if real nodes can be started. */
     public static Optional<String> missing() {
         return Stream.<Supplier<Optional<String>>>of(
-                        HostRequirements::missingCapability, HostRequirements::missingPackages, RealPrograms::missing)
+                        HostRequirements::missingCapability,
+                        HostRequirements::missingPackages,
+                        KubernetesBinaries::missing)
                 .map(Supplier::get)
                 .flatMap(Optional::stream)
                 .findFirst();
@@ -51,8 +53,9 @@ public final class HostRequirements {
         if (!Files.exists(Path.of("/proc/self/ns/net"))) {
             return Optional.of("Real nodes need Linux.");
         }
-        if (RealPrograms.findProgram("unshare").isPresent()
-                && !SystemCommands.tryRun("unshare", "--mount", "--net", "true").ok()) {
+        if (KubernetesBinaries.findProgram("unshare").isPresent()
+                && !SystemCommandRunner.tryRun("unshare", "--mount", "--net", "true")
+                        .ok()) {
             return Optional.of("Real nodes need the right to make mounts and network namespaces:"
                     + " run this as root, in a container as a privileged one.");
         }
@@ -81,7 +84,7 @@ public final class HostRequirements {
     private static Optional<String> missingPackages() {
         Set<String> missing = new TreeSet<>();
         PACKAGES.forEach((program, name) -> {
-            if (RealPrograms.findProgram(program).isEmpty()) {
+            if (KubernetesBinaries.findProgram(program).isEmpty()) {
                 missing.add(name);
             }
         });

@@ -68,7 +68,7 @@ final class ImageStore {
     }
 
     private static void copy(Path store, Path target) {
-        SystemCommands.run("sh", "-c", COPY, store.toString(), target.toString());
+        SystemCommandRunner.run("sh", "-c", COPY, store.toString(), target.toString());
     }
 
     /**
@@ -82,11 +82,11 @@ final class ImageStore {
         }
         List<Path> before = archives.subList(0, archives.size() - 1);
         Path begin = before.isEmpty() ? null : store(before);
-        Path store = Folders.make(folder.resolve("images-" + (stores.size() + 1)));
+        Path store = Folders.create(folder.resolve("images-" + (stores.size() + 1)));
         if (begin != null) {
             copy(begin, store.resolve("containerd"));
         }
-        ConfigFiles.write(store.resolve("containerd.toml"), NodeFiles.containerd(store));
+        ConfigFiles.write(store.resolve("containerd.toml"), NodeConfigFiles.containerd(store));
         Path last = archives.get(archives.size() - 1).toAbsolutePath();
         List<String> command = List.of("unshare", "--mount", "sh", "-c", IMPORT, store.toString(), last.toString());
         ChildProcess proc = ChildProcess.start(machine.inside(new ChildProcessSpec(

@@ -11,7 +11,7 @@ import javax.security.auth.x500.X500Principal;
  * component.
  */
 final class KubernetesClientCertificates {
-    private static final Duration GOOD_FOR = Duration.ofDays(365);
+    private static final Duration VALIDITY = Duration.ofDays(365);
 
     private final Path folder;
     private final String cluster;
@@ -29,7 +29,7 @@ final class KubernetesClientCertificates {
         this.cluster = cluster;
         this.apiUrl = apiUrl;
         this.apiCertificate = apiCertificate;
-        this.authority = CertificateAuthority.create(cluster, folder, GOOD_FOR);
+        this.authority = CertificateAuthority.create(cluster, folder, VALIDITY);
     }
 
     /** Returns the CA certificate with which the API server and kubelets verify clients. */

@@ -3,7 +3,7 @@ package io.qonnect.testbed.real;
 /**
  * A link between two machines. When cut, it drops all packets silently, like a remote network failure.
  *
- * @param upper machine closer to the core
+ * @param upper machine closer to the central machine, to which all clusters are linked
  * @param upperDevice name of the upper machine's interface
  */
 record NetworkLink(SimulatedMachine upper, String upperDevice, SimulatedMachine lower) {
@@ -12,7 +12,7 @@ record NetworkLink(SimulatedMachine upper, String upperDevice, SimulatedMachine 
     /** Connects two machines; the upper one becomes the default gateway of the lower one. */
     static NetworkLink create(
             SimulatedMachine upper, String device, String upperAddress, SimulatedMachine lower, String lowerAddress) {
-        SystemCommands.run(
+        SystemCommandRunner.run(
                 "ip",
                 "link",
                 "add",

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.TestbedException;
-import io.qonnect.testbed.kubernetes.ApiRefused;
+import io.qonnect.testbed.kubernetes.ApiErrorResponseException;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import io.qonnect.testbed.kubernetes.ClusterView;
 import java.time.Duration;
@@ -72,7 +72,7 @@ final class NodeDrainer {
         eviction.putObject("metadata").put("name", name).put("namespace", namespace);
         try {
             view.create(new ApiResource("v1", "pods/" + name + "/eviction"), namespace, eviction);
-        } catch (ApiRefused refused) {
+        } catch (ApiErrorResponseException refused) {
             // 429: a disruption budget does not allow the eviction yet; 404: the pod is gone already
             if (refused.status() != TOO_MANY_REQUESTS && refused.status() != NOT_FOUND) {
                 throw refused;

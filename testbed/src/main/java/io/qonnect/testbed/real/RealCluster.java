@@ -12,7 +12,7 @@ import io.qonnect.testbed.kubernetes.Credentials;
 import io.qonnect.testbed.kubernetes.Credentials.User;
 import io.qonnect.testbed.process.ChildProcess;
 import io.qonnect.testbed.process.Folders;
-import io.qonnect.testbed.process.ParallelSteps;
+import io.qonnect.testbed.process.ParallelTaskRunner;
 import io.qonnect.testbed.process.ReadinessWaiter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,14 +65,14 @@ public final class RealCluster implements MemberCluster {
     /**
      * Starts a cluster; returns when all nodes are Ready.
      *
-     * @param images image archives for all nodes; {@value NodeFiles#PAUSE_IMAGE} must be among the images
+     * @param images image archives for all nodes; {@value NodeConfigFiles#PAUSE_IMAGE} must be among the images
      * @param folder folder for keys, kubeconfigs, data and logs
      */
     public static RealCluster start(
             RealNetwork network, String name, List<NodeSpec> nodes, List<Path> images, Path folder) {
         ClusterMachines machines = network.join(name);
         try {
-            return start(network, machines, name, nodes, images, Folders.make(folder.toAbsolutePath()));
+            return start(network, machines, name, nodes, images, Folders.create(folder.toAbsolutePath()));
         } catch (RuntimeException failed) {
             machines.remove();
             network.leave(name);
@@ -91,14 +91,20 @@ public final class RealCluster implements MemberCluster {
         Path certificate = RealControlPlaneCommands.certificate(folder);
         Credentials credentials = Credentials.create(folder);
         credentials.writeKubeconfigs(name, apiUrl, certificate);
-        KubernetesClientCertificates identities =
+        KubernetesClientCertificates clientCertificates =
                 new KubernetesClientCertificates(folder.resolve("pki"), name, apiUrl, certificate);
         RealControlPlaneCommands control = new RealControlPlaneCommands(
-                name, folder, machines.control(), machines.addresses(), credentials, identities, network.programs());
+                name,
+                folder,
+                machines.control(),
+                machines.addresses(),
+                credentials,
+                clientCertificates,
+                network.programs());
 
         ChildProcess etcd = ChildProcess.start(control.etcd());
         ChildProcess apiServer = ChildProcess.start(control.apiServer());
-        Path proxy = identities.proxy();
+        Path proxy = clientCertificates.proxy();
         List<RealNode> nodes = new ArrayList<>();
         List<Runnable> steps = new ArrayList<>();
         for (NodeSpec spec : specs) {
@@ -111,7 +117,7 @@ public final class RealCluster implements MemberCluster {
             });
         }
         steps.add(() -> ReadinessWaiter.await(apiServer, TIMEOUT, () -> Files.exists(certificate)));
-        ParallelSteps.run(steps);
+        ParallelTaskRunner.run(steps);
 
         ClusterView view = new ClusterView(name, apiUrl, credentials.token(User.ADMIN), certificate);
         ReadinessWaiter.await(apiServer, TIMEOUT, POLL_MILLIS, view::isReady);
@@ -125,8 +131,8 @@ public final class RealCluster implements MemberCluster {
             processes.add(ChildProcess.start(client));
         }
         nodes.forEach(RealNode::startAgents);
-        LocalVolumes.createClass(view);
-        nodes.forEach(node -> LocalVolumes.create(view, node.name()));
+        LocalVolumeProvisioner.createClass(view);
+        nodes.forEach(node -> LocalVolumeProvisioner.create(view, node.name()));
         RealCluster cluster = new RealCluster(network, machines, control, view, nodes, processes);
         specs.forEach(cluster::setNode);
         nodes.forEach(cluster::awaitReady);
@@ -142,8 +148,8 @@ public final class RealCluster implements MemberCluster {
             Path proxy) {
         NetworkLink link = machines.addNode(index, name);
         ClusterAddresses addresses = machines.addresses();
-        NodeFiles files = new NodeFiles(
-                Folders.make(control.folder().resolve("nodes").resolve(name)),
+        NodeConfigFiles files = new NodeConfigFiles(
+                Folders.create(control.folder().resolve("nodes").resolve(name)),
                 addresses.node(index),
                 addresses.pods(index),
                 addresses.control(),
@@ -186,7 +192,7 @@ public final class RealCluster implements MemberCluster {
 
     /** Imports the images of a {@code docker save} archive on all nodes. */
     public void importImage(Path archive) {
-        ParallelSteps.run(nodes.stream()
+        ParallelTaskRunner.run(nodes.stream()
                 .<Runnable>map(node -> () -> node.importImage(archive))
                 .toList());
     }
@@ -261,7 +267,7 @@ public final class RealCluster implements MemberCluster {
     @Override
     public synchronized void kill() {
         powerCut = true;
-        ParallelSteps.run(Stream.concat(
+        ParallelTaskRunner.run(Stream.concat(
                         Stream.<Runnable>of(machines.control()::kill),
                         nodes.stream().map(node -> node::kill))
                 .toList());
@@ -274,7 +280,7 @@ public final class RealCluster implements MemberCluster {
      */
     @Override
     public synchronized void restart() {
-        Instant begun = Instant.now();
+        Instant startedAt = Instant.now();
         if (powerCut) {
             network.names().exclude(name());
         }
@@ -282,19 +288,21 @@ public final class RealCluster implements MemberCluster {
         List<Runnable> steps = new ArrayList<>();
         steps.add(() -> ReadinessWaiter.await(apiServer, TIMEOUT, POLL_MILLIS, view::isReady));
         nodes.forEach(node -> steps.add(node::startRuntime));
-        ParallelSteps.run(steps);
+        ParallelTaskRunner.run(steps);
         clients.stream().filter(proc -> !proc.alive()).forEach(ChildProcess::restart);
         nodes.forEach(RealNode::startAgents);
         if (powerCut) {
-            ReadinessWaiter.await(apiServer, TIMEOUT, POLL_MILLIS, () -> hasReportedSince(begun));
+            ReadinessWaiter.await(apiServer, TIMEOUT, POLL_MILLIS, () -> hasReportedSince(startedAt));
             network.names().include(name());
             powerCut = false;
         }
     }
 
     private boolean hasReportedSince(Instant returned) {
-        return StaleEndpoints.areRenewed(
-                view.list(ClusterSetNames.SLICES, null, null), view.list(ApiResource.PODS, null, null), returned);
+        return StaleEndpointDetector.areRenewed(
+                view.list(ClusterSetDnsPublisher.SLICES, null, null),
+                view.list(ApiResource.PODS, null, null),
+                returned);
     }
 
     @Override

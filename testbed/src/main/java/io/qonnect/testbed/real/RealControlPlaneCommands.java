@@ -17,7 +17,7 @@ record RealControlPlaneCommands(
         ClusterAddresses addresses,
         Credentials credentials,
         KubernetesClientCertificates identities,
-        RealPrograms programs) {
+        KubernetesBinaries programs) {
     private static final int PORT = 6443;
 
     /**

@@ -16,9 +16,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The network of one federation with real nodes: a core machine to which all clusters are linked. Everything is in
- * network namespaces whose names begin with {@link #prefix()}. The host gets one interface and one route, which lead to
- * all nodes, pods and Services.
+ * The network of one federation with real nodes: a central (core) machine to which all clusters are linked. Everything
+ * is in network namespaces whose names begin with {@link #prefix()}. The host gets one interface and one route, which
+ * lead to all nodes, pods and Services.
  */
 public final class RealNetwork implements AutoCloseable {
     /** Folder in which {@code ip netns exec} looks for each namespace's {@code resolv.conf}. */
@@ -27,16 +27,16 @@ public final class RealNetwork implements AutoCloseable {
     private final AddressPlan plan;
     private final ControlGroups groups;
     private final SimulatedMachine core;
-    private final RealPrograms programs;
-    private final ClusterSetNames names;
+    private final KubernetesBinaries programs;
+    private final ClusterSetDnsPublisher names;
     private final ImageStore images;
     private final Map<String, Integer> clusters = new HashMap<>();
     private boolean closed;
 
     private RealNetwork(
-            AddressPlan plan, ControlGroups groups, SimulatedMachine core, RealPrograms programs, Path folder) {
+            AddressPlan plan, ControlGroups groups, SimulatedMachine core, KubernetesBinaries programs, Path folder) {
         this.programs = programs;
-        this.names = new ClusterSetNames(folder);
+        this.names = new ClusterSetDnsPublisher(folder);
         this.images = new ImageStore(core, folder);
         this.plan = plan;
         this.groups = groups;
@@ -53,7 +53,7 @@ public final class RealNetwork implements AutoCloseable {
         HostRequirements.missing().ifPresent(problem -> {
             throw new TestbedException(problem);
         });
-        RealPrograms programs = RealPrograms.find();
+        KubernetesBinaries programs = KubernetesBinaries.find();
         ControlGroups groups = ControlGroups.ofMachine();
         AddressPlan plan = claim(folder);
         try {
@@ -74,11 +74,11 @@ public final class RealNetwork implements AutoCloseable {
         }
     }
 
-    /** Claims the first range that neither another federation nor the host's routes use. */
+    /** Claims the first address range that neither another federation nor the host's routes use. */
     private static AddressPlan claim(Path folder) {
-        List<Subnet> routed = routed(SystemCommands.run("ip", "-4", "-o", "route", "show", "table", "all"));
+        List<Subnet> routed = routed(SystemCommandRunner.run("ip", "-4", "-o", "route", "show", "table", "all"));
         for (AddressPlan plan : AddressPlan.all()) {
-            if (routed.stream().noneMatch(plan.range()::overlaps) && AddressClaims.take(plan, folder)) {
+            if (routed.stream().noneMatch(plan.range()::overlaps) && AddressRangeRegistry.take(plan, folder)) {
                 return plan;
             }
         }
@@ -101,20 +101,22 @@ public final class RealNetwork implements AutoCloseable {
 
     private void linkHost() {
         String device = plan.prefix();
-        SystemCommands.run("ip", "link", "add", device, "type", "veth", "peer", "name", "host", "netns", core.name());
+        SystemCommandRunner.run(
+                "ip", "link", "add", device, "type", "veth", "peer", "name", "host", "netns", core.name());
         core.ip("addr add " + plan.core() + " peer " + plan.host() + " dev host", "link set host up");
-        SystemCommands.run("ip", "addr", "add", plan.host(), "peer", plan.core(), "dev", device);
-        SystemCommands.run("ip", "link", "set", device, "up");
-        SystemCommands.run("ip", "route", "add", plan.range().toString(), "via", plan.core(), "dev", device);
+        SystemCommandRunner.run("ip", "addr", "add", plan.host(), "peer", plan.core(), "dev", device);
+        SystemCommandRunner.run("ip", "link", "set", device, "up");
+        SystemCommandRunner.run("ip", "route", "add", plan.range().toString(), "via", plan.core(), "dev", device);
     }
 
     /**
-     * Starts the core's DNS server. Processes in the core use it through the {@code resolv.conf} in {@code /etc/netns}.
+     * Starts the DNS server of the network's central machine. Processes there use it through the {@code resolv.conf} in
+     * {@code /etc/netns}.
      */
     private void startDns(Path folder) {
         Path configuration = folder.resolve("Corefile");
         ConfigFiles.write(configuration, CoreDnsConfig.ofCore(plan.core(), names.ofCore()));
-        ConfigFiles.write(Folders.make(resolver(plan)).resolve("resolv.conf"), "nameserver " + plan.core() + "\n");
+        ConfigFiles.write(Folders.create(resolver(plan)).resolve("resolv.conf"), "nameserver " + plan.core() + "\n");
         List<String> command = List.of(programs.dns().toString(), "-conf", configuration.toString());
         ChildProcess.start(core.inside(new ChildProcessSpec(
                 "core-dns", command, Map.of("GOMAXPROCS", "1"), folder.resolve("dns.log"), false)));
@@ -125,7 +127,7 @@ public final class RealNetwork implements AutoCloseable {
     }
 
     /**
-     * Returns the name of the core machine's network namespace, for example {@code qn131}. The names of the
+     * Returns the name of the central machine's network namespace, for example {@code qn131}. The names of the
      * federation's other namespaces begin with this name.
      */
     public String prefix() {
@@ -140,13 +142,14 @@ public final class RealNetwork implements AutoCloseable {
         return plan.core();
     }
 
-    /** Wraps a process specification so that the process runs on the core machine. */
+    /** Wraps a process specification so that the process runs on the network's central (core) machine. */
     public ChildProcessSpec inCore(ChildProcessSpec spec) {
         return core.insideWithNames(spec);
     }
 
     /**
-     * Returns the current addresses of a Service in all clusters with a ready endpoint, as DNS resolves it in the core.
+     * Returns the current addresses of a Service in all clusters with a ready endpoint, as DNS resolves it outside the
+     * clusters.
      *
      * @param service name and namespace, for example {@code productpage.bookinfo}
      */
@@ -159,7 +162,7 @@ public final class RealNetwork implements AutoCloseable {
         names.setServingClusters(component, in);
     }
 
-    ClusterSetNames names() {
+    ClusterSetDnsPublisher names() {
         return names;
     }
 
@@ -167,11 +170,11 @@ public final class RealNetwork implements AutoCloseable {
         return images;
     }
 
-    RealPrograms programs() {
+    KubernetesBinaries programs() {
         return programs;
     }
 
-    /** Creates the machine of a cluster's control plane and links it to the core. */
+    /** Creates the machine of a cluster's control plane and links it to the network's central machine. */
     synchronized ClusterMachines join(String cluster) {
         int index = 0;
         while (clusters.containsValue(index)) {
@@ -207,23 +210,23 @@ public final class RealNetwork implements AutoCloseable {
      * control groups and namespaces. Files in the folder are kept. Does nothing if there are no leftovers.
      */
     public static void remove(Path folder) {
-        for (AddressPlan plan : AddressClaims.of(folder)) {
+        for (AddressPlan plan : AddressRangeRegistry.of(folder)) {
             remove(plan, ControlGroups.ofMachine());
         }
     }
 
     private static void remove(AddressPlan plan, ControlGroups groups) {
         groups.kill(plan.prefix());
-        if (SystemCommands.tryRun("ip", "link", "show", plan.prefix()).ok()) {
-            SystemCommands.run("ip", "link", "delete", plan.prefix());
+        if (SystemCommandRunner.tryRun("ip", "link", "show", plan.prefix()).ok()) {
+            SystemCommandRunner.run("ip", "link", "delete", plan.prefix());
         }
         for (String namespace : namespaces(plan)) {
-            SystemCommands.run("ip", "netns", "delete", namespace);
+            SystemCommandRunner.run("ip", "netns", "delete", namespace);
         }
         groups.remove(plan.prefix());
         Folders.delete(resolver(plan));
         Folders.deleteIfEmpty(RESOLVERS);
-        AddressClaims.release(plan);
+        AddressRangeRegistry.release(plan);
     }
 
     private static List<String> namespaces(AddressPlan plan) {

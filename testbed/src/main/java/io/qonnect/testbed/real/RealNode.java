@@ -62,9 +62,9 @@ public final class RealNode {
 
     private final String cluster;
     private final String name;
-    private final NodeFiles files;
+    private final NodeConfigFiles files;
     private final NetworkLink link;
-    private final RealPrograms programs;
+    private final KubernetesBinaries programs;
     private final Path kubeconfig;
     private final Path proxyKubeconfig;
     private final Map<String, ChildProcess> processes = new LinkedHashMap<>();
@@ -72,9 +72,9 @@ public final class RealNode {
     RealNode(
             String cluster,
             String name,
-            NodeFiles files,
+            NodeConfigFiles files,
             NetworkLink link,
-            RealPrograms programs,
+            KubernetesBinaries programs,
             Path kubeconfig,
             Path proxyKubeconfig) {
         this.cluster = cluster;
@@ -110,7 +110,7 @@ public final class RealNode {
         }
         ChildProcess containerd = start(
                 CONTAINERD, List.of("containerd", "--config", files.containerd().toString()));
-        Path socket = Path.of("/proc/" + process(MOUNTS).pid() + "/root" + NodeFiles.SOCKET);
+        Path socket = Path.of("/proc/" + process(MOUNTS).pid() + "/root" + NodeConfigFiles.SOCKET);
         ReadinessWaiter.await(containerd, TIMEOUT, () -> Files.exists(socket));
     }
 
@@ -128,8 +128,8 @@ public final class RealNode {
                 "-c",
                 MAKE_MOUNTS,
                 files.folder().toString(),
-                Integer.toString(LocalVolumes.COUNT),
-                LocalVolumes.FOLDER);
+                Integer.toString(LocalVolumeProvisioner.COUNT),
+                LocalVolumeProvisioner.FOLDER);
         ChildProcess mounts = ChildProcess.start(link.lower().inside(spec(MOUNTS, command)));
         processes.put(MOUNTS, mounts);
         ReadinessWaiter.await(mounts, TIMEOUT, () -> Files.exists(mountsPid()));
@@ -153,7 +153,7 @@ public final class RealNode {
                             "--conntrack-tcp-timeout-established=0",
                             "--conntrack-tcp-timeout-close-wait=0",
                             "--detect-local-mode=BridgeInterface",
-                            "--pod-bridge-interface=" + NodeFiles.BRIDGE));
+                            "--pod-bridge-interface=" + NodeConfigFiles.BRIDGE));
         }
     }
 
@@ -224,7 +224,7 @@ public final class RealNode {
 
     /** Fills the node's disk until the kubelet evicts pods. */
     public void fillDisk() {
-        String[] free = runWithMounts("stat", "-f", "-c", "%a %S", NodeFiles.DISK)
+        String[] free = runWithMounts("stat", "-f", "-c", "%a %S", NodeConfigFiles.DISK)
                 .strip()
                 .split(" ", 2);
         long bytes = Long.parseLong(free[0]) * Long.parseLong(free[1]);
@@ -237,7 +237,7 @@ public final class RealNode {
     }
 
     private String fillerFile() {
-        return NodeFiles.DISK + "/filler";
+        return NodeConfigFiles.DISK + "/filler";
     }
 
     /** Runs a short command with the node's mounts. */
@@ -245,7 +245,7 @@ public final class RealNode {
         List<String> all = new ArrayList<>(
                 List.of("nsenter", "--mount=/proc/" + process(MOUNTS).pid() + "/ns/mnt"));
         all.addAll(List.of(command));
-        return SystemCommands.run(all, "");
+        return SystemCommandRunner.run(all, "");
     }
 
     /** Lets the node pull images from a registry at {@code HOST:PORT} that speaks plain HTTP. */

@@ -18,7 +18,7 @@ record SimulatedMachine(String name, String federation, ControlGroups groups) {
     /** Creates a machine with a loopback interface and IP forwarding. */
     static SimulatedMachine create(String name, String federation, ControlGroups groups) {
         SimulatedMachine machine = new SimulatedMachine(name, federation, groups);
-        SystemCommands.run("ip", "netns", "add", name);
+        SystemCommandRunner.run("ip", "netns", "add", name);
         machine.ip("link set lo up");
         machine.run("sh", "-c", "echo 1 >/proc/sys/net/ipv4/ip_forward");
         groups.create(machine.group() + DAEMONS);
@@ -32,14 +32,14 @@ record SimulatedMachine(String name, String federation, ControlGroups groups) {
 
     /** Runs {@code ip} commands on the machine, such as {@code route add default via 10.0.0.1}. */
     void ip(String... lines) {
-        SystemCommands.run(List.of("ip", "-n", name, "-batch", "-"), String.join("\n", lines) + "\n");
+        SystemCommandRunner.run(List.of("ip", "-n", name, "-batch", "-"), String.join("\n", lines) + "\n");
     }
 
     /** Runs a short command in the machine's network namespace. */
     String run(String... command) {
         List<String> all = new ArrayList<>(List.of("nsenter", "--net=/run/netns/" + name));
         all.addAll(List.of(command));
-        return SystemCommands.run(all, "");
+        return SystemCommandRunner.run(all, "");
     }
 
     /**
@@ -88,7 +88,7 @@ record SimulatedMachine(String name, String federation, ControlGroups groups) {
     /** Kills all processes on the machine and removes the machine, including its ends of all network links. */
     void remove() {
         kill();
-        SystemCommands.run("ip", "netns", "delete", name);
+        SystemCommandRunner.run("ip", "netns", "delete", name);
         groups.remove(group());
     }
 }

@@ -6,7 +6,7 @@ import io.qonnect.testbed.NodeSpec;
 import io.qonnect.testbed.kubernetes.ClusterView;
 import io.qonnect.testbed.kubernetes.Credentials;
 import io.qonnect.testbed.kubernetes.Credentials.User;
-import io.qonnect.testbed.kubernetes.NodeObject;
+import io.qonnect.testbed.kubernetes.NodeObjectWriter;
 import io.qonnect.testbed.process.ChildProcess;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,14 +19,18 @@ import org.jspecify.annotations.Nullable;
 public final class SimCluster implements MemberCluster {
     private static final byte[] NOTHING = new byte[0];
 
-    private final SimProcess process;
-    private final SimProcessConfig.Member member;
+    private final SimClusterProcess process;
+    private final SimClusterProcessConfig.Member member;
     private final Credentials credentials;
     private final ClusterView view;
     private volatile boolean killed;
     private volatile @Nullable NodeSpec node;
 
-    private SimCluster(SimProcess process, SimProcessConfig.Member member, Credentials credentials, Path certificate) {
+    private SimCluster(
+            SimClusterProcess process,
+            SimClusterProcessConfig.Member member,
+            Credentials credentials,
+            Path certificate) {
         this.process = process;
         this.member = member;
         this.credentials = credentials;
@@ -34,7 +38,10 @@ public final class SimCluster implements MemberCluster {
     }
 
     static SimCluster of(
-            SimProcess process, SimProcessConfig.Member member, Credentials credentials, Path certificate) {
+            SimClusterProcess process,
+            SimClusterProcessConfig.Member member,
+            Credentials credentials,
+            Path certificate) {
         SimCluster cluster = new SimCluster(process, member, credentials, certificate);
         credentials.writeKubeconfigs(member.name(), cluster.apiUrl(), certificate);
         return cluster;
@@ -120,7 +127,7 @@ public final class SimCluster implements MemberCluster {
 
     @Override
     public void setNode(NodeSpec spec) {
-        NodeObject.put(view, spec);
+        NodeObjectWriter.put(view, spec);
         node = spec;
     }
 
@@ -129,7 +136,7 @@ public final class SimCluster implements MemberCluster {
         killed = false;
         NodeSpec known = node;
         if (known != null) {
-            NodeObject.put(view, known);
+            NodeObjectWriter.put(view, known);
         }
     }
 

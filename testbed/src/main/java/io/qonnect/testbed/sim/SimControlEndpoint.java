@@ -14,34 +14,34 @@ import java.util.List;
 final class SimControlEndpoint implements Handler {
     private static final TypeReference<List<ApiFault>> FAULTS = new TypeReference<>() {};
 
-    private final SimHost host;
+    private final SimClusterHost host;
     private final String token;
 
-    SimControlEndpoint(SimHost host, String token) {
+    SimControlEndpoint(SimClusterHost host, String token) {
         this.host = host;
         this.token = token;
     }
 
     @Override
-    public void handle(Request request, ResponseWriter exchange) throws IOException {
+    public void handle(Request request, ResponseWriter responseWriter) throws IOException {
         if (!request.header("authorization").equals("Bearer " + token)) {
-            exchange.reply(Reply.text(401, "who is this?"));
+            responseWriter.reply(Reply.text(401, "who is this?"));
             return;
         }
         String[] path = request.path().split("/", -1);
         if (path.length == 2 && path[1].equals("ready")) {
-            exchange.reply(Reply.text(200, "ready"));
+            responseWriter.reply(Reply.text(200, "ready"));
             return;
         }
         try {
-            act(host.cluster(path[1]), path[2], request.body());
-            exchange.reply(Reply.text(200, "done"));
+            execute(host.cluster(path[1]), path[2], request.body());
+            responseWriter.reply(Reply.text(200, "done"));
         } catch (TestbedException | IllegalArgumentException refused) {
-            exchange.reply(Reply.text(400, String.valueOf(refused.getMessage())));
+            responseWriter.reply(Reply.text(400, String.valueOf(refused.getMessage())));
         }
     }
 
-    private static void act(SimApiServer cluster, String what, byte[] body) throws IOException {
+    private static void execute(SimApiServer cluster, String what, byte[] body) throws IOException {
         switch (what) {
             case "kill" -> cluster.kill();
             case "start" -> cluster.start();

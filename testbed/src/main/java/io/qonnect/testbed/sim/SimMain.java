@@ -8,17 +8,18 @@ import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * Main class of the process with simulated clusters. Its argument is the file with the {@link SimProcessConfig}. Runs until it
+ * Main class of the process with simulated clusters. Its argument is the file with the {@link SimClusterProcessConfig}. Runs until it
  * is killed.
  */
 public final class SimMain {
     private SimMain() {}
 
     public static void main(String[] args) throws IOException, InterruptedException {
-        SimProcessConfig plan = Json.mapper().readValue(Files.readAllBytes(Path.of(args[0])), SimProcessConfig.class);
-        SimHost host = new SimHost(Path.of(plan.certificateFile()));
-        plan.clusters().forEach(c -> host.start(c.name(), c.port(), c.tokens(), plan.pods(), c.audit()));
-        LoopbackHttpServer.start(plan.controlPort(), null, new SimControlEndpoint(host, plan.controlToken()));
+        SimClusterProcessConfig config =
+                Json.mapper().readValue(Files.readAllBytes(Path.of(args[0])), SimClusterProcessConfig.class);
+        SimClusterHost host = new SimClusterHost(Path.of(config.certificateFile()));
+        config.clusters().forEach(c -> host.start(c.name(), c.port(), c.tokens(), config.pods(), c.audit()));
+        LoopbackHttpServer.start(config.controlPort(), null, new SimControlEndpoint(host, config.controlToken()));
         new CountDownLatch(1).await();
     }
 }

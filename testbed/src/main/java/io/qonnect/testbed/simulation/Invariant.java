@@ -8,15 +8,15 @@ public enum Invariant {
      */
     S1,
     /**
-     * No acknowledged wish is lost: generations never decrease, and replaying a trimmed log gives the same state as
-     * replaying the whole log.
+     * No acknowledged application version is lost: generations never decrease, and replaying a trimmed log gives the
+     * same state as replaying the whole log.
      */
     S2,
     /** Replaying any topic changes nothing. */
     S3,
     /**
-     * An agent never acts on a command that has a lower stamp than a command it has already acted on for the same
-     * component.
+     * An agent never acts on a command that has a lower decision stamp than a command it has already acted on for the
+     * same component.
      */
     S4,
     /**
@@ -31,7 +31,7 @@ public enum Invariant {
     S6,
     /** An exclusive component never runs twice. */
     S7,
-    /** A decision cites the newest score sheet that was computed for the decision's wish. */
+    /** A decision uses the newest cluster scores that were computed for its version of the application. */
     S8,
     /** Leads that read the same records in a different order make the same decisions. */
     S9,
@@ -49,7 +49,10 @@ public enum Invariant {
      * silent cluster.
      */
     Silence,
-    /** Within a generation, a component moves to a better cluster only for a sufficient gain and after its cooldown. */
+    /**
+     * While its spec is unchanged, a component moves to a better-scoring cluster only for a sufficient gain and after
+     * its cooldown.
+     */
     Choosing,
     /**
      * An outlier never enters a score. A source of readings that is silent or oscillates never causes a move to a worse

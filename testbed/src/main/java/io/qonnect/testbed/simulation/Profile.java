@@ -9,15 +9,15 @@ public enum Profile {
 
     private final int clusters;
     private final int applications;
-    private final int leastSeconds;
-    private final int mostSeconds;
+    private final int minSeconds;
+    private final int maxSeconds;
     private final int calmSeconds;
 
-    Profile(int clusters, int applications, int leastSeconds, int mostSeconds, int calmSeconds) {
+    Profile(int clusters, int applications, int minSeconds, int maxSeconds, int calmSeconds) {
         this.clusters = clusters;
         this.applications = applications;
-        this.leastSeconds = leastSeconds;
-        this.mostSeconds = mostSeconds;
+        this.minSeconds = minSeconds;
+        this.maxSeconds = maxSeconds;
         this.calmSeconds = calmSeconds;
     }
 
@@ -30,11 +30,11 @@ public enum Profile {
     }
 
     int leastSeconds() {
-        return leastSeconds;
+        return minSeconds;
     }
 
     int mostSeconds() {
-        return mostSeconds;
+        return maxSeconds;
     }
 
     int calmSeconds() {

@@ -6,7 +6,7 @@ import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.planner.copies.draft.CopyLimits;
-import io.qonnect.planner.lead.Settings;
+import io.qonnect.planner.lead.LeadCoreSettings;
 import io.qonnect.planner.trimming.TrimLimits;
 import io.qonnect.testbed.simulation.faults.BrokenCluster;
 import io.qonnect.testbed.simulation.faults.Fault;
@@ -17,14 +17,14 @@ import io.qonnect.testbed.simulation.invariants.InvariantChecker;
 import io.qonnect.testbed.simulation.invariants.ReplayChecker;
 import io.qonnect.testbed.simulation.invariants.ShadowLead;
 import io.qonnect.testbed.simulation.model.ClusterFactory;
-import io.qonnect.testbed.simulation.model.SimAssess;
+import io.qonnect.testbed.simulation.model.SimClusterAdministrators;
+import io.qonnect.testbed.simulation.model.SimClusterProfileTask;
 import io.qonnect.testbed.simulation.model.SimEtcd;
+import io.qonnect.testbed.simulation.model.SimKafkaTopics;
 import io.qonnect.testbed.simulation.model.SimLead;
-import io.qonnect.testbed.simulation.model.SimLog;
 import io.qonnect.testbed.simulation.model.SimMember;
-import io.qonnect.testbed.simulation.model.SimOperators;
 import io.qonnect.testbed.simulation.model.SimReadingSources;
-import io.qonnect.testbed.simulation.model.SimScore;
+import io.qonnect.testbed.simulation.model.SimScoringTask;
 import io.qonnect.testbed.simulation.model.SimUsers;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,15 +37,15 @@ import org.jspecify.annotations.Nullable;
 /** A simulated federation: leads, clusters, applications and faults. */
 public final class SimulatedFederation {
     /**
-     * Delay between the end of the faults and the publication of the last wishes. The delay lets all clusters reconnect
-     * first.
+     * Delay between the end of the faults and the publication of each application's final version. The delay lets all
+     * clusters reconnect first.
      */
-    private static final long SETTLING_TIME = 2_000 * Engine.MS;
+    private static final long SETTLING_TIME = 2_000 * DiscreteEventEngine.MS;
 
-    private static final long CHECK_EVERY = 1_000 * Engine.MS;
+    private static final long CHECK_EVERY = 1_000 * DiscreteEventEngine.MS;
 
     /** How long the converged state must last. Longer than any start deadline and any cooldown. */
-    private static final long CONVERGED_FOR = 8_000 * Engine.MS;
+    private static final long CONVERGED_FOR = 8_000 * DiscreteEventEngine.MS;
 
     public static final Duration DRAIN_GRACE = Duration.ofMillis(300);
 
@@ -55,19 +55,19 @@ public final class SimulatedFederation {
     public static final Duration START_DEADLINE = Duration.ofSeconds(3);
 
     /** The default for the minimum improvement that a spec requires before a component moves, in percent. */
-    public static final double LEAST_IMPROVEMENT = 5;
+    public static final double MIN_IMPROVEMENT = 5;
 
     public final SimulationOptions options;
-    public final Engine engine;
-    public final SimLog log;
+    public final DiscreteEventEngine engine;
+    public final SimKafkaTopics log;
     public final SimEtcd etcd;
     public final InvariantChecker checker;
-    public final ForeignRecordWriter strays;
+    public final ForeignRecordWriter foreignRecordWriter;
     public final SimUsers users;
-    public final SimOperators operators;
+    public final SimClusterAdministrators operators;
     public final SimReadingSources sources;
-    public final SimAssess assess;
-    public final SimScore score;
+    public final SimClusterProfileTask assess;
+    public final SimScoringTask score;
     public final Map<String, SimMember> clusters = new TreeMap<>();
     public final List<SimLead> leads = new ArrayList<>();
 
@@ -77,7 +77,10 @@ public final class SimulatedFederation {
      */
     public final boolean hasShadows;
 
-    /** Whether this run has exclusive components and a watchdog in every cluster. True in a quarter of the runs. */
+    /**
+     * Whether this run has components that must never run in two clusters, and a watchdog in every cluster. True in a
+     * quarter of the runs.
+     */
     public final boolean hasWatchdogs;
 
     /** Whether clusters can run out of room for pods in this run. True in a quarter of the runs. */
@@ -108,8 +111,8 @@ public final class SimulatedFederation {
 
     SimulatedFederation(SimulationOptions options) {
         this.options = options;
-        engine = new Engine(options.seed());
-        log = new SimLog(engine);
+        engine = new DiscreteEventEngine(options.seed());
+        log = new SimKafkaTopics(engine);
         hasShadows = engine.chance("twins", 0.25);
         hasWatchdogs = engine.chance("watched", 0.25);
         crowded = engine.chance("crowded", 0.25);
@@ -120,28 +123,33 @@ public final class SimulatedFederation {
         hasReadings = engine.chance("fed", 0.25);
         etcd = new SimEtcd(engine, settings("lead-1").leaseTtl().toNanos());
         checker = new InvariantChecker(this);
-        strays = new ForeignRecordWriter(this);
+        foreignRecordWriter = new ForeignRecordWriter(this);
         users = new SimUsers(this);
-        operators = new SimOperators(this);
+        operators = new SimClusterAdministrators(this);
         sources = new SimReadingSources(this);
-        inputs.addAll(List.of(SimLog.DECISIONS, SimLog.APPLICATIONS, SimLog.CLUSTERS, SimLog.PROFILES, SimLog.SHEETS));
-        for (ClusterProfile like : ClusterFactory.profiles(options.clusters())) {
-            inputs.add(SimLog.reports(like.cluster()));
-            clusters.put(like.cluster(), new SimMember(this, like));
-            operators.register(like);
+        inputs.addAll(List.of(
+                SimKafkaTopics.DECISIONS,
+                SimKafkaTopics.APPLICATIONS,
+                SimKafkaTopics.CLUSTERS,
+                SimKafkaTopics.PROFILES,
+                SimKafkaTopics.SHEETS));
+        for (ClusterProfile template : ClusterFactory.profiles(options.clusters())) {
+            inputs.add(SimKafkaTopics.reports(template.cluster()));
+            clusters.put(template.cluster(), new SimMember(this, template));
+            operators.register(template);
         }
-        clusters.keySet().forEach(c -> inputs.add(SimLog.commands(c)));
+        clusters.keySet().forEach(c -> inputs.add(SimKafkaTopics.commands(c)));
         brokenCluster = BrokenCluster.draw(this);
-        inputs.add(SimLog.PLACEMENTS);
-        assess = new SimAssess(this);
-        score = new SimScore(this);
+        inputs.add(SimKafkaTopics.PLACEMENTS);
+        assess = new SimClusterProfileTask(this);
+        score = new SimScoringTask(this);
         for (int i = 1; i <= options.leads(); i++) {
             leads.add(new SimLead(this, "lead-" + i, settings("lead-" + i)));
         }
     }
 
-    private static Settings settings(String name) {
-        Settings fast = Settings.fast("qonnect", name);
+    private static LeadCoreSettings settings(String name) {
+        LeadCoreSettings fast = LeadCoreSettings.fast("qonnect", name);
         return fast.withCopies(CopyLimits.of(
                         START_DEADLINE,
                         START_DEADLINE,
@@ -169,7 +177,7 @@ public final class SimulatedFederation {
         return faults;
     }
 
-    /** Decides at random whether a fault hits the current operation. Always false after the first phase. */
+    /** Decides at random whether a fault hits the current operation. Always false after the fault injection phase. */
     public boolean injects(String concern, Fault fault) {
         boolean wrong = engine.chance(concern, faults ? options.rate(fault) : 0);
         if (wrong) {
@@ -185,7 +193,7 @@ public final class SimulatedFederation {
 
     public void event(String lead, Event event) {
         count("event " + event.reason());
-        engine.note(event.reason());
+        engine.recordEvent(event.reason());
         engine.trace(() -> lead + " says " + event.reason() + ": " + event.message());
         InvariantViolation.unless(
                 !event.reason().equals(EventReasons.DECISIONS_DO_NOT_REST), Invariant.Liveness, "%s", event.message());
@@ -197,15 +205,15 @@ public final class SimulatedFederation {
     }
 
     public int append(Decision decision) {
-        int offset = log.append(SimLog.DECISIONS, "", decision);
+        int offset = log.append(SimKafkaTopics.DECISIONS, "", decision);
         checker.appended(offset, decision);
-        engine.note(decision.stamp().text());
+        engine.recordEvent(decision.stamp().text());
         return offset;
     }
 
     public void trim(int before) {
         checker.trimmed(before);
-        log.trim(SimLog.DECISIONS, before);
+        log.trim(SimKafkaTopics.DECISIONS, before);
     }
 
     /** Runs all phases to the end or to the first violation. */
@@ -232,8 +240,8 @@ public final class SimulatedFederation {
     }
 
     /**
-     * Runs the three phases. In the first phase, users publish wishes while faults are injected. In the second, all
-     * faults end and each application gets a last wish. In the third, all topics are read again.
+     * Runs the three phases. In the first phase, users publish applications while faults are injected. In the second,
+     * all faults end and each application gets a final version. In the third, all topics are read again.
      */
     private void phases() {
         assess.start();
@@ -242,9 +250,9 @@ public final class SimulatedFederation {
             sources.start();
         }
         compact();
-        users.act();
+        users.runNextOperation();
         users.republishWishes();
-        new FaultInjector(this).act();
+        new FaultInjector(this).injectNextFault();
         engine.runUntil(
                 engine.now() + Duration.ofSeconds(options.faultySeconds()).toNanos());
         faults = false;
@@ -252,7 +260,7 @@ public final class SimulatedFederation {
         clusters.values().forEach(SimMember::heal);
         operators.settle();
         engine.runUntil(engine.now() + SETTLING_TIME);
-        users.lastWishes();
+        users.publishFinalVersions();
         converge();
         new ReplayChecker(this).run();
     }
@@ -262,8 +270,8 @@ public final class SimulatedFederation {
      * long.
      */
     private void converge() {
-        long calm = engine.now();
-        long end = calm + Duration.ofSeconds(options.calmSeconds()).toNanos();
+        long faultsEndedAt = engine.now();
+        long end = faultsEndedAt + Duration.ofSeconds(options.calmSeconds()).toNanos();
         long since = -1;
         List<String> missing = ConvergenceChecker.missing(this);
         while (engine.now() < end && (since < 0 || engine.now() - since < CONVERGED_FOR)) {
@@ -271,7 +279,7 @@ public final class SimulatedFederation {
             missing = ConvergenceChecker.missing(this);
             since = !missing.isEmpty() ? -1 : since < 0 ? engine.now() : since;
         }
-        converged = since < 0 ? null : Duration.ofNanos(since - calm);
+        converged = since < 0 ? null : Duration.ofNanos(since - faultsEndedAt);
         InvariantViolation.unless(
                 missing.isEmpty(),
                 Invariant.Liveness,
@@ -283,7 +291,7 @@ public final class SimulatedFederation {
     /** Compacts a random topic and schedules the next compaction. */
     private void compact() {
         String topic = inputs.get(engine.random("compaction").nextInt(inputs.size()));
-        if (!topic.equals(SimLog.DECISIONS)) {
+        if (!topic.equals(SimKafkaTopics.DECISIONS)) {
             int dropped = log.compact(topic, readByAll(topic));
             if (dropped > 0) {
                 counts.merge("record compacted", (long) dropped, Long::sum);
@@ -297,11 +305,11 @@ public final class SimulatedFederation {
         for (SimLead lead : leads) {
             read = Math.min(read, lead.position(topic));
         }
-        // Keep tombstones until the agent has applied them, because an agent that missed the tombstone of its links
-        // would keep those links. The simulation thus assumes that no cluster is offline for longer than tombstones are
-        // retained.
+        // Keep tombstones until the agent has applied them, because an agent that missed the tombstone of its
+        // cross-cluster routes would keep them. The simulation thus assumes that no cluster is offline for longer than
+        // tombstones are retained.
         for (SimMember cluster : clusters.values()) {
-            read = topic.equals(SimLog.commands(cluster.name)) ? Math.min(read, cluster.appliedUpTo()) : read;
+            read = topic.equals(SimKafkaTopics.commands(cluster.name)) ? Math.min(read, cluster.appliedUpTo()) : read;
         }
         return read;
     }

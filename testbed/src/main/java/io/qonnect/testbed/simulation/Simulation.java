@@ -7,7 +7,7 @@ package io.qonnect.testbed.simulation;
 public final class Simulation {
     private Simulation() {}
 
-    /** Runs a seed in the small profile. */
+    /** Runs a seed in a federation of size {@link Profile#small}. */
     public static SimulationOutcome run(long seed) {
         return run(SimulationOptions.draw(seed, Profile.small));
     }

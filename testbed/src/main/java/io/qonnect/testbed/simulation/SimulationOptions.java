@@ -53,8 +53,8 @@ public record SimulationOptions(
                 faults);
     }
 
-    private static int between(long seed, String what, int least, int most) {
-        return random(seed, what).nextInt(least, most + 1);
+    private static int between(long seed, String what, int min, int max) {
+        return random(seed, what).nextInt(min, max + 1);
     }
 
     /**

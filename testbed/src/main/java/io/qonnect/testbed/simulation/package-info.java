@@ -1,7 +1,7 @@
 /**
  * Deterministic simulation of a federation. The production classes of the lead and of the Streams tasks run on a
- * simulated log, lease and clusters. The agent is a model that uses production code in three places: the fence, the
- * queue of pending commands and the hand-over of objects.
+ * simulated log, lease and clusters. The agent is a model that uses production code in three places: stopping exclusive
+ * components, queueing commands, and passing objects between components.
  */
 @NullMarked
 package io.qonnect.testbed.simulation;

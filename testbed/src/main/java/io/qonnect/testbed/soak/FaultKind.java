@@ -1,6 +1,6 @@
 package io.qonnect.testbed.soak;
 
-/** The kinds of parts that a soak test kills and pauses. */
+/** The kinds of processes that a soak test kills and pauses. */
 public enum FaultKind {
     /** The leading replica. */
     lead,

@@ -54,11 +54,11 @@ final class FaultScriptRunner implements AutoCloseable {
     }
 
     /** Runs the script relative to a start time. Returns after the last fault, which may not be repaired yet. */
-    void run(List<FaultScript.Step> script, long beganNanos) throws InterruptedException {
-        for (FaultScript.Step step : script) {
-            TimeUnit.NANOSECONDS.sleep(beganNanos + step.afterMillis() * 1_000_000 - System.nanoTime());
+    void run(List<FaultScriptGenerator.Step> script, long startNanos) throws InterruptedException {
+        for (FaultScriptGenerator.Step step : script) {
+            TimeUnit.NANOSECONDS.sleep(startNanos + step.afterMillis() * 1_000_000 - System.nanoTime());
             if (step.kind() == FaultKind.publisher) {
-                note("kill", "publisher");
+                recordFault("kill", "publisher");
                 killPublisher.run();
             } else {
                 inject(step);
@@ -66,19 +66,19 @@ final class FaultScriptRunner implements AutoCloseable {
         }
     }
 
-    private void inject(FaultScript.Step step) {
+    private void inject(FaultScriptGenerator.Step step) {
         Victim victim = victim(step);
         if (!down.add(victim.name())) {
             return;
         }
         progressLog.accept(
                 (step.pause() ? "pausing " : "killing ") + victim.name() + " for " + step.downMillis() + " ms");
-        note(step.pause() ? "pause" : "kill", victim.name());
+        recordFault(step.pause() ? "pause" : "kill", victim.name());
         (step.pause() ? victim.pause() : victim.kill()).run();
         repairs.execute(() -> repair(step, victim));
     }
 
-    private Victim victim(FaultScript.Step step) {
+    private Victim victim(FaultScriptGenerator.Step step) {
         List<String> clusters =
                 federation.clusters().stream().map(TestbedClusterSpec::name).toList();
         String cluster = clusters.get(step.which() % clusters.size());
@@ -100,16 +100,17 @@ final class FaultScriptRunner implements AutoCloseable {
         };
     }
 
-    private void repair(FaultScript.Step step, Victim victim) {
+    private void repair(FaultScriptGenerator.Step step, Victim victim) {
         try {
             TimeUnit.MILLISECONDS.sleep(step.downMillis());
             for (int attempt = 1; ; attempt++) {
                 try {
                     (step.pause() ? victim.resume() : victim.start()).run();
-                    note(step.pause() ? "resume" : "start", victim.name());
+                    recordFault(step.pause() ? "resume" : "start", victim.name());
                     return;
                 } catch (TestbedException failed) {
-                    // Retry, because the start may have failed only because a part that this part needs is still down.
+                    // Retry, because the start may have failed only because a process that this one needs is still
+                    // down.
                     if (attempt == ATTEMPTS) {
                         throw failed;
                     }
@@ -124,11 +125,11 @@ final class FaultScriptRunner implements AutoCloseable {
         }
     }
 
-    private void note(String what, String part) {
+    private void recordFault(String what, String part) {
         done.add(new ProcessFault(Instant.now(), what, part));
     }
 
-    /** Waits until everything is repaired and restarts parts that died by themselves. */
+    /** Waits until everything is repaired and restarts processes that died by themselves. */
     void repairAll() throws InterruptedException {
         repairs.shutdown();
         if (!repairs.awaitTermination(5, TimeUnit.MINUTES)) {
@@ -137,7 +138,7 @@ final class FaultScriptRunner implements AutoCloseable {
         for (ManagedProcess part : federation.parts().values()) {
             if (!part.alive()) {
                 progressLog.accept(part.name() + " died by itself; starting it");
-                note("died", part.name());
+                recordFault("died", part.name());
                 part.restart();
             }
         }

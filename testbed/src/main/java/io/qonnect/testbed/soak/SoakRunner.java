@@ -6,7 +6,7 @@ import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.federation.Federation;
 import io.qonnect.testbed.federation.TestbedClusterSpec;
 import io.qonnect.testbed.history.ApiWrite;
-import io.qonnect.testbed.history.CheckedPromise;
+import io.qonnect.testbed.history.CheckedGuarantee;
 import io.qonnect.testbed.history.History;
 import io.qonnect.testbed.history.HistoryChecker;
 import io.qonnect.testbed.history.OwnedObject;
@@ -37,7 +37,7 @@ public final class SoakRunner {
      */
     private static final int TWO_IN_EACH_TIER = 6;
 
-    private static final Duration SAY_EVERY = Duration.ofSeconds(10);
+    private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
 
     private SoakRunner() {}
 
@@ -54,9 +54,9 @@ public final class SoakRunner {
      * Publishes applications and injects faults, repairs everything, waits for convergence and checks the history.
      *
      * @param folder directory for the recorded history
-     * @param say receives progress messages
+     * @param progressLog receives progress messages
      */
-    public static Outcome soak(Federation federation, SoakPlan plan, Path folder, Consumer<String> say)
+    public static Outcome soak(Federation federation, SoakPlan plan, Path folder, Consumer<String> progressLog)
             throws InterruptedException {
         List<String> clusters =
                 federation.clusters().stream().map(TestbedClusterSpec::name).toList();
@@ -66,12 +66,13 @@ public final class SoakRunner {
         try (TopicRecorder recorder = new TopicRecorder(federation.bootstrapServers(), clusters);
                 SoakSpecPublisher publisher =
                         new SoakSpecPublisher(federation.bootstrapServers(), plan.seed(), affinity);
-                FaultScriptRunner nemesis = new FaultScriptRunner(federation, recorder::lead, publisher::kill, say)) {
-            Stage stage = new Stage(federation, plan, recorder, publisher, nemesis, say);
-            stage.injectFaults();
+                FaultScriptRunner nemesis =
+                        new FaultScriptRunner(federation, recorder::lead, publisher::kill, progressLog)) {
+            PhaseRunner phaseRunner = new PhaseRunner(federation, plan, recorder, publisher, nemesis, progressLog);
+            phaseRunner.injectFaults();
             Instant repaired = Instant.now();
-            Instant converged = stage.awaitConvergence();
-            History history = stage.quiet(converged);
+            Instant converged = phaseRunner.awaitConvergence();
+            History history = phaseRunner.quiet(converged);
             Verdict verdict = HistoryChecker.check(history);
             write(folder.resolve("history.json"), history);
             SoakReport report = new SoakReport(
@@ -89,7 +90,7 @@ public final class SoakRunner {
     }
 
     /** Runs the phases of one soak test and holds the objects that they share. */
-    private record Stage(
+    private record PhaseRunner(
             Federation federation,
             SoakPlan plan,
             TopicRecorder recorder,
@@ -102,17 +103,18 @@ public final class SoakRunner {
          * operation has its result.
          */
         void injectFaults() throws InterruptedException {
-            List<FaultScript.Step> script = FaultScript.of(plan.seed(), plan.length(), plan.every(), plan.kinds());
+            List<FaultScriptGenerator.Step> script =
+                    FaultScriptGenerator.of(plan.seed(), plan.length(), plan.every(), plan.kinds());
             say.accept("seed " + plan.seed() + ": " + script.size() + " faults in "
                     + plan.length().toSeconds() + " s");
-            long began = System.nanoTime();
+            long startedAt = System.nanoTime();
             AtomicReference<Throwable> failed = new AtomicReference<>();
-            Thread publishing = thread("publisher", failed, () -> publisher.run(plan.rate(), began, plan.length()));
-            Thread breaking = thread("nemesis", failed, () -> nemesis.run(script, began));
+            Thread publishing = thread("publisher", failed, () -> publisher.run(plan.rate(), startedAt, plan.length()));
+            Thread breaking = thread("nemesis", failed, () -> nemesis.run(script, startedAt));
             while (publishing.isAlive() || breaking.isAlive()) {
                 recorder.read(Duration.ofMillis(500));
                 TimeUnit.MILLISECONDS.sleep(1); // a short sleep lets other threads acquire the recorder's lock
-                progress(began);
+                progress(startedAt);
                 check(failed);
             }
             check(failed);
@@ -149,9 +151,10 @@ public final class SoakRunner {
             return thread;
         }
 
-        private void progress(long began) {
-            long seconds = (System.nanoTime() - began) / 1_000_000_000L;
-            if (seconds % SAY_EVERY.toSeconds() == 0 && (System.nanoTime() - began) % 1_000_000_000L < 500_000_000L) {
+        private void progress(long startedAt) {
+            long seconds = (System.nanoTime() - startedAt) / 1_000_000_000L;
+            if (seconds % PROGRESS_INTERVAL.toSeconds() == 0
+                    && (System.nanoTime() - startedAt) % 1_000_000_000L < 500_000_000L) {
                 List<PublisherOperation> all = publisher.operations();
                 long acknowledged = all.stream()
                         .filter(o -> o.outcome() == PublisherOperation.Outcome.Acknowledged)
@@ -169,10 +172,10 @@ public final class SoakRunner {
         Instant awaitConvergence() throws InterruptedException {
             long end = System.nanoTime() + plan.patience().toNanos();
             long waiting = Long.MAX_VALUE;
-            long sayAt = System.nanoTime() + SAY_EVERY.toNanos();
+            long nextProgressAt = System.nanoTime() + PROGRESS_INTERVAL.toNanos();
             while (System.nanoTime() - end < 0) {
                 recorder.read(Duration.ofSeconds(1));
-                Unsettled unsettled = unsettled();
+                RemainingWork unsettled = unsettled();
                 if (unsettled.things().isEmpty() && unsettled.waiting() == 0) {
                     return unsettled.read();
                 }
@@ -180,8 +183,8 @@ public final class SoakRunner {
                     waiting = unsettled.waiting();
                     end = System.nanoTime() + plan.patience().toNanos();
                 }
-                if (System.nanoTime() - sayAt > 0) {
-                    sayAt = System.nanoTime() + SAY_EVERY.toNanos();
+                if (System.nanoTime() - nextProgressAt > 0) {
+                    nextProgressAt = System.nanoTime() + PROGRESS_INTERVAL.toNanos();
                     say.accept(
                             waiting + " wishes wait, " + unsettled.things().size() + " things are not settled, such as "
                                     + unsettled.things().stream()
@@ -201,21 +204,21 @@ public final class SoakRunner {
          * @param things violations that would be reported if the history ended now, but that may still resolve
          * @param waiting number of specs that are not processed yet
          */
-        private record Unsettled(Instant read, List<Violation> things, long waiting) {}
+        private record RemainingWork(Instant read, List<Violation> things, long waiting) {}
 
-        private Unsettled unsettled() {
+        private RemainingWork unsettled() {
             Instant begin = Instant.now();
             History whole = history(new History.End(begin, begin));
             Instant read = Instant.now();
-            Set<Violation> anyway =
+            Set<Violation> baselineViolations =
                     new HashSet<>(HistoryChecker.check(whole.withoutEnd()).violations());
             List<Violation> things = new ArrayList<>(HistoryChecker.check(whole).violations());
-            things.removeIf(anyway::contains);
-            return new Unsettled(
+            things.removeIf(baselineViolations::contains);
+            return new RemainingWork(
                     read,
                     things,
-                    anyway.stream()
-                            .filter(v -> v.clause() == CheckedPromise.C11)
+                    baselineViolations.stream()
+                            .filter(v -> v.clause() == CheckedGuarantee.C11)
                             .count());
         }
 
@@ -234,8 +237,8 @@ public final class SoakRunner {
          * This order ensures that the history contains the record that caused each write of an agent.
          */
         private History history(History.@Nullable End end) {
-            List<OwnedObject> objects = MemberAudits.objects(federation);
-            List<ApiWrite> writes = MemberAudits.writes(federation);
+            List<OwnedObject> objects = MemberAuditReader.objects(federation);
+            List<ApiWrite> writes = MemberAuditReader.writes(federation);
             recorder.readToEnd();
             return new History(publisher.operations(), recorder.records(), writes, nemesis.done(), objects, end);
         }

@@ -40,7 +40,7 @@ final class SoakSpecPublisher implements AutoCloseable {
     private final List<SmallAppWorkload> apps = new ArrayList<>();
     private final SplittableRandom random;
     private final Map<String, PublisherOperation> operations = new ConcurrentHashMap<>();
-    private final Map<AppKey, Integer> turns = new HashMap<>();
+    private final Map<AppKey, Integer> revisions = new HashMap<>();
     private volatile KafkaProducer<byte[], byte[]> producer;
 
     /**
@@ -63,7 +63,8 @@ final class SoakSpecPublisher implements AutoCloseable {
                         ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrap,
                         ProducerConfig.ACKS_CONFIG, "all",
                         ProducerConfig.LINGER_MS_CONFIG, 0,
-                        ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, ProducerOrderingConfig.REQUESTS_UNDER_WAY,
+                        ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION,
+                                ProducerOrderingConfig.MAX_IN_FLIGHT_REQUESTS,
                         ProducerConfig.MAX_BLOCK_MS_CONFIG, 1_000,
                         ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, 5_000,
                         ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 20_000),
@@ -75,27 +76,27 @@ final class SoakSpecPublisher implements AutoCloseable {
      * Publishes at a rate for the given time.
      *
      * @param rate operations per second
-     * @param beganNanos start time, by {@link System#nanoTime}
+     * @param startNanos start time, by {@link System#nanoTime}
      */
-    void run(double rate, long beganNanos, Duration length) throws InterruptedException {
+    void run(double rate, long startNanos, Duration length) throws InterruptedException {
         long period = (long) (1e9 / rate);
         for (long i = 0; i * period < length.toNanos(); i++) {
-            long wait = beganNanos + i * period - System.nanoTime();
+            long wait = startNanos + i * period - System.nanoTime();
             TimeUnit.NANOSECONDS.sleep(wait);
             operate(Instant.now().plusNanos(Math.min(0, wait)));
         }
     }
 
     private void operate(Instant intended) {
-        SmallAppWorkload of = apps.get(random.nextInt(apps.size()));
+        SmallAppWorkload workload = apps.get(random.nextInt(apps.size()));
         int i = random.nextInt(APPS_PER_NAMESPACE);
-        AppKey key = of.key(i);
-        boolean delete = turns.containsKey(key) && random.nextInt(3) == 0;
-        int turn = turns.merge(key, 1, Integer::sum);
+        AppKey key = workload.key(i);
+        boolean delete = revisions.containsKey(key) && random.nextInt(3) == 0;
+        int revision = revisions.merge(key, 1, Integer::sum);
         if (delete) {
-            turns.remove(key);
+            revisions.remove(key);
         }
-        send(key, delete ? null : of.spec(i, turn + random.nextInt(1_000)), intended);
+        send(key, delete ? null : workload.spec(i, revision + random.nextInt(1_000)), intended);
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the callback handles the result

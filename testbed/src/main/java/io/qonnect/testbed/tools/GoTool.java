@@ -43,9 +43,12 @@ record GoTool(String name, String version, String module, Map<String, String> pa
     static final GoTool KWOK =
             new GoTool("kwok", "v0.8.0", "kubernetes", Map.of("kwok", "sigs.k8s.io/kwok/cmd/kwok"), STRIPPED);
 
-    /** The testbed's own program, which needs only Go's standard library. Its version is a checksum of the source. */
+    /**
+     * The testbed's own HTTP server for test images, which needs only Go's standard library. Its version is a checksum
+     * of the source.
+     */
     static final GoTool BOOK =
-            new GoTool("book", SourceVersion.version("book/main.go"), "book", Map.of("book", "."), STRIPPED);
+            new GoTool("book", GoSourceHasher.version("book/main.go"), "book", Map.of("book", "."), STRIPPED);
 
     GoTool {
         packages = new TreeMap<>(packages);

@@ -26,7 +26,7 @@ record RequestedPage(HostResolver names, String host, int port, String path) {
     /** Timeout of a connection attempt: long enough for TCP to repeat a lost first packet, which takes a second. */
     private static final int CONNECT_MILLIS = 2000;
 
-    private static final int LONGEST_REASON = 600;
+    private static final int MAX_REASON_LENGTH = 600;
 
     /**
      * Requests the page over a new connection. Tries the addresses of the host in order until one accepts.
@@ -72,7 +72,7 @@ record RequestedPage(HostResolver names, String host, int port, String path) {
         String line = answer.strip().replaceAll("\\s+", " ");
         return line.isEmpty()
                 ? "the connection was closed without an answer"
-                : line.substring(0, Math.min(line.length(), LONGEST_REASON));
+                : line.substring(0, Math.min(line.length(), MAX_REASON_LENGTH));
     }
 
     private static int remainingMillis(long due) {

@@ -122,9 +122,9 @@ public final class TrafficGenerator implements AutoCloseable {
 
     /** Waits for a good response, and starts a new time span for {@link #takeSummary}. */
     public synchronized void awaitAnswer(Duration atMost) {
-        long begun = System.nanoTime();
-        while (answers.stream().noneMatch(answer -> answer.at() - begun >= 0 && answer.isGood())) {
-            if (System.nanoTime() - begun > atMost.toNanos()) {
+        long startNanos = System.nanoTime();
+        while (answers.stream().noneMatch(answer -> answer.at() - startNanos >= 0 && answer.isGood())) {
+            if (System.nanoTime() - startNanos > atMost.toNanos()) {
                 throw new TestbedException(page.host() + " gave no good answer within " + atMost.toSeconds() + " s; "
                         + answers.stream()
                                 .reduce((older, newer) -> newer)
@@ -138,11 +138,11 @@ public final class TrafficGenerator implements AutoCloseable {
 
     /** Waits until all requests of the last 3 s succeeded, or until the timeout. */
     public void awaitNoFailures(Duration atMost) {
-        long begun = System.nanoTime();
-        long now = begun;
-        while (now - begun < CALM_NANOS
+        long startNanos = System.nanoTime();
+        long now = startNanos;
+        while (now - startNanos < CALM_NANOS
                 || !between(now - CALM_NANOS, now).failed().isEmpty()) {
-            if (now - begun > atMost.toNanos()) {
+            if (now - startNanos > atMost.toNanos()) {
                 return;
             }
             LockSupport.parkNanos(POLL_NANOS);

@@ -21,7 +21,7 @@ import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.ReportPosition;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.testbed.history.PublisherOperation.Outcome;
-import io.qonnect.testbed.history.Violation.Harm;
+import io.qonnect.testbed.history.Violation.Impact;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 final class HistoryCheckerTest {
     private final Story story = Story.clean();
 
-    private void assertFound(CheckedPromise clause, Harm harm, String sentence) {
+    private void assertFound(CheckedGuarantee clause, Impact harm, String sentence) {
         assertThat(story.verdict().violations())
                 .as("%s", story.verdict())
                 .anyMatch(v ->
@@ -57,7 +57,7 @@ final class HistoryCheckerTest {
         story.operations.add(new PublisherOperation(
                 "lost", op.application(), false, "x", op.sent(), op.sent(), op.returned(), Outcome.Acknowledged, 99));
 
-        assertFound(CheckedPromise.C1, Harm.SpecLost, "is not in the inbox as it was sent");
+        assertFound(CheckedGuarantee.C1, Impact.SpecLost, "is not in the inbox as it was sent");
         assertThat(story.verdict().specsLost()).isEqualTo(1);
     }
 
@@ -65,7 +65,7 @@ final class HistoryCheckerTest {
     void c1FindsChangedSpecBytes() {
         story.replace(story.at(Topics.SPECS, 0), v -> v + "!");
 
-        assertFound(CheckedPromise.C1, Harm.SpecLost, "is not in the inbox as it was sent");
+        assertFound(CheckedGuarantee.C1, Impact.SpecLost, "is not in the inbox as it was sent");
     }
 
     @Test
@@ -77,8 +77,8 @@ final class HistoryCheckerTest {
                         op.id(), op.application(), false, op.hash(), op.sent(), op.sent(), null, Outcome.Refused, -1));
         story.record(Topics.SPECS, op.id(), op.application(), "shop/stays 0");
 
-        assertFound(CheckedPromise.C1, Harm.Other, "a refused operation is in the inbox");
-        assertFound(CheckedPromise.C1, Harm.Other, "one operation is in the inbox twice");
+        assertFound(CheckedGuarantee.C1, Impact.Other, "a refused operation is in the inbox");
+        assertFound(CheckedGuarantee.C1, Impact.Other, "one operation is in the inbox twice");
     }
 
     @Test
@@ -98,7 +98,7 @@ final class HistoryCheckerTest {
         story.operations.add(new PublisherOperation(
                 op.id(), op.application(), true, "", op.sent(), story.now(), story.now(), Outcome.Acknowledged, 1));
 
-        assertFound(CheckedPromise.C2, Harm.Other, "comes before it");
+        assertFound(CheckedGuarantee.C2, Impact.Other, "comes before it");
     }
 
     @Test
@@ -107,14 +107,14 @@ final class HistoryCheckerTest {
         story.decide(STAYS, new Stamp(7, 7), 3, false, copy(Serving, new Stamp(7, 7), 3));
         story.decide(STAYS, new Stamp(7, 8), 0, false, copy(Serving, new Stamp(7, 8), 0));
 
-        assertFound(CheckedPromise.C3, Harm.StaleEffect, "about generation 0 after one about 3");
+        assertFound(CheckedGuarantee.C3, Impact.StaleEffect, "about generation 0 after one about 3");
     }
 
     @Test
     void c3FindsDecisionOnUnacceptedWish() {
         story.decide(STAYS, new Stamp(7, 7), 41, false, copy(Serving, new Stamp(7, 7), 41));
 
-        assertFound(CheckedPromise.C3, Harm.Other, "never accepted");
+        assertFound(CheckedGuarantee.C3, Impact.Other, "never accepted");
     }
 
     @Test
@@ -122,7 +122,7 @@ final class HistoryCheckerTest {
         story.barrier(7, "second");
         story.decision(story.change("second", STAYS, new Stamp(7, 1), 0, false, copy(Serving, new Stamp(7, 1), 0)));
 
-        assertFound(CheckedPromise.C4, Harm.Other, "whose barrier was not the first");
+        assertFound(CheckedGuarantee.C4, Impact.Other, "whose barrier was not the first");
     }
 
     @Test
@@ -130,8 +130,8 @@ final class HistoryCheckerTest {
         story.decision(story.change("later", STAYS, new Stamp(9, 1), 0, false));
         story.decision(story.change("first", STAYS, new Stamp(7, 6), 0, false));
 
-        assertFound(CheckedPromise.C4, Harm.Other, "before its barrier");
-        assertFound(CheckedPromise.C4, Harm.Other, "two records of one term and seq differ");
+        assertFound(CheckedGuarantee.C4, Impact.Other, "before its barrier");
+        assertFound(CheckedGuarantee.C4, Impact.Other, "two records of one term and seq differ");
         assertThat(story.verdict().counts())
                 .containsEntry("records never effective: Gap", 1L)
                 .containsEntry("records never effective: Repeated", 1L);
@@ -150,14 +150,14 @@ final class HistoryCheckerTest {
     void c4FindsIllegalTransition() {
         story.decide(STAYS, new Stamp(7, 7), 0, false);
 
-        assertFound(CheckedPromise.C4, Harm.Other, "a copy was forgotten that was Serving");
+        assertFound(CheckedGuarantee.C4, Impact.Other, "a copy was forgotten that was Serving");
     }
 
     @Test
     void c4FindsNewStampWithoutChange() {
         story.decide(STAYS, new Stamp(7, 7), 0, false, copy(Serving, new Stamp(7, 7), 0));
 
-        assertFound(CheckedPromise.C4, Harm.Other, "which must be 7.1");
+        assertFound(CheckedGuarantee.C4, Impact.Other, "which must be 7.1");
     }
 
     @Test
@@ -166,22 +166,22 @@ final class HistoryCheckerTest {
         story.decision(story.change("first", STAYS, new Stamp(7, 7), 0, false));
         story.placement(STAYS, new Stamp(7, 7), 0, false);
 
-        assertFound(CheckedPromise.C5, Harm.StaleEffect, "which is not effective");
-        assertFound(CheckedPromise.C5, Harm.Other, "its last placement does not say what its last decision says");
+        assertFound(CheckedGuarantee.C5, Impact.StaleEffect, "which is not effective");
+        assertFound(CheckedGuarantee.C5, Impact.Other, "its last placement does not say what its last decision says");
     }
 
     @Test
     void c5FindsPlacementThatDiffersFromDecision() {
         story.replace(story.at(Topics.PLACEMENTS, 1), v -> v.replace("Serving", "Draining"));
 
-        assertFound(CheckedPromise.C5, Harm.Other, "a placement is not what its decision says");
+        assertFound(CheckedGuarantee.C5, Impact.Other, "a placement is not what its decision says");
     }
 
     @Test
     void c5FindsCommandWithoutEffectiveDecision() {
         story.command(STAYS, new Stamp(7, 9), 0, Action.Run);
 
-        assertFound(CheckedPromise.C5, Harm.StaleEffect, "which no effective decision gave this copy");
+        assertFound(CheckedGuarantee.C5, Impact.StaleEffect, "which no effective decision gave this copy");
         assertThat(story.verdict().staleEffects()).isEqualTo(1);
     }
 
@@ -189,14 +189,14 @@ final class HistoryCheckerTest {
     void c5FindsDifferentCommandsWithSameStamp() {
         story.command(STAYS, new Stamp(7, 1), 0, Action.Run, Story.deployment(STAYS, "other"));
 
-        assertFound(CheckedPromise.C5, Harm.Other, "two commands of stamp 7.1 differ");
+        assertFound(CheckedGuarantee.C5, Impact.Other, "two commands of stamp 7.1 differ");
     }
 
     @Test
     void c5FindsCommandLeftAfterRemoval() {
         story.command(GOES, new Stamp(7, 5), 1, Action.Stop);
 
-        assertFound(CheckedPromise.C5, Harm.Other, "a command is left of a copy that is forgotten");
+        assertFound(CheckedGuarantee.C5, Impact.Other, "a command is left of a copy that is forgotten");
     }
 
     @Test
@@ -208,7 +208,7 @@ final class HistoryCheckerTest {
         story.apply(STAYS, new Stamp(7, 7));
         story.apply(STAYS, new Stamp(7, 1));
 
-        assertFound(CheckedPromise.C6, Harm.StaleEffect, "an agent acted on 7.1 after 7.7");
+        assertFound(CheckedGuarantee.C6, Impact.StaleEffect, "an agent acted on 7.1 after 7.7");
     }
 
     @Test
@@ -216,21 +216,22 @@ final class HistoryCheckerTest {
         story.inventory(STAYS, new Stamp(8, 3));
         story.apply(STAYS, new Stamp(8, 3));
 
-        assertFound(CheckedPromise.C6, Harm.StaleEffect, "acted on 8.3, which no effective decision gave this copy");
+        assertFound(
+                CheckedGuarantee.C6, Impact.StaleEffect, "acted on 8.3, which no effective decision gave this copy");
     }
 
     @Test
     void c6FindsWriteBeforeInventory() {
         story.writes.removeIf(w -> w.resource().equals("configmaps") && w.name().contains("stays"));
 
-        assertFound(CheckedPromise.C6, Harm.Other, "before its stamp 7.1 was in the inventory");
+        assertFound(CheckedGuarantee.C6, Impact.Other, "before its stamp 7.1 was in the inventory");
     }
 
     @Test
     void c6FindsDeletionWithoutCause() {
         story.delete(STAYS);
 
-        assertFound(CheckedPromise.C6, Harm.WrongDelete, "has no cause above its stamp 7.1");
+        assertFound(CheckedGuarantee.C6, Impact.WrongDelete, "has no cause above its stamp 7.1");
         assertThat(story.verdict().wrongDeletes()).isEqualTo(1);
     }
 
@@ -239,7 +240,7 @@ final class HistoryCheckerTest {
         ObjectNode body = Json.mapper().createObjectNode();
         story.write("delete", "deployments", "shop", "somebody-elses", body);
 
-        assertFound(CheckedPromise.C6, Harm.WrongDelete, "that it never wrote");
+        assertFound(CheckedGuarantee.C6, Impact.WrongDelete, "that it never wrote");
     }
 
     @Test
@@ -256,21 +257,21 @@ final class HistoryCheckerTest {
                         Json.mapper().createObjectNode())
                 : w);
 
-        assertFound(CheckedPromise.C6, Harm.Other, "does not say which object");
+        assertFound(CheckedGuarantee.C6, Impact.Other, "does not say which object");
     }
 
     @Test
     void c6FindsDeletionOfNamespaceInUse() {
         story.write("delete", "namespaces", "", "shop", Json.mapper().createObjectNode());
 
-        assertFound(CheckedPromise.C6, Harm.WrongDelete, "in which something of ours is left");
+        assertFound(CheckedGuarantee.C6, Impact.WrongDelete, "in which something of ours is left");
     }
 
     @Test
     void c7FindsDrainBeforeReplacementServes() {
         story.decide(STAYS, new Stamp(7, 7), 0, false, copy(Draining, new Stamp(7, 1), 0));
 
-        assertFound(CheckedPromise.C7, Harm.Other, "a copy goes that is wanted, and no other serves");
+        assertFound(CheckedGuarantee.C7, Impact.Other, "a copy goes that is wanted, and no other serves");
     }
 
     @Test
@@ -291,7 +292,7 @@ final class HistoryCheckerTest {
                 copy("fog", Serving, new Stamp(7, 7), 0));
 
         assertThat(story.verdict().violations())
-                .noneMatch(v -> v.clause() == CheckedPromise.C7 || v.clause() == CheckedPromise.C4);
+                .noneMatch(v -> v.clause() == CheckedGuarantee.C7 || v.clause() == CheckedGuarantee.C4);
     }
 
     @Test
@@ -312,22 +313,22 @@ final class HistoryCheckerTest {
                 copy(Retired, new Stamp(7, 8), 0),
                 copy("fog", Draining, new Stamp(7, 7), 0));
 
-        assertFound(CheckedPromise.C7, Harm.Other, "it was to serve before a report at 7.7 said Available");
-        assertFound(CheckedPromise.C7, Harm.Other, "a copy goes that is wanted, and no other serves");
+        assertFound(CheckedGuarantee.C7, Impact.Other, "it was to serve before a report at 7.7 said Available");
+        assertFound(CheckedGuarantee.C7, Impact.Other, "a copy goes that is wanted, and no other serves");
     }
 
     @Test
     void c7FindsServingWithoutReport() {
         story.records.removeIf(r -> String.valueOf(r.value()).contains("\"" + CopyCondition.Available + "\""));
 
-        assertFound(CheckedPromise.C7, Harm.Other, "it was to serve before a report at 7.1 said Available");
+        assertFound(CheckedGuarantee.C7, Impact.Other, "it was to serve before a report at 7.1 said Available");
     }
 
     @Test
     void c7FindsRemovalWithoutReport() {
         story.records.removeIf(r -> String.valueOf(r.value()).contains("\"" + CopyCondition.Gone + "\""));
 
-        assertFound(CheckedPromise.C7, Harm.Other, "it was forgotten before a report at 7.5 said Gone");
+        assertFound(CheckedGuarantee.C7, Impact.Other, "it was forgotten before a report at 7.5 said Gone");
     }
 
     /** Set-up: makes the application that the clean history does not delete exclusive, and retires its copy. */
@@ -355,7 +356,7 @@ final class HistoryCheckerTest {
         story.pass(Duration.ofSeconds(13));
         story.decide(STAYS, new Stamp(7, 9), 3, false, exclusive(EDGE, Retired, 8), exclusive("fog", Preparing, 9));
 
-        assertFound(CheckedPromise.C7, Harm.Other, "an exclusive copy starts while another may run");
+        assertFound(CheckedGuarantee.C7, Impact.Other, "an exclusive copy starts while another may run");
     }
 
     @Test
@@ -365,7 +366,7 @@ final class HistoryCheckerTest {
         story.decide(STAYS, new Stamp(7, 9), 3, false, exclusive(EDGE, Retired, 8), exclusive("fog", Preparing, 9));
 
         assertThat(story.verdict().violations())
-                .noneMatch(v -> v.clause() == CheckedPromise.C7 || v.clause() == CheckedPromise.C4);
+                .noneMatch(v -> v.clause() == CheckedGuarantee.C7 || v.clause() == CheckedGuarantee.C4);
         assertThat(story.verdict().counts()).containsEntry("exclusive copies started", 1L);
     }
 
@@ -375,14 +376,14 @@ final class HistoryCheckerTest {
         story.publish(STAYS, "web");
         story.decide(STAYS, new Stamp(7, 7), 3, false, exclusive(EDGE, Serving, 7));
         story.decide(STAYS, new Stamp(7, 8), 3, false, exclusive(EDGE, Preparing, 8));
-        assertFound(CheckedPromise.C7, Harm.Other, "it was started again before a report at 7.7 said Fenced");
+        assertFound(CheckedGuarantee.C7, Impact.Other, "it was started again before a report at 7.7 said Fenced");
 
         story.records.remove(story.records.size() - 1);
         story.records.remove(story.records.size() - 1);
         story.report(STAYS, new Stamp(7, 7), CopyCondition.Fenced);
         story.decide(STAYS, new Stamp(7, 8), 3, false, exclusive(EDGE, Preparing, 8));
         assertThat(story.verdict().violations())
-                .noneMatch(v -> v.clause() == CheckedPromise.C7 || v.clause() == CheckedPromise.C4);
+                .noneMatch(v -> v.clause() == CheckedGuarantee.C7 || v.clause() == CheckedGuarantee.C4);
     }
 
     @Test
@@ -395,7 +396,7 @@ final class HistoryCheckerTest {
         story.decide(STAYS, new Stamp(7, 8), 4, false, copy(Preparing, new Stamp(7, 8), 4));
 
         assertThat(story.verdict().violations())
-                .noneMatch(v -> v.clause() == CheckedPromise.C7 || v.clause() == CheckedPromise.C4);
+                .noneMatch(v -> v.clause() == CheckedGuarantee.C7 || v.clause() == CheckedGuarantee.C4);
     }
 
     @Test
@@ -413,28 +414,28 @@ final class HistoryCheckerTest {
     void c8FindsUndecidedWish() {
         story.publish(STAYS, "web");
 
-        assertFound(CheckedPromise.C8, Harm.SpecLost, "the last decision is not about its last wish, generation 3");
+        assertFound(CheckedGuarantee.C8, Impact.SpecLost, "the last decision is not about its last wish, generation 3");
     }
 
     @Test
     void c8FindsComponentWithoutServingCopy() {
         story.decide(STAYS, new Stamp(7, 7), 0, false, copy(Retired, new Stamp(7, 7), 0));
 
-        assertFound(CheckedPromise.C8, Harm.Other, "not one copy of the last wish serves");
+        assertFound(CheckedGuarantee.C8, Impact.Other, "not one copy of the last wish serves");
     }
 
     @Test
     void c8FindsUnwantedObject() {
         story.objects.add(new OwnedObject(EDGE, "deployments", "shop", "goes-web", "goes", "web", "7.3"));
 
-        assertFound(CheckedPromise.C8, Harm.Other, "an object is there of a copy that is not to run");
+        assertFound(CheckedGuarantee.C8, Impact.Other, "an object is there of a copy that is not to run");
     }
 
     @Test
     void c8FindsMissingObject() {
         story.objects.clear();
 
-        assertFound(CheckedPromise.C8, Harm.Other, "nothing is there of a copy that is to run");
+        assertFound(CheckedGuarantee.C8, Impact.Other, "nothing is there of a copy that is to run");
     }
 
     @Test
@@ -447,7 +448,7 @@ final class HistoryCheckerTest {
                 new History(story.operations, story.records, story.writes, List.of(), story.objects, clean.end());
 
         assertThat(HistoryChecker.check(noisy).violations())
-                .filteredOn(v -> v.clause() == CheckedPromise.C9)
+                .filteredOn(v -> v.clause() == CheckedGuarantee.C9)
                 .extracting(Violation::sentence)
                 .containsExactlyInAnyOrder(
                         "an agent wrote although nothing was left to do",
@@ -469,14 +470,14 @@ final class HistoryCheckerTest {
                 new History(story.operations, story.records, story.writes, List.of(), story.objects, clean.end());
         assertThat(HistoryChecker.check(wrong).violations())
                 .extracting(Violation::clause)
-                .contains(CheckedPromise.C9);
+                .contains(CheckedGuarantee.C9);
     }
 
     @Test
     void c11FindsUnprocessedSpec() {
         story.record(Topics.SPECS, "nobody", "shop/other", "a spec");
 
-        assertFound(CheckedPromise.C11, Harm.SpecLost, "neither accepted nor made a dead letter");
+        assertFound(CheckedGuarantee.C11, Impact.SpecLost, "neither accepted nor made a dead letter");
     }
 
     @Test

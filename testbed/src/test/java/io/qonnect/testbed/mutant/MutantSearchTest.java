@@ -14,9 +14,9 @@ class MutantSearchTest {
             "any",
             "anything",
             List.of(new Patch(
-                    "io/qonnect/kb/decision/DecisionFold.java",
-                    "public final class DecisionFold",
-                    "public final  class DecisionFold")));
+                    "io/qonnect/kb/decision/DecisionLogReducer.java",
+                    "public final class DecisionLogReducer",
+                    "public final  class DecisionLogReducer")));
 
     /** Returns a fake simulation: seed 2 fails with any code, and seed 4 fails only with the mutant. */
     private static SeedRunner simulation(Map<String, byte[]> changed) {
@@ -27,10 +27,10 @@ class MutantSearchTest {
 
     @Test
     void skipsSeedsThatFailWithoutMutant() {
-        Optional<MutantSearch.Caught> caught =
+        Optional<MutantSearch.Detection> caught =
                 new MutantSearch(MutantSearchTest::simulation).findDetectingSeed(MUTANT, LongStream.rangeClosed(1, 9));
 
-        assertThat(caught).contains(new MutantSearch.Caught(4, 4, new SimulationFinding("S1", "seed 4")));
+        assertThat(caught).contains(new MutantSearch.Detection(4, 4, new SimulationFinding("S1", "seed 4")));
     }
 
     @Test

@@ -126,7 +126,7 @@ class TcpProxyTest {
 
     @Test
     void delaysDataInOrder() throws IOException {
-        proxy.applyToxic(
+        proxy.applyFault(
                 ProxyDirection.toServer, NetworkFault.latency(Duration.ofMillis(100), Duration.ofMillis(50), 1));
         Socket client = dial();
         long said = System.nanoTime();
@@ -138,7 +138,7 @@ class TcpProxyTest {
 
     @Test
     void splitsDataWithoutLoss() throws IOException {
-        proxy.applyToxic(ProxyDirection.toClient, NetworkFault.slices(3));
+        proxy.applyFault(ProxyDirection.toClient, NetworkFault.slices(3));
         Socket client = dial();
         say(client, "0123456789");
         assertThat(hear(client, 10)).isEqualTo("0123456789");
@@ -146,7 +146,7 @@ class TcpProxyTest {
 
     @Test
     void limitsBandwidth() throws IOException {
-        proxy.applyToxic(ProxyDirection.toServer, NetworkFault.bandwidth(1_000));
+        proxy.applyFault(ProxyDirection.toServer, NetworkFault.bandwidth(1_000));
         Socket client = dial();
         long said = System.nanoTime();
         say(client, "x".repeat(100));
@@ -158,7 +158,7 @@ class TcpProxyTest {
 
     @Test
     void closesConnectionBeyondLimit() throws IOException {
-        proxy.applyToxic(ProxyDirection.toServer, NetworkFault.limit(4));
+        proxy.applyFault(ProxyDirection.toServer, NetworkFault.limit(4));
         Socket client = dial();
         say(client, "0123");
         assertThat(hear(client, 4)).isEqualTo("0123");

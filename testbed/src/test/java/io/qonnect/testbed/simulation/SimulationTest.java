@@ -40,13 +40,16 @@ class SimulationTest {
     @Test
     void distinguishesViolationsFromDefects() {
         SimulatedFederation world = new SimulatedFederation(SimulationOptions.draw(1, Profile.small));
-        world.engine.after(Engine.MS, "a test", () -> InvariantViolation.unless(false, Invariant.S5, "%s went", "it"));
+        world.engine.after(
+                DiscreteEventEngine.MS,
+                "a test",
+                () -> InvariantViolation.unless(false, Invariant.S5, "%s went", "it"));
         SimulationOutcome violated = world.run();
         assertThat(violated.violation()).hasMessage("S5: it went");
         assertThat(violated.holds()).isFalse();
 
         world = new SimulatedFederation(SimulationOptions.draw(1, Profile.small));
-        world.engine.after(Engine.MS, "a test", () -> {
+        world.engine.after(DiscreteEventEngine.MS, "a test", () -> {
             throw new IllegalStateException("nobody's invariant");
         });
         SimulationOutcome defective = world.run();
@@ -73,6 +76,6 @@ class SimulationTest {
         for (long seed = 1; seed <= SEEDS; seed++) {
             run(seed).counts().forEach((what, n) -> counts.merge(what, n, Long::sum));
         }
-        assertThat(counts).containsKeys(RarePaths.NAMES.toArray(String[]::new));
+        assertThat(counts).containsKeys(CoverageTargets.NAMES.toArray(String[]::new));
     }
 }

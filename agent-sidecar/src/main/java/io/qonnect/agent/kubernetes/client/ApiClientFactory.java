@@ -4,7 +4,7 @@ import io.kubernetes.client.openapi.ApiClient;
 import io.kubernetes.client.util.ClientBuilder;
 import io.kubernetes.client.util.Config;
 import io.kubernetes.client.util.KubeConfig;
-import io.qonnect.kb.access.TextFile;
+import io.qonnect.kb.access.TextFileReader;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -55,10 +55,12 @@ final class ApiClientFactory {
         if (token == null) {
             return api;
         }
-        TokenInterceptor renewed =
+        TokenInterceptor tokenInterceptor =
                 new TokenInterceptor(token, () -> nextToken(kubeconfig), ApiClientFactory::inThread, nanos);
-        return api.setHttpClient(
-                api.getHttpClient().newBuilder().addInterceptor(renewed).build());
+        return api.setHttpClient(api.getHttpClient()
+                .newBuilder()
+                .addInterceptor(tokenInterceptor)
+                .build());
     }
 
     private static ApiClient build(ClientBuilder builder) {
@@ -66,7 +68,7 @@ final class ApiClientFactory {
     }
 
     private static KubeConfig read(Path kubeconfig) throws IOException {
-        String text = TextFile.read(kubeconfig, StandardCharsets.UTF_8);
+        String text = TextFileReader.read(kubeconfig, StandardCharsets.UTF_8);
         if (text.lines().map(String::strip).allMatch(line -> line.isEmpty() || line.startsWith("#"))) {
             throw new IOException("the kubeconfig " + kubeconfig + " is empty; write the agent's credentials into it");
         }
@@ -90,7 +92,10 @@ final class ApiClientFactory {
         return token;
     }
 
-    /** Returns the current token from the user's plugin, file or entry; null = the user has none. */
+    /**
+     * Returns the current token from the kubeconfig user's credential plugin, token file or token field; null = the
+     * user has none.
+     */
     private static @Nullable String token(KubeConfig config) {
         Map<String, String> credentials = config.getCredentials();
         String token = credentials == null ? null : credentials.get(KubeConfig.CRED_TOKEN_KEY);

@@ -64,7 +64,7 @@ public record KubeClients(KubeHttp calls, KubeHttp watches) {
 
     /**
      * Creates the client of a watchdog. Its timeout is shorter, since a watchdog has little time to stop exclusive
-     * workloads.
+     * workloads (allowed in only one cluster at a time).
      */
     public static KubeHttp ofWatchdog(@Nullable Path kubeconfig) throws IOException {
         return http(ApiClientFactory.of(kubeconfig, System::nanoTime), WATCHDOG_CALL_TIMEOUT);
@@ -79,7 +79,7 @@ public record KubeClients(KubeHttp calls, KubeHttp watches) {
                 .writeTimeout(WRITE_TIMEOUT)
                 .pingInterval(PING_INTERVAL)
                 .connectionPool(new ConnectionPool(IDLE_CONNECTIONS, 5, TimeUnit.MINUTES))
-                .connectionSpecs(List.of(cheapTls(), ConnectionSpec.CLEARTEXT))
+                .connectionSpecs(List.of(chaChaPreferredTls(), ConnectionSpec.CLEARTEXT))
                 .protocols(List.of(Protocol.HTTP_2, Protocol.HTTP_1_1))
                 .build();
         return new KubeHttp(access.getBasePath(), client);
@@ -90,7 +90,7 @@ public record KubeClients(KubeHttp calls, KubeHttp watches) {
      * without C2, the only JVM compiler that uses the processor's AES instructions. Encrypting 2 KiB takes 21
      * microseconds with ChaCha20 and 91 with AES-GCM. The server may still choose another cipher.
      */
-    static ConnectionSpec cheapTls() {
+    static ConnectionSpec chaChaPreferredTls() {
         List<CipherSuite> usual = Objects.requireNonNull(ConnectionSpec.MODERN_TLS.cipherSuites());
         CipherSuite[] cheapFirst = Stream.concat(
                         usual.stream().filter(KubeClients::isChaCha),

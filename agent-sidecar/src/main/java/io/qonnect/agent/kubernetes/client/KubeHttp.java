@@ -12,7 +12,7 @@ import io.kubernetes.client.openapi.ApiClient;
 import io.kubernetes.client.openapi.ApiException;
 import io.kubernetes.client.openapi.Pair;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.kb.kubernetes.SecretValues;
+import io.qonnect.kb.kubernetes.SecretValueRedactor;
 import io.qonnect.kb.record.Json;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,8 +31,8 @@ import okhttp3.ResponseBody;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests to the member's API server and returns the responses as JSON trees. The client's model classes are not
- * used, because they would reject fields that newer servers add.
+ * Sends requests to the member cluster's API server and returns the responses as JSON trees. The client's model classes
+ * are not used, because they would reject fields that newer servers add.
  */
 public final class KubeHttp {
     private static final String PAGE_SIZE = "100";
@@ -54,11 +54,13 @@ public final class KubeHttp {
      * JSON parser for the API server's responses. The length of a response is unlimited, as a watch is a single
      * response that lasts for minutes. All other parser limits are the same as for Kafka records.
      */
-    private static final ObjectMapper ANSWERS = Json.mapper().copy();
+    private static final ObjectMapper RESPONSE_MAPPER = Json.mapper().copy();
 
     static {
-        ANSWERS.getFactory()
-                .setStreamReadConstraints(ANSWERS.getFactory()
+        RESPONSE_MAPPER
+                .getFactory()
+                .setStreamReadConstraints(RESPONSE_MAPPER
+                        .getFactory()
                         .streamReadConstraints()
                         .rebuild()
                         .maxDocumentLength(-1)
@@ -66,7 +68,8 @@ public final class KubeHttp {
     }
 
     /** Reader for a JSON value that may be followed by further values in the same stream. */
-    private static final ObjectReader PARTS = ANSWERS.reader().without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final ObjectReader PARTS =
+            RESPONSE_MAPPER.reader().without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
     /**
      * Matches the end of the server's message about a field that is immutable, or that can be changed only together
@@ -158,7 +161,7 @@ public final class KubeHttp {
 
     /** Returns a parser that reads an answer token by token. */
     public static JsonParser parser(InputStream answer) throws IOException {
-        return ANSWERS.createParser(answer);
+        return RESPONSE_MAPPER.createParser(answer);
     }
 
     /**
@@ -193,9 +196,9 @@ public final class KubeHttp {
             ResponseBody answer = response.body();
             byte[] bytes = answer == null ? new byte[0] : answer.bytes();
             if (!response.isSuccessful()) {
-                throw refused(response, bytes, SecretValues.of(body == null ? List.of() : List.of(body)));
+                throw refused(response, bytes, SecretValueRedactor.of(body == null ? List.of() : List.of(body)));
             }
-            return bytes.length == 0 ? Json.mapper().createObjectNode() : ANSWERS.readTree(bytes);
+            return bytes.length == 0 ? Json.mapper().createObjectNode() : RESPONSE_MAPPER.readTree(bytes);
         } catch (IOException unanswered) {
             throw unanswered(unanswered);
         }
@@ -208,7 +211,7 @@ public final class KubeHttp {
         Map<String, String> headers = body == null
                 ? Map.of("Accept", "application/json")
                 : Map.of("Accept", "application/json", "Content-Type", contentType);
-        byte[] bytes = body == null ? null : YamlSafeJson.bytes(body);
+        byte[] bytes = body == null ? null : YamlSafeJsonEncoder.bytes(body);
         try {
             return api.buildCall(
                     api.getBasePath(),
@@ -228,7 +231,7 @@ public final class KubeHttp {
     }
 
     public static ApiFailure refused(Response response, byte[] body) {
-        return refused(response, body, SecretValues.of(List.of()));
+        return refused(response, body, SecretValueRedactor.of(List.of()));
     }
 
     /**
@@ -236,7 +239,7 @@ public final class KubeHttp {
      *
      * @param sent values of the request, which a webhook or an admission policy may have quoted in the answer
      */
-    private static ApiFailure refused(Response response, byte[] body, SecretValues sent) {
+    private static ApiFailure refused(Response response, byte[] body, SecretValueRedactor sent) {
         int code = response.code();
         long waitMillis = waitMillis(response.header("Retry-After"));
         try {

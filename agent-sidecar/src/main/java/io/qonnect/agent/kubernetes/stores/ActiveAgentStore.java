@@ -3,11 +3,11 @@ package io.qonnect.agent.kubernetes.stores;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.drift.AgentOwnedFields;
-import io.qonnect.agent.kubernetes.KubeMemberApi;
+import io.qonnect.agent.kubernetes.KubeMemberClusterApi;
 import io.qonnect.agent.kubernetes.client.KubeHttp;
 import io.qonnect.agent.kubernetes.client.QueryParameter;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.record.Json;
 import java.time.Instant;
 import java.util.Optional;
@@ -18,10 +18,10 @@ import java.util.Optional;
  * agent.
  */
 public final class ActiveAgentStore {
-    private static final String TURN = "turn";
+    private static final String TAKEOVER_NUMBER_KEY = "turn";
     public static final String NAME = "qonnect-agent-holder";
     private static final String JSON = "application/json";
-    public static final String COLLECTION = "/api/v1/namespaces/" + KubeMemberApi.NAMESPACE + "/configmaps";
+    public static final String COLLECTION = "/api/v1/namespaces/" + KubeMemberClusterApi.NAMESPACE + "/configmaps";
 
     private final KubeHttp http;
 
@@ -36,22 +36,24 @@ public final class ActiveAgentStore {
      * @param turn number of takeovers so far, including this agent's; {@link Long#MAX_VALUE} = an older version of the
      *     agent wrote the ConfigMap
      */
-    public record Held(String incarnation, long turn) {}
+    public record ActiveAgent(String incarnation, long turn) {}
 
     /** Makes this agent the active one and returns the number of its takeover. */
     public long take(String incarnation, Instant since) throws ApiFailure {
         Optional<JsonNode> before = read();
         ObjectNode object = Json.mapper().createObjectNode();
         object.put("apiVersion", "v1").put("kind", "ConfigMap");
-        ObjectNode metadata = object.putObject("metadata").put("name", NAME).put("namespace", KubeMemberApi.NAMESPACE);
-        metadata.putObject("labels").put(ObjectLabels.MANAGED_BY, ObjectLabels.QONNECT);
+        ObjectNode metadata =
+                object.putObject("metadata").put("name", NAME).put("namespace", KubeMemberClusterApi.NAMESPACE);
+        metadata.putObject("labels").put(OwnershipLabeler.MANAGED_BY, OwnershipLabeler.QONNECT);
         before.ifPresent(b -> metadata.put(
                 "resourceVersion", b.at("/metadata/resourceVersion").asText()));
-        long turn = 1 + before.map(b -> b.at("/data/" + TURN).asLong()).orElse(0L);
+        long turn = 1
+                + before.map(b -> b.at("/data/" + TAKEOVER_NUMBER_KEY).asLong()).orElse(0L);
         object.putObject("data")
                 .put("incarnation", incarnation)
                 .put("since", since.toString())
-                .put(TURN, Long.toString(turn));
+                .put(TAKEOVER_NUMBER_KEY, Long.toString(turn));
         QueryParameter manager = new QueryParameter("fieldManager", AgentOwnedFields.MANAGER);
         if (before.isEmpty()) {
             http.send("POST", COLLECTION, object, JSON, manager);
@@ -67,19 +69,21 @@ public final class ActiveAgentStore {
      * the caller's own takeover.
      */
     public boolean isHeldBy(String incarnation) throws ApiFailure {
-        return isHeldBy(incarnation, held(new QueryParameter("resourceVersion", "0"))) || isHeldBy(incarnation, held());
+        return isHeldBy(incarnation, activeAgent(new QueryParameter("resourceVersion", "0")))
+                || isHeldBy(incarnation, activeAgent());
     }
 
-    private static boolean isHeldBy(String incarnation, Optional<Held> held) {
-        return held.filter(h -> h.incarnation().equals(incarnation)).isPresent();
+    private static boolean isHeldBy(String incarnation, Optional<ActiveAgent> activeAgent) {
+        return activeAgent.filter(h -> h.incarnation().equals(incarnation)).isPresent();
     }
 
     /** Returns the active agent; empty = somebody deleted the ConfigMap. */
-    public Optional<Held> held(QueryParameter... query) throws ApiFailure {
+    public Optional<ActiveAgent> activeAgent(QueryParameter... query) throws ApiFailure {
         return read(query)
                 .map(o -> o.path("data"))
-                .map(data -> new Held(
-                        data.path("incarnation").asText(), data.path(TURN).asLong(Long.MAX_VALUE)));
+                .map(data -> new ActiveAgent(
+                        data.path("incarnation").asText(),
+                        data.path(TAKEOVER_NUMBER_KEY).asLong(Long.MAX_VALUE)));
     }
 
     private Optional<JsonNode> read(QueryParameter... query) throws ApiFailure {

@@ -38,8 +38,8 @@ record RolloutStatus(int wanted, int total, int updated, int ready, int availabl
         int total = count(status, "replicas");
         JsonNode strategy = spec.path("updateStrategy");
         int partition = strategy.path("rollingUpdate").path("partition").asInt(0);
-        int meant = Math.min(total, count(status, "updatedReplicas") + partition);
-        int updated = isOnDelete(strategy) ? total : meant;
+        int expectedReplicas = Math.min(total, count(status, "updatedReplicas") + partition);
+        int updated = isOnDelete(strategy) ? total : expectedReplicas;
         return new RolloutStatus(
                 wanted, total, updated, count(status, "readyReplicas"), count(status, "availableReplicas"));
     }

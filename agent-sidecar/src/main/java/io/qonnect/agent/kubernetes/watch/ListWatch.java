@@ -49,9 +49,9 @@ public final class ListWatch<T> implements Runnable, AutoCloseable {
     private final String path;
     private final Function<JsonNode, T> view;
     private final Sink<T> sink;
-    private final WatchHealth health = new WatchHealth();
+    private final WatchOutageTracker health = new WatchOutageTracker();
 
-    /** Last version received, from which the next watch continues. Empty = list the collection again. */
+    /** Last resource version received, from which the next watch continues. Empty = list the collection again. */
     private String version = "";
 
     /** Uid of the last object received. {@code lastVersion} holds the resource version of that object. */
@@ -62,8 +62,8 @@ public final class ListWatch<T> implements Runnable, AutoCloseable {
     private long pauseMillis = FIRST_PAUSE_MILLIS;
     private boolean expired;
 
-    /** Version at which the last watch ended with a temporary error; empty = none did. */
-    private String erredAt = "";
+    /** Resource version at which the last watch ended with a temporary error; empty = none did. */
+    private String lastErrorVersion = "";
 
     /** Whether the last watch broke. The next answer may then come from another server, or from a restored one. */
     private boolean broken;
@@ -150,8 +150,8 @@ public final class ListWatch<T> implements Runnable, AutoCloseable {
     }
 
     /**
-     * Handles an expired version. The first time, the collection is listed again at once; if the new version also
-     * expires before any event arrives, the watch backs off first.
+     * Handles an expired resource version. The first time, the collection is listed again at once; if the new version
+     * also expires before any event arrives, the watch backs off first.
      */
     private void expired() {
         if (expired) {
@@ -170,7 +170,7 @@ public final class ListWatch<T> implements Runnable, AutoCloseable {
             return ObjectFingerprint.version(http.get(path, new QueryParameter("limit", "1")))
                     < ObjectFingerprint.version(version);
         } catch (ApiFailure failure) {
-            if (failure.isAnswer()) {
+            if (failure.isServerResponse()) {
                 throw failure;
             }
             throw new IOException(failure.getMessage(), failure);
@@ -261,11 +261,11 @@ public final class ListWatch<T> implements Runnable, AutoCloseable {
      * again: the next object may be impossible to decode, and only a new list gets past that object.
      */
     private String handleError(ApiFailure error) throws ApiFailure {
-        if (version.equals(erredAt)) {
-            erredAt = "";
+        if (version.equals(lastErrorVersion)) {
+            lastErrorVersion = "";
             return "";
         }
-        erredAt = version;
+        lastErrorVersion = version;
         throw error;
     }
 

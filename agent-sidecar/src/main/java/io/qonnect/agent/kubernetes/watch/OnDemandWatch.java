@@ -1,10 +1,10 @@
 package io.qonnect.agent.kubernetes.watch;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.agent.kubernetes.client.KindPaths;
+import io.qonnect.agent.kubernetes.client.ApiPathResolver;
 import io.qonnect.agent.kubernetes.client.KubeHttp;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -21,10 +21,10 @@ final class OnDemandWatch<T> implements Runnable, AutoCloseable {
     private static final long PAUSE_SECONDS = 5;
 
     /** Query that selects only objects with QONNECT's label. In a large cluster most objects belong to others. */
-    static final String OURS = "?labelSelector=" + ObjectLabels.SYSTEM.replace("/", "%2F");
+    static final String MANAGED_SELECTOR = "?labelSelector=" + OwnershipLabeler.SYSTEM.replace("/", "%2F");
 
     private final KubeHttp http;
-    private final KindPaths kinds;
+    private final ApiPathResolver kinds;
     private final String apiVersion;
     private final String kind;
     private final Function<JsonNode, T> view;
@@ -34,7 +34,7 @@ final class OnDemandWatch<T> implements Runnable, AutoCloseable {
 
     OnDemandWatch(
             KubeHttp http,
-            KindPaths kinds,
+            ApiPathResolver kinds,
             String apiVersion,
             String kind,
             Function<JsonNode, T> view,
@@ -52,7 +52,7 @@ final class OnDemandWatch<T> implements Runnable, AutoCloseable {
         try {
             do {
                 try {
-                    begin(new ListWatch<>(http, kinds.collection(apiVersion, kind) + OURS, view, sink))
+                    begin(new ListWatch<>(http, kinds.collection(apiVersion, kind) + MANAGED_SELECTOR, view, sink))
                             .run();
                 } catch (ApiFailure failure) {
                     LOG.info("a kind cannot be watched yet kind={} why={}", kind, failure.getMessage());

@@ -1,6 +1,6 @@
 package io.qonnect.agent.reconcile.api;
 
-/** Thrown when the member's API server refused a request or did not answer it. */
+/** Thrown when the member cluster's API server refused a request or did not answer it. */
 public final class ApiFailure extends Exception {
     /** Reason: an object is being deleted and still exists. */
     public static final String TERMINATING = "Terminating";
@@ -58,15 +58,16 @@ public final class ApiFailure extends Exception {
      * Converts any exception to an {@code ApiFailure}. An exception caused by a bug in the agent is treated like a
      * refusal by the server, since an immediate retry would fail in the same way.
      */
-    public static ApiFailure of(Exception came) {
-        if (came instanceof ApiFailure failure) {
+    public static ApiFailure of(Exception exception) {
+        if (exception instanceof ApiFailure failure) {
             return failure;
         }
         ApiFailure fault = new ApiFailure(
                 400,
                 AGENT_FAULT,
-                "the agent failed at it, see its log: " + came.getClass().getSimpleName() + ": " + came.getMessage());
-        fault.initCause(came);
+                "the agent failed at it, see its log: " + exception.getClass().getSimpleName() + ": "
+                        + exception.getMessage());
+        fault.initCause(exception);
         return fault;
     }
 
@@ -108,7 +109,7 @@ public final class ApiFailure extends Exception {
     }
 
     /** Returns whether the server answered this agent. Rejected credentials do not count as an answer. */
-    public boolean isAnswer() {
+    public boolean isServerResponse() {
         return status != NO_ANSWER && status != 401;
     }
 
@@ -129,7 +130,7 @@ public final class ApiFailure extends Exception {
      * Returns whether the authorizer refused the request. Quotas and webhooks use the same status code, but different
      * messages.
      */
-    public boolean lacksRight() {
+    public boolean lacksPermission() {
         String message = String.valueOf(getMessage());
         return isForbidden() && message.contains(" cannot ") && message.contains(" resource ");
     }
@@ -189,8 +190,8 @@ public final class ApiFailure extends Exception {
     /** Returns whether the namespace is being deleted or has just been deleted. */
     private boolean isTerminating() {
         String text = String.valueOf(getMessage());
-        boolean ends = (status == 403 || status == 404) && text.contains("being terminated");
-        boolean went = status == 404 && text.contains("namespaces \"");
-        return ends || went;
+        boolean namespaceTerminating = (status == 403 || status == 404) && text.contains("being terminated");
+        boolean namespaceGone = status == 404 && text.contains("namespaces \"");
+        return namespaceTerminating || namespaceGone;
     }
 }

@@ -1,4 +1,6 @@
-/** The member's API as the reconciler uses it, its errors, and the marks on managed objects. */
+/**
+ * The member cluster's API as the reconciler uses it, its errors, and the labels and annotations on managed objects.
+ */
 @NullMarked
 package io.qonnect.agent.reconcile.api;
 

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.drift.AgentOwnedFields;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
-import io.qonnect.agent.reconcile.api.UpdateApi;
+import io.qonnect.agent.reconcile.api.ObjectUpdateApi;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.record.Json;
 import java.util.ArrayList;
@@ -17,9 +17,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Adopts objects that somebody else created, if the wish asks for adoption. All objects are checked with a dry run
- * before the first one is changed. The agent becomes the only owner of the fields that the wish sets, so that a later
- * wish can remove these fields. Fields that others added keep their owners.
+ * Adopts objects that somebody else created, if the application asks for adoption. All objects are checked with a dry
+ * run before the first one is changed. The agent becomes the only owner of the fields that the manifest sets, so that a
+ * later manifest can remove these fields. Fields that others added keep their owners.
  */
 public final class ObjectAdopter {
     private static final Set<String> CONFIGURATION = Set.of("ConfigMap", "Secret");
@@ -28,11 +28,11 @@ public final class ObjectAdopter {
     /** An object to apply, and the result that a dry run returned for it. */
     private record Attempt(ObjectNode marked, JsonNode then) {}
 
-    private final UpdateApi updateApi;
-    private final ObjectLabels objectLabels;
+    private final ObjectUpdateApi updateApi;
+    private final OwnershipLabeler objectLabels;
     private final Command command;
 
-    public ObjectAdopter(UpdateApi updateApi, ObjectLabels objectLabels, Command command) {
+    public ObjectAdopter(ObjectUpdateApi updateApi, OwnershipLabeler objectLabels, Command command) {
         this.updateApi = updateApi;
         this.objectLabels = objectLabels;
         this.command = command;
@@ -48,13 +48,13 @@ public final class ObjectAdopter {
                 return owner.path("kind").asText() + " " + owner.path("name").asText();
             }
         }
-        return live.at("/metadata/labels").has(ObjectLabels.SYSTEM) ? "another installation of QONNECT" : "";
+        return live.at("/metadata/labels").has(OwnershipLabeler.SYSTEM) ? "another installation of QONNECT" : "";
     }
 
     /** Returns whether this command has to adopt a live object. */
     public boolean shouldAdopt(JsonNode live) {
         return command.adopt()
-                && !objectLabels.isOfSystem(live)
+                && !objectLabels.belongsToInstallation(live)
                 && controllerOf(live).isEmpty();
     }
 
@@ -67,34 +67,34 @@ public final class ObjectAdopter {
         List<Attempt> tried = new ArrayList<>();
         boolean reconfigured = false;
         for (JsonNode object : command.objects()) {
-            JsonNode there =
+            JsonNode existing =
                     live.getOrDefault(ObjectRef.of(object), Optional.empty()).orElse(null);
-            if (there != null && shouldAdopt(there)) {
+            if (existing != null && shouldAdopt(existing)) {
                 ObjectNode marked = objectLabels.mark(object, command.component(), command.stamp());
-                JsonNode then = attempt(marked, there);
+                JsonNode then = attempt(marked, existing);
                 tried.add(new Attempt(marked, then));
                 reconfigured |= CONFIGURATION.contains(object.path("kind").asText())
-                        && DATA.stream().anyMatch(part -> !then.path(part).equals(there.path(part)));
+                        && DATA.stream().anyMatch(part -> !then.path(part).equals(existing.path(part)));
             }
         }
         for (Attempt each : tried) {
             ObjectRef ref = ObjectRef.of(each.marked());
-            JsonNode there = live.getOrDefault(ref, Optional.empty()).orElseThrow();
-            live.put(ref, Optional.of(take(ref, each, there, reconfigured)));
+            JsonNode existing = live.getOrDefault(ref, Optional.empty()).orElseThrow();
+            live.put(ref, Optional.of(take(ref, each, existing, reconfigured)));
         }
     }
 
     /**
-     * Returns the result of a dry run. An object that cannot be changed as wished is not replaced, since QONNECT must
-     * not delete an object that others created.
+     * Returns the result of a dry run. An object that cannot be changed to match its manifest is not replaced, since
+     * QONNECT must not delete an object that others created.
      */
     private JsonNode attempt(ObjectNode marked, JsonNode live) throws ApiFailure {
         ObjectNode wish = marked.deepCopy();
-        String template = ObjectLabels.template(ObjectRef.of(marked));
+        String template = OwnershipLabeler.template(ObjectRef.of(marked));
         if (template != null) {
-            AdoptedPodTemplate.leaveOut(wish, template);
+            AdoptedPodTemplatePreserver.removeLabels(wish, template);
         }
-        ObjectLabels.expect(wish, live);
+        OwnershipLabeler.expect(wish, live);
         try {
             return updateApi.dryRunApply(wish);
         } catch (ApiFailure refused) {
@@ -110,18 +110,18 @@ public final class ObjectAdopter {
     }
 
     /**
-     * Takes over the fields that the wish sets in a live object.
+     * Takes over the fields that the manifest sets in a live object.
      *
-     * @param reconfigured whether the wish changes configuration that the pods may read as environment variables
+     * @param reconfigured whether the manifest changes configuration that the pods may read as environment variables
      */
     private JsonNode take(ObjectRef ref, Attempt tried, JsonNode live, boolean reconfigured) throws ApiFailure {
         ArrayNode owners = ownersWithout(AgentOwnedFields.tree(tried.then()), live);
         ObjectNode taken = (owners.isEmpty() ? live : updateApi.changeOwners(ref, live, owners)).deepCopy();
-        String template = ObjectLabels.template(ref);
+        String template = OwnershipLabeler.template(ref);
         if (template != null
                 && tried.then().at(template).equals(live.at(template))
                 && !(reconfigured && tried.marked().at(template + "/metadata").has("annotations"))) {
-            AdoptedPodTemplate.annotate(taken, tried.marked(), template);
+            AdoptedPodTemplatePreserver.annotate(taken, tried.marked(), template);
         }
         return taken;
     }

@@ -3,7 +3,7 @@ package io.qonnect.agent.reconcile.jobs;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.agent.reconcile.api.UpdateApi;
+import io.qonnect.agent.reconcile.api.ObjectUpdateApi;
 import io.qonnect.kb.decision.CronJobHandover;
 import java.time.Clock;
 import java.time.Instant;
@@ -20,10 +20,10 @@ import org.slf4j.LoggerFactory;
 public final class CronJobResumer {
     private static final Logger LOG = LoggerFactory.getLogger(CronJobResumer.class);
 
-    private final UpdateApi updateApi;
+    private final ObjectUpdateApi updateApi;
     private final Clock clock;
 
-    public CronJobResumer(UpdateApi updateApi, Clock clock) {
+    public CronJobResumer(ObjectUpdateApi updateApi, Clock clock) {
         this.updateApi = updateApi;
         this.clock = clock;
     }
@@ -32,21 +32,21 @@ public final class CronJobResumer {
      * Sets the last schedule time of a live CronJob if the coming apply resumes the CronJob. Returns the live object as
      * stored afterwards.
      */
-    public JsonNode prepare(JsonNode wish, JsonNode live) throws ApiFailure {
-        if (!isHeld(live) || isHeld(wish)) {
+    public JsonNode prepare(JsonNode desiredObject, JsonNode live) throws ApiFailure {
+        if (!isHeld(live) || isHeld(desiredObject)) {
             return live;
         }
-        JsonNode told = wish.at("/metadata/annotations").path(CronJobHandover.LAST_RUN);
+        JsonNode annotation = desiredObject.at("/metadata/annotations").path(CronJobHandover.LAST_RUN);
         // if the previous cluster has reported no last run, use the current time, so that every run due so far counts
         // as done
-        Instant lastRun = told.isTextual()
-                ? Instant.parse(told.asText())
+        Instant lastRun = annotation.isTextual()
+                ? Instant.parse(annotation.asText())
                 : clock.instant().truncatedTo(ChronoUnit.SECONDS);
         JsonNode own = live.at("/status/lastScheduleTime");
         if (own.isTextual() && !Instant.parse(own.asText()).isBefore(lastRun)) {
             return live;
         }
-        ObjectRef ref = ObjectRef.of(wish);
+        ObjectRef ref = ObjectRef.of(desiredObject);
         try {
             return updateApi.setLastScheduleTime(ref, live, lastRun);
         } catch (ApiFailure failure) {

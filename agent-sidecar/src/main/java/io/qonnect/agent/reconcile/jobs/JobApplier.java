@@ -4,35 +4,35 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.agent.reconcile.api.MemberApi;
+import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies an object, and handles the server's refusal to change a Job's immutable pod template. If no wish has changed
- * the Job, the Job keeps its pods and gets only the changes outside the template, as new addresses of its dependencies
- * do not matter once the Job has started. If a wish has changed the Job and the new Job is valid, the old Job is
- * deleted and the next attempt creates the new one.
+ * Applies an object, and handles the server's refusal to change a Job's immutable pod template. If no version of the
+ * application has changed the Job, the Job keeps its pods and gets only the changes outside the template, as new
+ * addresses of its dependencies do not matter once the Job has started. If a new version has changed the Job and the
+ * new Job is valid, the old Job is deleted and the next attempt creates the new one.
  */
 public final class JobApplier {
     private static final String TEMPLATE = "/spec/template";
 
-    private final MemberApi api;
+    private final MemberClusterApi api;
     private final ObjectNode marked;
     private final @Nullable JsonNode live;
-    private final boolean hadItsRun;
+    private final boolean alreadyRan;
 
     /**
      * Creates the applier for one object.
      *
-     * @param marked the object to apply, with labels and stamp
+     * @param marked the object to apply, with labels and decision stamp
      * @param live the live object; null = there is none
-     * @param hadItsRun whether the object is a Job that no wish has changed since it was created
+     * @param alreadyRan whether the object is a Job that no version of the application has changed since it was created
      */
-    public JobApplier(MemberApi api, ObjectNode marked, @Nullable JsonNode live, boolean hadItsRun) {
+    public JobApplier(MemberClusterApi api, ObjectNode marked, @Nullable JsonNode live, boolean alreadyRan) {
         this.api = api;
         this.marked = marked;
         this.live = live;
-        this.hadItsRun = hadItsRun;
+        this.alreadyRan = alreadyRan;
     }
 
     public JsonNode apply(boolean force) throws ApiFailure {
@@ -46,7 +46,7 @@ public final class JobApplier {
                     || live.at(TEMPLATE).equals(marked.at(TEMPLATE))) {
                 throw refused;
             }
-            if (!hadItsRun) {
+            if (!alreadyRan) {
                 if (!refused.isImmutable()) {
                     // keep the running Job: its replacement would be refused as well
                     throw refused;

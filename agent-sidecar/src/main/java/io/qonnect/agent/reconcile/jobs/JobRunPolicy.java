@@ -1,8 +1,8 @@
 package io.qonnect.agent.reconcile.jobs;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.agent.inventory.ComponentEntry;
 import io.qonnect.agent.inventory.CreatedJob;
+import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.record.JsonHash;
@@ -11,8 +11,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a Job has to run. A Job runs once for each wish that changes it. A deleted Job is not created again:
- * either the cluster deleted the Job after it finished, or a person deleted the Job to keep it from running.
+ * Decides whether a Job has to run. A Job runs once for each version of the application that changes it. A deleted Job
+ * is not created again: either the cluster deleted the Job after it finished, or a person deleted the Job to keep it
+ * from running.
  */
 public final class JobRunPolicy {
     private JobRunPolicy() {}
@@ -22,20 +23,21 @@ public final class JobRunPolicy {
     }
 
     /**
-     * Returns whether the object is a Job that was created and that no wish has changed since. If such a Job does not
-     * exist, it has already run.
+     * Returns whether the object is a Job that was created and that no version of the application has changed since. If
+     * such a Job does not exist, it has already run.
      */
-    public static boolean hasAlreadyRun(JsonNode object, Command command, @Nullable ComponentEntry entry) {
+    public static boolean hasAlreadyRun(JsonNode object, Command command, @Nullable InventoryEntry entry) {
         ObjectRef ref = ObjectRef.of(object);
-        CreatedJob made =
+        CreatedJob created =
                 entry == null || !entry.hasCreatedJob(ref) ? null : entry.jobs().get(ref.name());
-        return made != null
-                && (made.generation() == command.generation() || made.manifest().equals(manifest(object)));
+        return created != null
+                && (created.generation() == command.generation()
+                        || created.manifest().equals(manifest(object)));
     }
 
-    /** Returns whether a live Job was created from the same manifest of the wish. */
-    public static boolean isOfThisWish(JsonNode live, JsonNode object) {
-        return !wished(object).isEmpty() && wished(object).equals(wished(live));
+    /** Returns whether a live Job was created from the same manifest as the given object. */
+    public static boolean hasSameManifest(JsonNode live, JsonNode object) {
+        return !desiredVersion(object).isEmpty() && desiredVersion(object).equals(desiredVersion(live));
     }
 
     /**
@@ -43,7 +45,7 @@ public final class JobRunPolicy {
      *
      * @param entry earlier inventory entry of the component
      */
-    public static CreatedJob made(Command command, JsonNode job, ComponentEntry entry) {
+    public static CreatedJob toInventory(Command command, JsonNode job, InventoryEntry entry) {
         CreatedJob before = hasAlreadyRun(job, command, entry)
                 ? entry.jobs().get(ObjectRef.of(job).name())
                 : null;
@@ -51,31 +53,34 @@ public final class JobRunPolicy {
     }
 
     /** Returns the inventory records of all Jobs of a command that was executed completely. */
-    public static Map<String, CreatedJob> made(Command command, ComponentEntry entry) {
-        Map<String, CreatedJob> made = new TreeMap<>();
+    public static Map<String, CreatedJob> toInventory(Command command, InventoryEntry entry) {
+        Map<String, CreatedJob> created = new TreeMap<>();
         for (JsonNode object : command.objects()) {
             ObjectRef ref = ObjectRef.of(object);
             if (isJob(ref)) {
-                made.put(ref.name(), made(command, object, entry));
+                created.put(ref.name(), toInventory(command, object, entry));
             }
         }
-        return made;
+        return created;
     }
 
     /**
-     * Returns the hash that identifies a Job's manifest. The hash of the manifest as written in the wish is preferred
-     * if the command includes it, so that changed addresses of dependencies do not count as a change of the Job.
+     * Returns the hash that identifies a Job's manifest. The hash of the manifest as the user wrote it is preferred if
+     * the command includes it, so that changed addresses of dependencies do not count as a change of the Job.
      */
     private static String manifest(JsonNode object) {
-        String wished = wished(object);
-        if (!wished.isEmpty()) {
-            return wished;
+        String desired = desiredVersion(object);
+        if (!desired.isEmpty()) {
+            return desired;
         }
         // hash of the JSON tree, independent of the order of fields
         return JsonHash.of(object);
     }
 
-    private static String wished(JsonNode object) {
-        return object.path("metadata").path("annotations").path(Command.WISHED).asText();
+    private static String desiredVersion(JsonNode object) {
+        return object.path("metadata")
+                .path("annotations")
+                .path(Command.MANIFEST_HASH_ANNOTATION)
+                .asText();
     }
 }

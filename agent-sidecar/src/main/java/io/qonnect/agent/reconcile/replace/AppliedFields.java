@@ -33,20 +33,20 @@ final class AppliedFields {
     }
 
     /**
-     * Returns whether the wish omits a field that the agent applied earlier. If so, comparing only the fields in the
-     * wish would miss that the wish changes the object.
+     * Returns whether the manifest omits a field that the agent applied earlier. If so, comparing only the fields in
+     * the manifest would miss that the manifest changes the object.
      */
-    boolean hasFieldsMissingFrom(JsonNode wish) {
-        return hasFieldsMissingFrom(tree, wish);
+    boolean hasFieldsMissingFrom(JsonNode desiredObject) {
+        return hasFieldsMissingFrom(tree, desiredObject);
     }
 
-    private static boolean hasFieldsMissingFrom(JsonNode tree, JsonNode wish) {
+    private static boolean hasFieldsMissingFrom(JsonNode tree, JsonNode desiredObject) {
         for (Map.Entry<String, JsonNode> each : tree.properties()) {
             String name = each.getKey();
-            JsonNode there = name.startsWith(FIELD)
-                    ? wish.path(name.substring(FIELD.length()))
-                    : name.startsWith(ITEM) ? item(wish, name) : wish;
-            if (there.isMissingNode() || hasFieldsMissingFrom(each.getValue(), there)) {
+            JsonNode desiredValue = name.startsWith(FIELD)
+                    ? desiredObject.path(name.substring(FIELD.length()))
+                    : name.startsWith(ITEM) ? item(desiredObject, name) : desiredObject;
+            if (desiredValue.isMissingNode() || hasFieldsMissingFrom(each.getValue(), desiredValue)) {
                 return true;
             }
         }
@@ -91,16 +91,16 @@ final class AppliedFields {
     }
 
     private static ObjectNode object(JsonNode live, JsonNode applied, String name, boolean ofPods) {
-        ObjectNode mine = JsonNodeFactory.instance.objectNode();
+        ObjectNode ownedFields = JsonNodeFactory.instance.objectNode();
         for (Map.Entry<String, JsonNode> each : live.properties()) {
             String field = each.getKey();
             boolean within = ofPods || field.equals("template") || field.equals("jobTemplate");
             JsonNode value = value(each.getValue(), applied.get(FIELD + field), field, within);
             if (value != null && (applied.has(FIELD + field) || !OPEN_MAPS.contains(name))) {
-                mine.set(field, value);
+                ownedFields.set(field, value);
             }
         }
-        return mine;
+        return ownedFields;
     }
 
     private static @Nullable JsonNode value(JsonNode live, @Nullable JsonNode applied, String field, boolean ofPods) {
@@ -117,14 +117,14 @@ final class AppliedFields {
     }
 
     private static JsonNode items(JsonNode live, JsonNode applied, String field, boolean ofPods) {
-        ArrayNode mine = JsonNodeFactory.instance.arrayNode();
+        ArrayNode ownedFields = JsonNodeFactory.instance.arrayNode();
         for (JsonNode item : live) {
             for (Map.Entry<String, JsonNode> each : applied.properties()) {
                 if (each.getKey().startsWith(ITEM) && matches(item, keys(each.getKey()))) {
-                    mine.add(object(item, each.getValue(), field, ofPods));
+                    ownedFields.add(object(item, each.getValue(), field, ofPods));
                 }
             }
         }
-        return mine.isEmpty() ? live : mine;
+        return ownedFields.isEmpty() ? live : ownedFields;
     }
 }

@@ -5,10 +5,10 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.agent.reconcile.api.MemberApi;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
-import io.qonnect.agent.reconcile.handover.AdoptedPodTemplate;
-import io.qonnect.kb.application.manifest.ConfigReferences;
+import io.qonnect.agent.reconcile.api.MemberClusterApi;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.agent.reconcile.handover.AdoptedPodTemplatePreserver;
+import io.qonnect.kb.application.manifest.ConfigReferenceFinder;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.record.Sha256;
 import java.nio.charset.StandardCharsets;
@@ -30,16 +30,17 @@ public final class ConfigHashSalter {
     private static final int HASH_LENGTH = 16;
 
     private final Command command;
-    private final MemberApi api;
-    private final ObjectLabels objectLabels;
+    private final MemberClusterApi api;
+    private final OwnershipLabeler objectLabels;
     private final Map<ObjectRef, JsonNode> live;
 
     /**
-     * Creates the helper for one command.
+     * Creates the salter for one command.
      *
      * @param live the command's Secrets that exist
      */
-    public ConfigHashSalter(Command command, MemberApi api, ObjectLabels objectLabels, Map<ObjectRef, JsonNode> live) {
+    public ConfigHashSalter(
+            Command command, MemberClusterApi api, OwnershipLabeler objectLabels, Map<ObjectRef, JsonNode> live) {
         this.command = command;
         this.api = api;
         this.objectLabels = objectLabels;
@@ -53,15 +54,15 @@ public final class ConfigHashSalter {
     public void salt(List<JsonNode> objects) throws ApiFailure {
         IdentityHashMap<JsonNode, String> salts = new IdentityHashMap<>();
         for (JsonNode object : objects) {
-            if (ConfigRevisions.isSecret(ObjectRef.of(object))) {
+            if (ConfigChangePropagator.isSecret(ObjectRef.of(object))) {
                 salts.put(object, saltOf((ObjectNode) object));
             }
         }
         for (JsonNode object : objects) {
-            String path = ObjectLabels.template(ObjectRef.of(object));
+            String path = OwnershipLabeler.template(ObjectRef.of(object));
             if (path != null && !hash(object, path).isEmpty()) {
                 String salt = salts.entrySet().stream()
-                        .filter(secret -> ConfigReferences.isHashed(secret.getKey(), object.at(path)))
+                        .filter(secret -> ConfigReferenceFinder.isHashed(secret.getKey(), object.at(path)))
                         .map(Map.Entry::getValue)
                         .sorted()
                         .collect(Collectors.joining(" "));
@@ -77,14 +78,14 @@ public final class ConfigHashSalter {
      * uid is random, is protected as well as the Secret's data, and is known before the annotation is written.
      */
     private String saltOf(ObjectNode secret) {
-        JsonNode there = live.get(ObjectRef.of(secret));
-        JsonNode noted = there == null
+        JsonNode existing = live.get(ObjectRef.of(secret));
+        JsonNode annotation = existing == null
                 ? MissingNode.getInstance()
-                : there.at("/metadata/annotations").path(SALT);
-        String salt = there == null
+                : existing.at("/metadata/annotations").path(SALT);
+        String salt = existing == null
                 ? UUID.randomUUID().toString()
-                : noted.asText(there.at("/metadata/uid").asText());
-        if (there == null || noted.isTextual() || !objectLabels.isAt(there, command.stamp())) {
+                : annotation.asText(existing.at("/metadata/uid").asText());
+        if (existing == null || annotation.isTextual() || !objectLabels.hasStamp(existing, command.stamp())) {
             secret.withObject("/metadata/annotations").put(SALT, salt);
         }
         return salt;
@@ -92,33 +93,33 @@ public final class ConfigHashSalter {
 
     private void saltHash(JsonNode workload, String path, String salt) throws ApiFailure {
         String plain = hash(workload, path);
-        JsonNode there = api.find(ObjectRef.of(workload)).orElse(MissingNode.getInstance());
-        String running = hash(there, path);
-        if (running.equals(plain) || isAdoptedWith(workload, there, path)) {
+        JsonNode existing = api.find(ObjectRef.of(workload)).orElse(MissingNode.getInstance());
+        String running = hash(existing, path);
+        if (running.equals(plain) || isAdoptedWith(workload, existing, path)) {
             return;
         }
-        // keep the current hash if the workload already has this stamp: a deleted Secret is recreated with a new salt,
-        // which must not restart the pods
-        boolean applied = !running.isEmpty() && objectLabels.isAt(there, command.stamp());
+        // keep the current hash if the workload already has this decision stamp: a deleted Secret is recreated with a
+        // new salt, which must not restart the pods
+        boolean applied = !running.isEmpty() && objectLabels.hasStamp(existing, command.stamp());
         String salted = Sha256.hex((plain + " " + salt).getBytes(StandardCharsets.UTF_8))
                 .substring(0, HASH_LENGTH);
         ((ObjectNode) workload.at(path + "/metadata/annotations"))
-                .put(ConfigReferences.CONFIG_HASH, applied ? running : salted);
+                .put(ConfigReferenceFinder.CONFIG_HASH, applied ? running : salted);
     }
 
     /**
      * Returns whether the workload was adopted and its pod template, with the unsalted hash, is unchanged since the
      * adoption. Such a workload keeps its pods.
      */
-    private boolean isAdoptedWith(JsonNode workload, JsonNode there, String path) {
+    private boolean isAdoptedWith(JsonNode workload, JsonNode existing, String path) {
         ObjectNode marked = objectLabels.mark(workload, command.component(), command.stamp());
-        AdoptedPodTemplate.keep(marked, there);
+        AdoptedPodTemplatePreserver.keep(marked, existing);
         return hash(marked, path).isEmpty();
     }
 
     private static String hash(JsonNode workload, String template) {
         return workload.at(template + "/metadata/annotations")
-                .path(ConfigReferences.CONFIG_HASH)
+                .path(ConfigReferenceFinder.CONFIG_HASH)
                 .asText();
     }
 }

@@ -2,13 +2,13 @@ package io.qonnect.agent.reconcile.replace;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.agent.inventory.ComponentEntry;
+import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.reconcile.DroppedObjects;
+import io.qonnect.agent.reconcile.ObsoleteObjectFinder;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.agent.reconcile.api.MemberApi;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
-import io.qonnect.agent.reconcile.api.UpdateApi;
+import io.qonnect.agent.reconcile.api.MemberClusterApi;
+import io.qonnect.agent.reconcile.api.ObjectUpdateApi;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.claims.VolumeClaimManager;
 import io.qonnect.kb.change.ObjectReplacement;
 import io.qonnect.kb.command.Command;
@@ -23,11 +23,11 @@ import java.util.function.Supplier;
  * deleted once the component is Available without it.
  */
 public final class ObjectReplacer {
-    private final MemberApi api;
-    private final UpdateApi updateApi;
-    private final ObjectLabels objectLabels;
-    private final Supplier<Optional<ComponentEntry>> entry;
-    private final InventoryRecorder inventoryNotes;
+    private final MemberClusterApi api;
+    private final ObjectUpdateApi updateApi;
+    private final OwnershipLabeler objectLabels;
+    private final Supplier<Optional<InventoryEntry>> entry;
+    private final InventoryRecorder inventoryRecorder;
 
     /** Writes an object to the inventory before it is created. */
     public interface InventoryRecorder {
@@ -40,16 +40,16 @@ public final class ObjectReplacer {
      * @param entry returns the component's inventory entry
      */
     public ObjectReplacer(
-            MemberApi api,
-            UpdateApi updateApi,
-            ObjectLabels objectLabels,
-            Supplier<Optional<ComponentEntry>> entry,
-            InventoryRecorder inventoryNotes) {
+            MemberClusterApi api,
+            ObjectUpdateApi updateApi,
+            OwnershipLabeler objectLabels,
+            Supplier<Optional<InventoryEntry>> entry,
+            InventoryRecorder inventoryRecorder) {
         this.api = api;
         this.updateApi = updateApi;
         this.objectLabels = objectLabels;
         this.entry = entry;
-        this.inventoryNotes = inventoryNotes;
+        this.inventoryRecorder = inventoryRecorder;
     }
 
     /**
@@ -65,12 +65,12 @@ public final class ObjectReplacer {
      * Returns the object to send in a dry run of its creation. Node ports of the live object are removed from the
      * result, because these ports stay allocated while the live object exists.
      */
-    public static ObjectNode asNew(ObjectNode wish, JsonNode live) {
-        ObjectNode made = wish.deepCopy();
-        made.withObject("/metadata").remove(List.of("uid", "resourceVersion"));
-        if (ObjectRef.of(wish).kind().equals("Service")) {
-            made.withObject("/spec").remove("healthCheckNodePort");
-            for (JsonNode port : made.at("/spec/ports")) {
+    public static ObjectNode asNew(ObjectNode desiredObject, JsonNode live) {
+        ObjectNode newObject = desiredObject.deepCopy();
+        newObject.withObject("/metadata").remove(List.of("uid", "resourceVersion"));
+        if (ObjectRef.of(desiredObject).kind().equals("Service")) {
+            newObject.withObject("/spec").remove("healthCheckNodePort");
+            for (JsonNode port : newObject.at("/spec/ports")) {
                 if (live.at("/spec/ports")
                         .findValuesAsText("nodePort")
                         .contains(port.path("nodePort").asText())) {
@@ -78,13 +78,15 @@ public final class ObjectReplacer {
                 }
             }
         }
-        return made;
+        return newObject;
     }
 
     /** Returns whether old and new pods of a workload must not run at the same time. */
-    boolean isAlone(ObjectRef ref, Command command) {
-        ComponentEntry noted = entry.get().orElse(null);
-        boolean claims = noted != null && !DroppedObjects.mayKeepServing(ref, noted) && DroppedObjects.isWorkload(ref);
+    boolean forbidsPodOverlap(ObjectRef ref, Command command) {
+        InventoryEntry inventoryEntry = entry.get().orElse(null);
+        boolean claims = inventoryEntry != null
+                && !ObsoleteObjectFinder.mayKeepServing(ref, inventoryEntry)
+                && ObsoleteObjectFinder.isWorkload(ref);
         return ObjectReplacement.mustNotOverlap(ref.kind(), command.heard() != null, claims);
     }
 
@@ -98,8 +100,8 @@ public final class ObjectReplacer {
             throws ApiFailure {
         switch (replacement.way()) {
             case SideBySide -> {
-                ObjectNode standIn = standIn(live, command);
-                inventoryNotes.mayExist(ObjectRef.of(standIn));
+                ObjectNode standIn = temporaryDeploymentRef(live, command);
+                inventoryRecorder.mayExist(ObjectRef.of(standIn));
                 api.apply(standIn, true);
                 updateApi.deleteWithoutPods(ref, live);
             }
@@ -116,11 +118,11 @@ public final class ObjectReplacer {
         return Optional.empty();
     }
 
-    private ObjectNode standIn(JsonNode live, Command command) {
+    private ObjectNode temporaryDeploymentRef(JsonNode live, Command command) {
         ObjectNode standIn = Json.mapper().createObjectNode();
         standIn.set("apiVersion", live.path("apiVersion"));
         standIn.set("kind", live.path("kind"));
-        ObjectRef ref = standIn(ObjectRef.of(live), command);
+        ObjectRef ref = temporaryDeploymentRef(ObjectRef.of(live), command);
         standIn.putObject("metadata").put("name", ref.name()).put("namespace", ref.namespace());
         ObjectNode spec = live.path("spec").deepCopy();
         standIn.set("spec", spec.put("paused", true));
@@ -131,7 +133,7 @@ public final class ObjectReplacer {
      * Returns the name of the temporary Deployment that keeps the old pods while this command replaces their
      * Deployment.
      */
-    public static ObjectRef standIn(ObjectRef ref, Command command) {
+    public static ObjectRef temporaryDeploymentRef(ObjectRef ref, Command command) {
         return new ObjectRef(
                 ref.apiVersion(),
                 ref.kind(),

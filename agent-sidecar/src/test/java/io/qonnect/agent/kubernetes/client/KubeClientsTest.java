@@ -29,7 +29,7 @@ class KubeClientsTest {
     private Path folder;
 
     private final List<CipherSuite> asked =
-            Objects.requireNonNull(KubeClients.cheapTls().cipherSuites());
+            Objects.requireNonNull(KubeClients.chaChaPreferredTls().cipherSuites());
 
     @Test
     void prefersChaCha20() {
@@ -41,7 +41,7 @@ class KubeClientsTest {
     @Test
     void offersTheCipherSuitesInOrder() throws Exception {
         try (SSLSocket socket = (SSLSocket) SSLSocketFactory.getDefault().createSocket()) {
-            KubeClients.cheapTls().apply$okhttp(socket, false);
+            KubeClients.chaChaPreferredTls().apply$okhttp(socket, false);
 
             assertThat(socket.getEnabledCipherSuites()[0]).isEqualTo("TLS_CHACHA20_POLY1305_SHA256");
         }

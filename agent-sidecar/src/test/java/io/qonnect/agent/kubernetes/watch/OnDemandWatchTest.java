@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.qonnect.agent.kubernetes.FakeApiServer;
-import io.qonnect.agent.kubernetes.client.KindPaths;
+import io.qonnect.agent.kubernetes.client.ApiPathResolver;
 import io.qonnect.agent.kubernetes.client.KubeHttp;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -35,7 +35,7 @@ class OnDemandWatchTest {
         server.createContext("/", this::answer);
         server.start();
         KubeHttp http = FakeApiServer.http(server, 0);
-        watch = new OnDemandWatch<>(http, new KindPaths(http), "v1", "ConfigMap", item -> item, new Nobody());
+        watch = new OnDemandWatch<>(http, new ApiPathResolver(http), "v1", "ConfigMap", item -> item, new Nobody());
     }
 
     @AfterEach

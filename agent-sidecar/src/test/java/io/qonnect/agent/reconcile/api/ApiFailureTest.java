@@ -34,9 +34,10 @@ class ApiFailureTest {
     /** An agent without valid credentials can do nothing, so its cluster must not count as reachable. */
     @Test
     void doesNotCountRejectedCredentialsAsAnAnswer() {
-        assertThat(new ApiFailure(401, "Unauthorized", "Unauthorized").isAnswer())
+        assertThat(new ApiFailure(401, "Unauthorized", "Unauthorized").isServerResponse())
                 .isFalse();
-        assertThat(new ApiFailure(403, "Forbidden", "forbidden").isAnswer()).isTrue();
+        assertThat(new ApiFailure(403, "Forbidden", "forbidden").isServerResponse())
+                .isTrue();
     }
 
     /** Server-side apply answers a misspelt field with status 500. A retry would never succeed. */

@@ -9,11 +9,11 @@ import io.qonnect.agent.reconcile.CommandOutcome;
 import io.qonnect.agent.reconcile.CommandOutcome.Phase;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
 import io.qonnect.agent.reconcile.Reconciler;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.report.ReportPosition;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -29,7 +29,7 @@ class ObjectAdopterTest {
     private static final String SYSTEM = "/metadata/labels/qonnect.io~1system";
 
     private final InMemoryMemberApi api = new InMemoryMemberApi();
-    private final Reconciler reconciler = new Reconciler(api, new ObjectLabels("qonnect"));
+    private final Reconciler reconciler = new Reconciler(api, new OwnershipLabeler("qonnect"));
 
     @BeforeEach
     void createForeignDeployment() {
@@ -197,7 +197,7 @@ class ObjectAdopterTest {
     }
 
     private static JsonNode yaml(String text) {
-        return StrictReader.read(text.getBytes(StandardCharsets.UTF_8))
+        return StrictDocumentParser.read(text.getBytes(StandardCharsets.UTF_8))
                 .orElseThrow()
                 .value();
     }

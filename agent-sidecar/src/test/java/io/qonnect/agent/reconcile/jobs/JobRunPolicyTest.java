@@ -10,7 +10,7 @@ import io.qonnect.agent.reconcile.CommandOutcome.Phase;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
 import io.qonnect.agent.reconcile.Reconciler;
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.agent.reconcile.api.ObjectLabels;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
@@ -33,7 +33,7 @@ class JobRunPolicyTest {
     private static final int NOTE = 4;
 
     private final InMemoryMemberApi api = new InMemoryMemberApi();
-    private final Reconciler reconciler = new Reconciler(api, new ObjectLabels("qonnect"));
+    private final Reconciler reconciler = new Reconciler(api, new OwnershipLabeler("qonnect"));
 
     @Test
     void keepsAnUnrecordedJobWhenAddressesChange() {
@@ -125,7 +125,7 @@ class JobRunPolicyTest {
         job.put("apiVersion", JOB.apiVersion()).put("kind", JOB.kind());
         ObjectNode metadata = job.putObject("metadata").put("name", JOB.name()).put("namespace", JOB.namespace());
         if (!wished.isEmpty()) {
-            metadata.putObject("annotations").put(Command.WISHED, wished);
+            metadata.putObject("annotations").put(Command.MANIFEST_HASH_ANNOTATION, wished);
         }
         job.withObject("/spec/template").put("address", address);
         return job;

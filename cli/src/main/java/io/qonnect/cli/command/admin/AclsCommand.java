@@ -4,10 +4,10 @@ import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.command.BaseCommand;
 import io.qonnect.cli.command.options.ClusterNameConverter;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.rights.KafkaRights;
-import io.qonnect.client.rights.KafkaRights.Role;
-import io.qonnect.client.rights.StrimziUser;
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.client.rights.KafkaAcls;
+import io.qonnect.client.rights.KafkaAcls.Role;
+import io.qonnect.client.rights.StrimziUserGenerator;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.name.DnsLabel;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -77,24 +77,30 @@ public final class AclsCommand extends BaseCommand {
             throw RequestFailed.usage(
                     "CLUSTER says whose agent it is: give it with the role agent, and with no other.");
         }
-        String of = cluster == null ? "" : cluster;
-        if (role == Role.agent && !DnsLabel.is(of)) {
-            throw RequestFailed.refused(
-                    "CLUSTER is \"" + of + "\"; it must be the name that the cluster joined with, a DNS label.");
+        String clusterName = cluster == null ? "" : cluster;
+        if (role == Role.agent && !DnsLabel.is(clusterName)) {
+            throw RequestFailed.refused("CLUSTER is \"" + clusterName
+                    + "\"; it must be the name that the cluster joined with, a DNS label.");
         }
-        String who = principal != null ? principal : "User:" + (role == Role.agent ? of : "qonnect-" + role);
-        console().raw(output == Format.strimzi ? strimzi(of, who) : KafkaRights.script(role, of, who));
+        String principalName =
+                principal != null ? principal : "User:" + (role == Role.agent ? clusterName : "qonnect-" + role);
+        console()
+                .raw(
+                        output == Format.strimzi
+                                ? strimzi(clusterName, principalName)
+                                : KafkaAcls.script(role, clusterName, principalName));
         return ExitCode.OK;
     }
 
-    private String strimzi(String of, String who) {
-        String owner =
-                kafka != null ? kafka : StrimziUser.kafkaAt(System.getenv().getOrDefault(KafkaAccess.SERVERS, ""));
+    private String strimzi(String clusterName, String principalName) {
+        String owner = kafka != null
+                ? kafka
+                : StrimziUserGenerator.kafkaAt(System.getenv().getOrDefault(KafkaConnectionSettings.SERVERS, ""));
         if (!DnsLabel.is(owner)) {
             throw RequestFailed.refused("--kafka is \"" + owner + "\"; it must be the name of a Kafka object.");
         }
-        return StrimziUser.yaml(role, of, who, owner)
-                .orElseThrow(() -> RequestFailed.refused("--principal is \"" + who
+        return StrimziUserGenerator.yaml(role, clusterName, principalName, owner)
+                .orElseThrow(() -> RequestFailed.refused("--principal is \"" + principalName
                         + "\"; for Strimzi it must be User:NAME or, with a certificate, User:CN=NAME, where NAME has"
                         + " lower-case letters, digits, dots and hyphens."));
     }

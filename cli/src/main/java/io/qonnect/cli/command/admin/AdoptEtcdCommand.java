@@ -5,9 +5,9 @@ import io.qonnect.cli.command.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.context.FederationContext;
-import io.qonnect.client.etcd.EtcdGateway;
+import io.qonnect.client.etcd.EtcdHttpClient;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.kb.access.etcd.LeaseKeys;
+import io.qonnect.kb.access.etcd.LeaderElectionKeys;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,8 +40,9 @@ public final class AdoptEtcdCommand extends BaseCommand {
     @Override
     public Integer call() {
         String endpoint = endpoint();
-        FederationView view = connection.view(ConnectionOptions.Part.Decisions, ConnectionOptions.Part.Reports);
-        String inLog = view.fold()
+        FederationView view =
+                connection.view(ConnectionOptions.ViewTopic.Decisions, ConnectionOptions.ViewTopic.Reports);
+        String inLog = view.decisionState()
                 .systemId()
                 .orElseThrow(() -> RequestFailed.notAccepted(
                         "The log of decisions is empty: nothing was decided yet, so any etcd will do."));
@@ -50,17 +51,20 @@ public final class AdoptEtcdCommand extends BaseCommand {
                     + connection.kafka().bootstrapServers() + " is of \"" + inLog
                     + "\". Give that one if it is meant.");
         }
-        // if Kafka has lost its data as well, only the agents remember the highest epoch
-        long epoch = Math.max(view.fold().epoch(), view.cited().stamp().epoch());
-        EtcdGateway gateway = etcd == null ? new EtcdGateway(endpoint) : EtcdGateway.of(System.getenv(), endpoint);
-        String key = LeaseKeys.base(systemId);
+        // if Kafka has lost its data as well, only the agents remember the highest leader epoch
+        long epoch = Math.max(
+                view.decisionState().epoch(),
+                view.highestReferencedStamp().stamp().epoch());
+        EtcdHttpClient gateway =
+                etcd == null ? new EtcdHttpClient(endpoint) : EtcdHttpClient.of(System.getenv(), endpoint);
+        String key = LeaderElectionKeys.base(systemId);
         long base = gateway.get(key).map(AdoptEtcdCommand::number).orElse(0L);
         if (base >= epoch) {
             console().data("The base epoch in etcd is " + base + " already; the log ends at epoch " + epoch + ".");
         } else {
             gateway.put(key, Long.toString(epoch));
-            // end any term that has begun meanwhile, because its epoch was calculated from the old base epoch
-            gateway.revokeLeaseOf(LeaseKeys.leader(systemId));
+            // end the term of any leader elected meanwhile, because its epoch was calculated from the old base epoch
+            gateway.revokeLeaseOf(LeaderElectionKeys.leader(systemId));
             console()
                     .data("The base epoch in etcd is " + epoch + " now (was " + base
                             + "): the next term's epoch is above it.");

@@ -5,7 +5,7 @@ import io.qonnect.cli.command.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.backup.Backup;
-import io.qonnect.client.text.Texts;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -20,10 +20,11 @@ public final class BackupCommand extends BaseCommand {
 
     @Override
     public Integer call() {
-        FederationView view = connection.view(ConnectionOptions.Part.Clusters, ConnectionOptions.Part.Applications);
+        FederationView view =
+                connection.view(ConnectionOptions.ViewTopic.Clusters, ConnectionOptions.ViewTopic.Applications);
         if (view.unreadable() > 0) {
             throw RequestFailed.notAccepted(
-                    Texts.count(view.unreadable(), "record")
+                    DisplayFormatter.count(view.unreadable(), "record")
                             + " cannot be read, so that the backup would be incomplete. Use the newest version of this command.");
         }
         Backup backup = Backup.of(view);
@@ -33,8 +34,9 @@ public final class BackupCommand extends BaseCommand {
         }
         console().raw(backup.text());
         console()
-                .message("The backup has " + Texts.count(backup.clusters().size(), "cluster") + " and "
-                        + Texts.count(backup.applications().size(), "application") + ".");
+                .message("The backup has "
+                        + DisplayFormatter.count(backup.clusters().size(), "cluster") + " and "
+                        + DisplayFormatter.count(backup.applications().size(), "application") + ".");
         return ExitCode.OK;
     }
 }

@@ -5,7 +5,7 @@ import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.command.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.client.context.FederationContext;
-import io.qonnect.client.text.Texts;
+import io.qonnect.client.text.DisplayFormatter;
 import java.util.StringJoiner;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,8 +35,8 @@ public final class ContextCommand extends BaseCommand {
     public Integer call() {
         FederationContext context = connection.context();
         switch (format) {
-            case json -> console().raw(Texts.json(context.content()));
-            case yaml -> console().raw(Texts.yaml(context.content()));
+            case json -> console().raw(DisplayFormatter.json(context.content()));
+            case yaml -> console().raw(DisplayFormatter.yaml(context.content()));
             case text ->
                 context.content().properties().forEach(e -> console().data(e.getKey() + ": " + text(e.getValue())));
         }

@@ -6,20 +6,20 @@ import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.ProgressWaiter;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.SuggestedCommands;
+import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.backup.Backup;
-import io.qonnect.client.backup.RestoreConditions;
 import io.qonnect.client.backup.RestorePlan;
+import io.qonnect.client.backup.RestorePreconditions;
 import io.qonnect.client.kafka.RecordSender;
-import io.qonnect.client.kafka.TopicMaker;
-import io.qonnect.client.text.Texts;
+import io.qonnect.client.kafka.RequiredTopicCreator;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.OperationProgress;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.Json;
-import io.qonnect.kb.tenant.TenantDocument;
+import io.qonnect.kb.tenant.TenantDocumentCodec;
 import io.qonnect.kb.topic.TopicSpec;
 import io.qonnect.kb.topic.Topics;
 import java.io.IOException;
@@ -80,17 +80,18 @@ public final class RestoreCommand extends BaseCommand {
 
     @Override
     public Integer call() {
-        Duration patience = ArgumentParser.parseDuration("--timeout", timeout);
+        Duration waitTimeout = ArgumentParser.parseDuration("--timeout", timeout);
         List<AppKey> named = apps.stream().map(ArgumentParser::app).toList();
         Backup backup = Backup.parse(read());
         List<String> awaited = awaited(backup);
-        FederationView known = connection.view(ConnectionOptions.Part.Clusters, ConnectionOptions.Part.Applications);
+        FederationView known =
+                connection.view(ConnectionOptions.ViewTopic.Clusters, ConnectionOptions.ViewTopic.Applications);
         RestorePlan plan = RestorePlan.of(backup, known.wishes(), named);
         try (RecordSender sender = connection.sender()) {
             if (plan.rebuilds()) {
                 register(backup, known, sender);
                 if (!plan.published().isEmpty()) {
-                    await(awaited, patience);
+                    await(awaited, waitTimeout);
                 }
             }
             plan.published()
@@ -111,30 +112,35 @@ public final class RestoreCommand extends BaseCommand {
                     .forEach(tenant -> sender.send(
                             Topics.SPECS,
                             RecordSender.SPEC,
-                            TenantDocument.key(tenant.namespace()),
-                            Json.bytes(TenantDocument.of(tenant))));
+                            TenantDocumentCodec.key(tenant.namespace()),
+                            Json.bytes(TenantDocumentCodec.of(tenant))));
         }
-        console().data(plan.published().size() + " of " + Texts.count(plan.size(), "application") + " published.");
+        console()
+                .data(plan.published().size() + " of " + DisplayFormatter.count(plan.size(), "application")
+                        + " published.");
         plan.reasons().forEach(console()::message);
         console()
                 .suggestNext(
                         plan.deleted().isEmpty()
                                 ? "get apps -w"
-                                : "restore -f " + SuggestedCommands.word(file) + " --app " + plan.deletedNames());
+                                : "restore -f " + SuggestedCommandFormatter.shellQuote(file) + " --app "
+                                        + plan.deletedNames());
         return plan.refused().isEmpty() ? ExitCode.OK : ExitCode.REFUSED;
     }
 
     /** Creates the topics, and registers the clusters that Kafka does not know. */
     private void register(Backup backup, FederationView known, RecordSender sender) {
-        List<TopicSpec> topics = new ArrayList<>(TopicMaker.sharedTopics(System.getenv()));
+        List<TopicSpec> topics = new ArrayList<>(RequiredTopicCreator.sharedTopics(System.getenv()));
         backup.clusters().forEach(cluster -> topics.addAll(Topics.ofCluster(cluster.name())));
-        TopicMaker.ensure(connection.kafka(), topics);
+        RequiredTopicCreator.ensure(connection.kafka(), topics);
         List<ClusterRegistration> clusters = backup.clusters().stream()
                 .filter(cluster -> !known.clusters().containsKey(cluster.name()))
                 .toList();
         clusters.forEach(
                 cluster -> sender.send(Topics.CLUSTERS, RecordSender.CLUSTER, cluster.name(), Json.bytes(cluster)));
-        console().data(clusters.size() + " of " + Texts.count(backup.clusters().size(), "cluster") + " registered.");
+        console()
+                .data(clusters.size() + " of "
+                        + DisplayFormatter.count(backup.clusters().size(), "cluster") + " registered.");
     }
 
     private String read() {
@@ -149,7 +155,10 @@ public final class RestoreCommand extends BaseCommand {
         }
     }
 
-    /** Returns the clusters to wait for. Forgotten clusters are left out, because they never report again. */
+    /**
+     * Returns the clusters to wait for. Clusters removed with {@code --forget} are left out, because they never report
+     * again.
+     */
     private List<String> awaited(Backup backup) {
         List<String> names =
                 backup.clusters().stream().map(ClusterRegistration::name).toList();
@@ -163,14 +172,14 @@ public final class RestoreCommand extends BaseCommand {
                 .toList();
     }
 
-    private void await(List<String> clusters, Duration patience) {
+    private void await(List<String> clusters, Duration waitTimeout) {
         ProgressWaiter.until(
                 connection,
                 console(),
-                patience,
+                waitTimeout,
                 "No application was published. Restart leads, Streams and agents on this Kafka and run the same again; name clusters that are gone with --without.",
                 view -> {
-                    List<String> open = RestoreConditions.unmet(view, clusters);
+                    List<String> open = RestorePreconditions.unmet(view, clusters);
                     return new OperationProgress(
                             open.isEmpty() ? OperationProgress.Outcome.Done : OperationProgress.Outcome.Waiting, open);
                 });

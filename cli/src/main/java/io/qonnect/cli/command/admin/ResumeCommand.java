@@ -2,7 +2,7 @@ package io.qonnect.cli.command.admin;
 
 import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.command.BaseCommand;
-import io.qonnect.cli.command.cluster.RegistrationStore;
+import io.qonnect.cli.command.cluster.ClusterRegistrationStore;
 import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.client.RequestFailed;
@@ -65,26 +65,26 @@ public final class ResumeCommand extends BaseCommand {
         RecordMetadata at = send("", new OperatorOrder(OperatorOrder.Kind.ResumeDeletions, null, null, Instant.now()));
         console()
                 .data("The resources that are marked for deletion now are deleted with their applications: "
-                        + RegistrationStore.position(at));
+                        + ClusterRegistrationStore.position(at));
         console().suggestNext("get apps -w");
         return ExitCode.OK;
     }
 
     private int federation() {
-        FederationView view = connection.view(ConnectionOptions.Part.Events);
+        FederationView view = connection.view(ConnectionOptions.ViewTopic.Events);
         String stop = PlacementBlockers.massFailure(view)
                 .orElseThrow(
                         () -> RequestFailed.notAccepted("No mass-failure stop holds: there is nothing to resume."));
         console().message("The stop to end: " + stop);
         RecordMetadata at = send("", new OperatorOrder(OperatorOrder.Kind.Resume, null, null, Instant.now()));
-        console().data("resume is ordered: " + RegistrationStore.position(at));
+        console().data("resume is ordered: " + ClusterRegistrationStore.position(at));
         console().suggestNext("events");
         return ExitCode.OK;
     }
 
     private int application(AppKey key, String shown) {
-        FederationView view = connection.view(ConnectionOptions.Part.Decisions);
-        Decision decision = view.fold()
+        FederationView view = connection.view(ConnectionOptions.ViewTopic.Decisions);
+        Decision decision = view.decisionState()
                 .decision(key)
                 .orElseThrow(() -> RequestFailed.notAccepted(ArgumentParser.noApplication(shown)));
         List<String> failed = PlacementBlockers.failureMessages(decision);
@@ -94,7 +94,7 @@ public final class ResumeCommand extends BaseCommand {
         failed.forEach(l -> console().message("To be tried again: " + l));
         RecordMetadata at = send(
                 key.toString(), new OperatorOrder(OperatorOrder.Kind.Resume, key, decision.stamp(), Instant.now()));
-        console().data(shown + " is to be tried again: " + RegistrationStore.position(at));
+        console().data(shown + " is to be tried again: " + ClusterRegistrationStore.position(at));
         console().suggestNext("get components " + shown + " -w");
         return ExitCode.OK;
     }

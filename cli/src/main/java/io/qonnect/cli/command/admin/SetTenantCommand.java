@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.command.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
-import io.qonnect.client.view.IntakePreview;
+import io.qonnect.client.view.SpecAcceptancePredictor;
 import io.qonnect.kb.tenant.Tenant;
-import io.qonnect.kb.tenant.TenantDocument;
+import io.qonnect.kb.tenant.TenantDocumentCodec;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -68,8 +68,8 @@ public final class SetTenantCommand extends BaseCommand {
 
     @Override
     public Integer call() {
-        ObjectNode document =
-                TenantDocument.of(IntakePreview.tenant(connection.view(ConnectionOptions.Part.Applications), namespace)
+        ObjectNode document = TenantDocumentCodec.of(
+                SpecAcceptancePredictor.tenant(connection.view(ConnectionOptions.ViewTopic.Applications), namespace)
                         .orElse(new Tenant(namespace, 0, false, List.of(), List.of(), List.of(), Tenant.Quota.NONE)));
         ObjectNode limits = document.withObjectProperty("spec");
         setList(limits, "clusters", clusters);
@@ -84,25 +84,25 @@ public final class SetTenantCommand extends BaseCommand {
         return ExitCode.OK;
     }
 
-    private static void setList(ObjectNode limits, String field, @Nullable String given) {
-        if (given != null) {
-            Stream.of(given.split(","))
+    private static void setList(ObjectNode limits, String field, @Nullable String optionValue) {
+        if (optionValue != null) {
+            Stream.of(optionValue.split(","))
                     .map(String::strip)
                     .filter(item -> !item.isEmpty())
                     .forEach(limits.putArray(field)::add);
         }
     }
 
-    private static void setAmount(ObjectNode quota, String field, @Nullable String given) {
-        if (given == null) {
+    private static void setAmount(ObjectNode quota, String field, @Nullable String optionValue) {
+        if (optionValue == null) {
             return;
         }
-        if (given.isEmpty()) {
+        if (optionValue.isEmpty()) {
             quota.remove(field);
-        } else if (given.matches("[0-9]{1,18}")) {
-            quota.put(field, Long.parseLong(given));
+        } else if (optionValue.matches("[0-9]{1,18}")) {
+            quota.put(field, Long.parseLong(optionValue));
         } else {
-            quota.put(field, given);
+            quota.put(field, optionValue);
         }
     }
 }

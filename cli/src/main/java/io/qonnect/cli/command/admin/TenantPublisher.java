@@ -7,24 +7,24 @@ import io.qonnect.cli.command.options.ProgressWaiter;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.IntakePreview;
 import io.qonnect.client.view.OperationProgress;
+import io.qonnect.client.view.SpecAcceptancePredictor;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reader.SafeText;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.tenant.Tenant;
-import io.qonnect.kb.tenant.TenantDocument;
+import io.qonnect.kb.tenant.TenantDocumentCodec;
 import io.qonnect.kb.topic.Topics;
 import java.time.Duration;
 import java.util.List;
 
-/** Sends tenants to the inbox, and waits until Intake has accepted them, so that their limits hold when a command ends. */
+/** Publishes tenants (namespace limits) and waits until they are accepted, so that they hold when a command ends. */
 public record TenantPublisher(ConnectionOptions connection, Console console) {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     void set(String namespace, JsonNode document) {
-        ReadResult<Tenant> read = TenantDocument.read(StrictReader.inspect(Json.bytes(document)), 0);
+        ReadResult<Tenant> read = TenantDocumentCodec.read(StrictDocumentParser.inspect(Json.bytes(document)), 0);
         if (!read.isOk()) {
             throw RequestFailed.refused(read.problems().stream()
                     .map(problem -> problem.withoutPosition().sentence())
@@ -35,14 +35,14 @@ public record TenantPublisher(ConnectionOptions connection, Console console) {
     }
 
     public void delete(List<String> namespaces) {
-        FederationView view = connection.view(ConnectionOptions.Part.Applications);
+        FederationView view = connection.view(ConnectionOptions.ViewTopic.Applications);
         for (String namespace : namespaces) {
-            if (IntakePreview.tenant(view, namespace).isEmpty()) {
+            if (SpecAcceptancePredictor.tenant(view, namespace).isEmpty()) {
                 throw RequestFailed.notAccepted("There is no tenant " + SafeText.quoted(namespace) + ".");
             }
         }
         for (String namespace : namespaces) {
-            send(namespace, TenantDocument.deletion(namespace));
+            send(namespace, TenantDocumentCodec.deletion(namespace));
             console.data(namespace + " has no limits any more. Its applications stay.");
         }
     }
@@ -50,7 +50,8 @@ public record TenantPublisher(ConnectionOptions connection, Console console) {
     private void send(String namespace, JsonNode document) {
         long offset;
         try (RecordSender sender = connection.sender()) {
-            offset = sender.send(Topics.SPECS, RecordSender.SPEC, TenantDocument.key(namespace), Json.bytes(document))
+            offset = sender.send(
+                            Topics.SPECS, RecordSender.SPEC, TenantDocumentCodec.key(namespace), Json.bytes(document))
                     .offset();
         }
         ProgressWaiter.until(connection, console, TIMEOUT, view -> {

@@ -2,9 +2,9 @@ package io.qonnect.cli.command.application;
 
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.SuggestedCommands;
-import io.qonnect.client.publish.rendering.ChartTarget;
-import io.qonnect.kb.kubernetes.SecretValues;
+import io.qonnect.client.SuggestedCommandFormatter;
+import io.qonnect.client.publish.rendering.HelmTargetCluster;
+import io.qonnect.kb.kubernetes.SecretValueRedactor;
 import io.qonnect.kb.reader.SafeText;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,30 +38,32 @@ final class ChartOptions {
                     + " Default: what all members serve.")
     List<String> apiVersions = new ArrayList<>();
 
-    boolean areGiven() {
+    boolean isAnySet() {
         return kubeVersion != null || !values.isEmpty() || !settings.isEmpty() || !apiVersions.isEmpty();
     }
 
     /** Returns the usage error for Helm options that were given although the input is not a chart. */
     RequestFailed withoutChart() {
-        String given =
+        String optionName =
                 values.isEmpty() && settings.isEmpty() ? "--kube-version and --api-versions" : "--values and --set";
-        return RequestFailed.usage(given + " are for charts of Helm, and -f names none.");
+        return RequestFailed.usage(optionName + " are for charts of Helm, and -f names none.");
     }
 
     /**
      * Returns the options as arguments of a suggested command. The values of Secrets are left out, because the command
      * may end up in a log.
      */
-    List<String> toArguments(SecretValues secrets) {
+    List<String> toArguments(SecretValueRedactor secrets) {
         List<String> words = new ArrayList<>();
-        values.forEach(file -> words.addAll(List.of("--values", SuggestedCommands.word(file.toString()))));
+        values.forEach(
+                file -> words.addAll(List.of("--values", SuggestedCommandFormatter.shellQuote(file.toString()))));
         settings.forEach(setting -> words.addAll(List.of("--set", shellArgument(setting, secrets))));
         if (kubeVersion != null) {
-            words.addAll(List.of("--kube-version", SuggestedCommands.word(kubeVersion)));
+            words.addAll(List.of("--kube-version", SuggestedCommandFormatter.shellQuote(kubeVersion)));
         }
         if (!apiVersions.isEmpty()) {
-            words.addAll(List.of("--api-versions", SuggestedCommands.word(String.join(",", apiVersions))));
+            words.addAll(
+                    List.of("--api-versions", SuggestedCommandFormatter.shellQuote(String.join(",", apiVersions))));
         }
         return words;
     }
@@ -70,22 +72,22 @@ final class ChartOptions {
      * Returns a setting as a shell argument, with a shell variable in place of each secret value. The shell refuses to
      * run the command if such a variable is unset.
      */
-    private static String shellArgument(String setting, SecretValues secrets) {
+    private static String shellArgument(String setting, SecretValueRedactor secrets) {
         List<String> pairs = List.of(setting.split("(?<!\\\\),", -1));
-        Predicate<String> isSecret =
-                pair -> secrets.contain(pair.substring(pair.indexOf('=') + 1).replace("\\", ""));
+        Predicate<String> isSecret = pair ->
+                secrets.matchesSecret(pair.substring(pair.indexOf('=') + 1).replace("\\", ""));
         if (pairs.stream().noneMatch(isSecret)) {
-            return SuggestedCommands.word(setting);
+            return SuggestedCommandFormatter.shellQuote(setting);
         }
         return pairs.stream()
-                .map(pair -> isSecret.test(pair) ? withVariable(pair) : SuggestedCommands.word(pair))
+                .map(pair -> isSecret.test(pair) ? withVariable(pair) : SuggestedCommandFormatter.shellQuote(pair))
                 .collect(Collectors.joining(","));
     }
 
     private static String withVariable(String pair) {
         String key = pair.substring(0, pair.indexOf('=') + 1);
         String variable = "SET_" + key.replace("=", "").replaceAll("\\W", "_").toUpperCase(Locale.ROOT);
-        return SuggestedCommands.word(key) + "\"${" + variable + ":?}\"";
+        return SuggestedCommandFormatter.shellQuote(key) + "\"${" + variable + ":?}\"";
     }
 
     /**
@@ -93,13 +95,13 @@ final class ChartOptions {
      *
      * @param connection null = Kafka must not be used
      */
-    ChartTarget target(@Nullable ConnectionOptions connection, List<String> tiers, List<String> clusters) {
-        if (kubeVersion != null && !ChartTarget.isVersion(kubeVersion)) {
+    HelmTargetCluster target(@Nullable ConnectionOptions connection, List<String> tiers, List<String> clusters) {
+        if (kubeVersion != null && !HelmTargetCluster.isVersion(kubeVersion)) {
             throw RequestFailed.usage("--kube-version is " + SafeText.quoted(kubeVersion)
                     + "; it must be a version such as 1.33 or v1.33.4.");
         }
         apiVersions.stream()
-                .filter(entry -> !ChartTarget.isEntry(entry))
+                .filter(entry -> !HelmTargetCluster.isApiVersion(entry))
                 .findFirst()
                 .ifPresent(entry -> {
                     throw RequestFailed.usage("--api-versions has " + SafeText.quoted(entry)
@@ -108,14 +110,16 @@ final class ChartOptions {
         return reported(connection, tiers, clusters).overriddenBy(kubeVersion, apiVersions);
     }
 
-    private ChartTarget reported(@Nullable ConnectionOptions connection, List<String> tiers, List<String> clusters) {
+    private HelmTargetCluster reported(
+            @Nullable ConnectionOptions connection, List<String> tiers, List<String> clusters) {
         if (connection == null || (kubeVersion != null && !apiVersions.isEmpty())) {
-            return ChartTarget.withoutMembers(List.of());
+            return HelmTargetCluster.withoutMembers(List.of());
         }
         return connection
-                .viewIfAllowed(ConnectionOptions.Part.Clusters, ConnectionOptions.Part.Reports)
-                .map(view -> ChartTarget.of(view, tiers, clusters))
-                .orElseGet(() -> ChartTarget.withoutMembers(List.of("This Kafka user may not read what the members"
-                        + " serve. Tell the chart with --kube-version and --api-versions.")));
+                .viewIfAllowed(ConnectionOptions.ViewTopic.Clusters, ConnectionOptions.ViewTopic.Reports)
+                .map(view -> HelmTargetCluster.of(view, tiers, clusters))
+                .orElseGet(
+                        () -> HelmTargetCluster.withoutMembers(List.of("This Kafka user may not read what the members"
+                                + " serve. Tell the chart with --kube-version and --api-versions.")));
     }
 }

@@ -9,12 +9,12 @@ import io.qonnect.cli.command.options.KindConverter;
 import io.qonnect.cli.command.options.NamespaceOption;
 import io.qonnect.cli.command.options.WaitOptions;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.text.Texts;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.OperationProgress;
-import io.qonnect.client.view.WishRemarks;
-import io.qonnect.kb.application.WishHash;
-import io.qonnect.kb.application.reading.DeleteOptions;
+import io.qonnect.client.view.PublishWarnings;
+import io.qonnect.kb.application.ApplicationSpecHasher;
+import io.qonnect.kb.application.reading.OrphanDeletionFormat;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.ExpectedGeneration;
@@ -33,11 +33,11 @@ import picocli.CommandLine.Parameters;
                 "Deletes applications everywhere, with their data. Lists what remains on clusters that are not ready. Deleting a tenant removes only its limits.",
         footer = {"", "Example:", "  qonnect delete app bookinfo --wait"})
 public final class DeleteCommand extends BaseCommand {
-    enum What {
+    enum ResourceType {
         app,
         tenant;
 
-        static final class Converter extends KindConverter<What> {
+        static final class Converter extends KindConverter<ResourceType> {
             Converter() {
                 super(values());
             }
@@ -52,10 +52,10 @@ public final class DeleteCommand extends BaseCommand {
     @Parameters(
             index = "0",
             paramLabel = "WHAT",
-            converter = What.Converter.class,
-            completionCandidates = What.Converter.class,
+            converter = ResourceType.Converter.class,
+            completionCandidates = ResourceType.Converter.class,
             description = "${COMPLETION-CANDIDATES}; or KIND/NAME.")
-    KindConverter.Named<What> what = new KindConverter.Named<>(What.app, null);
+    KindConverter.KindAndName<ResourceType> what = new KindConverter.KindAndName<>(ResourceType.app, null);
 
     @Parameters(index = "1..*", arity = "0..*", paramLabel = "NAME", description = "One or more names.")
     List<String> more = List.of();
@@ -86,11 +86,11 @@ public final class DeleteCommand extends BaseCommand {
 
     @Override
     public Integer call() {
-        if (what.kind() == What.tenant) {
-            new TenantPublisher(connection, console()).delete(new What.Converter().requireNames(what, more));
+        if (what.kind() == ResourceType.tenant) {
+            new TenantPublisher(connection, console()).delete(new ResourceType.Converter().requireNames(what, more));
             return ExitCode.OK;
         }
-        List<AppKey> keys = new What.Converter()
+        List<AppKey> keys = new ResourceType.Converter()
                 .requireNames(what, more).stream()
                         .map(namespace::app)
                         .distinct()
@@ -100,15 +100,17 @@ public final class DeleteCommand extends BaseCommand {
             throw RequestFailed.usage("--if-generation goes with one application.");
         }
         Optional<FederationView> view = connection.viewIfAllowed(
-                ConnectionOptions.Part.Applications, ConnectionOptions.Part.Decisions, ConnectionOptions.Part.Profiles);
+                ConnectionOptions.ViewTopic.Applications,
+                ConnectionOptions.ViewTopic.Decisions,
+                ConnectionOptions.ViewTopic.Profiles);
         view.ifPresentOrElse(known -> check(known, keys), this::checkWithoutReadAccess);
-        view.ifPresent(known -> generation.check(connection, known, keys.get(0), WishHash.DELETED));
+        view.ifPresent(known -> generation.check(connection, known, keys.get(0), ApplicationSpecHasher.DELETED));
         Map<AppKey, List<String>> staysOpen = new LinkedHashMap<>();
         keys.forEach(key -> staysOpen.put(
                 key,
                 view.map(known -> OperationProgress.blockedRemovals(known, key)).orElse(List.of())));
         return new SpecPublisher(connection, console(), waiting, takeOver, output == Output.name)
-                .delete(staysOpen, orphan ? DeleteOptions.orphan() : null, expected);
+                .delete(staysOpen, orphan ? OrphanDeletionFormat.orphan() : null, expected);
     }
 
     private void checkWithoutReadAccess() {
@@ -122,9 +124,9 @@ public final class DeleteCommand extends BaseCommand {
     /** Refuses applications that cannot be deleted as requested, and prints which data will be deleted. */
     private void check(FederationView view, List<AppKey> keys) {
         List<String> missing = keys.stream()
-                .filter(key -> view.fold().decision(key).isEmpty()
+                .filter(key -> view.decisionState().decision(key).isEmpty()
                         && connection.newest(view, key).spec().isEmpty())
-                .map(key -> ArgumentParser.noApplication(Texts.app(key)))
+                .map(key -> ArgumentParser.noApplication(DisplayFormatter.app(key)))
                 .toList();
         if (!missing.isEmpty()) {
             throw RequestFailed.notAccepted(missing);
@@ -132,24 +134,25 @@ public final class DeleteCommand extends BaseCommand {
         for (AppKey key : keys) {
             takeOver.check(view, key);
             if (!orphan) {
-                WishRemarks.ofDeletion(key, view.wishes()).forEach(console()::message);
+                PublishWarnings.ofDeletion(key, view.wishes()).forEach(console()::message);
             } else if (view.wishes().containsKey(key)
-                    && WishRemarks.inForce(key, view.wishes()).isEmpty()) {
-                throw RequestFailed.notAccepted(Texts.app(key) + " is deleted already, so --orphan comes too late.");
-            } else if (view.fold()
+                    && PublishWarnings.currentSpec(key, view.wishes()).isEmpty()) {
+                throw RequestFailed.notAccepted(
+                        DisplayFormatter.app(key) + " is deleted already, so --orphan comes too late.");
+            } else if (view.decisionState()
                     .decision(key)
                     .filter(DeleteCommand::isOfOlderLead)
                     .isPresent()) {
                 throw RequestFailed.notAccepted(
-                        "The lead that decided on " + Texts.app(key)
+                        "The lead that decided on " + DisplayFormatter.app(key)
                                 + " does not know --orphan, and would delete its objects. Upgrade all leads first. Nothing was deleted.");
             }
         }
     }
 
     /**
-     * Whether a decision comes from a lead that is too old to support {@code --orphan}. Such leads do not record the
-     * objects of copies.
+     * Whether a decision comes from a leader that is too old to support {@code --orphan}. Such leaders do not record
+     * which Kubernetes objects a component has.
      */
     private static boolean isOfOlderLead(Decision decision) {
         return decision.objects().isEmpty()

@@ -5,8 +5,8 @@ import io.qonnect.cli.command.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.NamespaceOption;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.versions.KeptVersions;
-import io.qonnect.client.versions.SpecDiff;
+import io.qonnect.client.versions.SpecDiffGenerator;
+import io.qonnect.client.versions.VersionHistory;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.Wish;
@@ -73,7 +73,7 @@ public final class DiffCommand extends BaseCommand {
     NamespaceOption namespace = new NamespaceOption();
 
     @Mixin
-    PublishInput input = new PublishInput();
+    PublishInputOptions input = new PublishInputOptions();
 
     @Mixin
     ConnectionOptions connection = new ConnectionOptions();
@@ -99,11 +99,11 @@ public final class DiffCommand extends BaseCommand {
             throw RequestFailed.usage("The options for manifests and charts go with -f.");
         }
         AppKey key = namespace.app(name);
-        KeptVersions versions = KeptVersions.of(connection.versions(key, new FederationView()), key);
-        return SpecDiff.of(
+        VersionHistory versions = VersionHistory.of(connection.versions(key, new FederationView()), key);
+        return SpecDiffGenerator.of(
                 key,
                 versions.side(from == null ? versions.previous() : versions.at(from)),
-                versions.side(to == null ? versions.inForce() : versions.at(to)));
+                versions.side(to == null ? versions.current() : versions.at(to)));
     }
 
     private String ofFile() throws IOException {
@@ -116,18 +116,20 @@ public final class DiffCommand extends BaseCommand {
             throw RequestFailed.usage(
                     "The file is of the application " + key + ", but another name or namespace is given.");
         }
-        return SpecDiff.of(key, published(key), new SpecDiff.Side("to publish", file.spec()));
+        return SpecDiffGenerator.of(key, published(key), new SpecDiffGenerator.Side("to publish", file.spec()));
     }
 
-    private SpecDiff.Side published(AppKey key) {
+    private SpecDiffGenerator.Side published(AppKey key) {
         if (from != null) {
-            KeptVersions versions = KeptVersions.of(connection.versions(key, new FederationView()), key);
+            VersionHistory versions = VersionHistory.of(connection.versions(key, new FederationView()), key);
             return versions.side(versions.at(from));
         }
-        Wish wish =
-                connection.view(ConnectionOptions.Part.Applications).wishes().get(key);
+        Wish wish = connection
+                .view(ConnectionOptions.ViewTopic.Applications)
+                .wishes()
+                .get(key);
         return wish == null
-                ? new SpecDiff.Side("not published", null)
-                : SpecDiff.Side.of(wish.generation(), wish.spec());
+                ? new SpecDiffGenerator.Side("not published", null)
+                : SpecDiffGenerator.Side.of(wish.generation(), wish.spec());
     }
 }

@@ -2,8 +2,8 @@ package io.qonnect.cli.command.application;
 
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.SuggestedCommands;
-import io.qonnect.client.text.Texts;
+import io.qonnect.client.SuggestedCommandFormatter;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
@@ -21,7 +21,7 @@ final class GenerationOption {
                     "Only if the application is at this generation; none: only if it is new; any: only if it exists.")
     private @Nullable String text;
 
-    /** Returns the generation that the change expects; null = the option is not given. */
+    /** Returns the version number that the application must have; null = the option is not given. */
     @Nullable
     ExpectedGeneration expected() {
         ExpectedGeneration expected = text == null ? null : new ExpectedGeneration(text);
@@ -33,10 +33,12 @@ final class GenerationOption {
     }
 
     /**
-     * Fails when Intake would refuse the change. Intake checks again, since another change may come first.
+     * Fails if the application is not at the expected version. The server checks again, since another change may come
+     * first.
      *
-     * @param view contains the accepted wishes
-     * @param hash the hash of the change; there is no conflict if a wish with this hash is already in force
+     * @param view contains the accepted application versions
+     * @param hash the hash of the change; there is no conflict if an application version with this hash is already in
+     *     force
      */
     void check(ConnectionOptions connection, FederationView view, AppKey key, String hash) {
         ExpectedGeneration expected = expected();
@@ -56,8 +58,8 @@ final class GenerationOption {
         boolean exists = newest != null && !newest.deleted();
         if (!expected.isMetBy(generation, exists)) {
             throw RequestFailed.notAccepted("The change " + expected.conflict(key, generation, exists)
-                    + ". Nothing was changed. To see its versions: " + SuggestedCommands.PROGRAM + " history "
-                    + Texts.app(key));
+                    + ". Nothing was changed. To see its versions: " + SuggestedCommandFormatter.PROGRAM + " history "
+                    + DisplayFormatter.app(key));
         }
     }
 }

@@ -4,11 +4,11 @@ import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.command.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.NamespaceOption;
-import io.qonnect.cli.page.HistoryPage;
-import io.qonnect.client.text.Texts;
+import io.qonnect.cli.page.VersionHistoryFormatter;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.versions.HistoryEntry;
-import io.qonnect.client.versions.KeptVersions;
-import io.qonnect.client.versions.SecretMask;
+import io.qonnect.client.versions.SecretValueMasker;
+import io.qonnect.client.versions.VersionHistory;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.name.AppKey;
 import java.util.List;
@@ -60,20 +60,20 @@ public final class HistoryCommand extends BaseCommand {
     @Override
     public Integer call() {
         AppKey key = namespace.app(name);
-        KeptVersions versions = KeptVersions.of(connection.versions(key, new FederationView()), key);
+        VersionHistory versions = VersionHistory.of(connection.versions(key, new FederationView()), key);
         if (generation != null) {
-            Object document = SecretMask.of(key, versions.content(versions.at(generation)));
-            console().raw(output == Output.json ? Texts.json(document) : Texts.yaml(document));
+            Object document = SecretValueMasker.of(key, versions.content(versions.at(generation)));
+            console().raw(output == Output.json ? DisplayFormatter.json(document) : DisplayFormatter.yaml(document));
             return ExitCode.OK;
         }
         List<HistoryEntry> entries = HistoryEntry.of(versions);
         switch (output) {
-            case text -> console().raw(HistoryPage.text(entries));
-            case json -> console().raw(Texts.json(entries));
-            case yaml -> console().raw(Texts.yaml(entries));
+            case text -> console().raw(VersionHistoryFormatter.text(entries));
+            case json -> console().raw(DisplayFormatter.json(entries));
+            case yaml -> console().raw(DisplayFormatter.yaml(entries));
         }
         if (entries.size() > 1) {
-            console().suggestNext("diff " + Texts.app(key));
+            console().suggestNext("diff " + DisplayFormatter.app(key));
         }
         return ExitCode.OK;
     }

@@ -4,19 +4,19 @@ import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.command.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.WaitOptions;
-import io.qonnect.cli.page.ExplanationPage;
+import io.qonnect.cli.page.PlacementExplanationFormatter;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.publish.SpecFile.Published;
-import io.qonnect.client.text.Texts;
+import io.qonnect.client.publish.ApplicationFileReader.PreparedApplication;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.client.view.QualifiedNames;
-import io.qonnect.client.view.WishRemarks;
 import io.qonnect.kb.application.Application;
+import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.FormatConversion;
-import io.qonnect.kb.application.WishHash;
 import io.qonnect.kb.record.ExpectedGeneration;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.planner.connectivity.CallWarnings;
+import io.qonnect.planner.connectivity.UnlinkedCallDetector;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -58,7 +58,7 @@ public final class PublishCommand extends BaseCommand {
     }
 
     @Mixin
-    PublishInput input = new PublishInput();
+    PublishInputOptions input = new PublishInputOptions();
 
     @Mixin
     GenerationOption generation = new GenerationOption();
@@ -93,15 +93,15 @@ public final class PublishCommand extends BaseCommand {
     public Integer call() throws IOException {
         output.check(dryRun != null);
         ExpectedGeneration expected = generation.expected();
-        Published published = input.read(console(), dryRun == DryRun.client ? null : connection);
+        PreparedApplication published = input.read(console(), dryRun == DryRun.client ? null : connection);
         published.remarks().forEach(console()::message);
-        WishRemarks.ofDocument(published.application().spec()).forEach(console()::message);
+        PublishWarnings.ofDocument(published.application().spec()).forEach(console()::message);
         FormatConversion converted = published.application().spec().converted();
         if (converted != null) {
-            ExplanationPage.lines(converted).forEach(console()::message);
+            PlacementExplanationFormatter.lines(converted).forEach(console()::message);
         }
         if (dryRun == DryRun.client) {
-            CallWarnings.unlinked(
+            UnlinkedCallDetector.unlinked(
                             published.application().key(),
                             published.application().spec(),
                             Map.of())
@@ -114,9 +114,9 @@ public final class PublishCommand extends BaseCommand {
                 Application application = published.application();
                 generation.check(
                         connection,
-                        connection.view(ConnectionOptions.Part.Applications),
+                        connection.view(ConnectionOptions.ViewTopic.Applications),
                         application.key(),
-                        WishHash.of(application.spec()));
+                        ApplicationSpecHasher.of(application.spec()));
             }
             preview(published);
             return ExitCode.OK;
@@ -127,21 +127,22 @@ public final class PublishCommand extends BaseCommand {
     }
 
     /**
-     * Prints what the version would delete or disconnect, and which calls cannot be linked, before anything is sent.
+     * Prints what the version would delete or disconnect, and which calls cannot be routed between clusters, before
+     * anything is sent.
      */
     private void warn(Application application) {
-        Optional<FederationView> view = connection.viewIfAllowed(ConnectionOptions.Part.Applications);
+        Optional<FederationView> view = connection.viewIfAllowed(ConnectionOptions.ViewTopic.Applications);
         if (view.isEmpty()) {
             console().message("This Kafka user may not read, so nothing is known of what this version deletes.");
             return;
         }
-        generation.check(connection, view.get(), application.key(), WishHash.of(application.spec()));
+        generation.check(connection, view.get(), application.key(), ApplicationSpecHasher.of(application.spec()));
         takeOver.check(view.get(), application);
-        ChangePreview.warn(console(), application, view.get());
+        ChangePreviewPrinter.warn(console(), application, view.get());
     }
 
-    private void preview(Published published) {
-        ChangePreview.show(connection, console(), output, published.application());
+    private void preview(PreparedApplication published) {
+        ChangePreviewPrinter.show(connection, console(), output, published.application());
         notPublished("Nothing was published.");
     }
 
@@ -152,24 +153,25 @@ public final class PublishCommand extends BaseCommand {
         }
     }
 
-    private void show(Published published) {
+    private void show(PreparedApplication published) {
         String key = published.application().key().toString();
         switch (output) {
             case json -> console().data(new String(published.bytes(), StandardCharsets.UTF_8));
-            case yaml -> console().raw(Texts.yaml(published.document()));
+            case yaml -> console().raw(DisplayFormatter.yaml(published.document()));
             case name ->
                 console()
                         .data(QualifiedNames.application(published.application().key()));
             case text ->
                 console()
-                        .data(Texts.app(published.application().key()) + " is in order: "
-                                + Texts.count(
+                        .data(DisplayFormatter.app(published.application().key()) + " is in order: "
+                                + DisplayFormatter.count(
                                         published
                                                 .application()
                                                 .spec()
                                                 .components()
                                                 .size(),
-                                        "component") + ", "
+                                        "component")
+                                + ", "
                                 + published.bytes().length + " bytes");
         }
         notPublished("Not published: it would go to " + Topics.SPECS + " under the key " + key + ".");

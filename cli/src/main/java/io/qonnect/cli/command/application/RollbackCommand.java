@@ -5,12 +5,12 @@ import io.qonnect.cli.command.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.NamespaceOption;
 import io.qonnect.cli.command.options.WaitOptions;
-import io.qonnect.client.versions.KeptVersions;
+import io.qonnect.client.versions.ApplicationVersionCollector;
 import io.qonnect.client.versions.Rollback;
-import io.qonnect.client.versions.SpecDiff;
-import io.qonnect.client.versions.VersionCollector;
+import io.qonnect.client.versions.SpecDiffGenerator;
+import io.qonnect.client.versions.VersionHistory;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.kb.application.WishHash;
+import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.name.AppKey;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -71,31 +71,31 @@ public final class RollbackCommand extends BaseCommand {
         output.check(dryRun != null);
         AppKey key = namespace.app(name);
         FederationView view = new FederationView();
-        VersionCollector fold = connection.versions(key, view);
-        Rollback rollback = Rollback.of(fold, key, generation);
+        ApplicationVersionCollector collector = connection.versions(key, view);
+        Rollback rollback = Rollback.of(collector, key, generation);
         GenerationOption.check(
                 rollback.expected(), key, connection.newest(view, key).wish());
         if (dryRun != null) {
             if (output == PublishCommand.Output.text) {
-                KeptVersions versions = KeptVersions.of(fold, key);
-                String diff = SpecDiff.of(key, versions.side(rollback.from()), versions.side(rollback.to()));
+                VersionHistory versions = VersionHistory.of(collector, key);
+                String diff = SpecDiffGenerator.of(key, versions.side(rollback.from()), versions.side(rollback.to()));
                 console().raw(diff.isEmpty() ? "" : diff + "\n");
             }
-            ChangePreview.show(connection, console(), output, rollback.application());
+            ChangePreviewPrinter.show(connection, console(), output, rollback.application());
             console().message("Nothing was published. To go back, leave out --dry-run.");
             return ExitCode.OK;
         }
         takeOver.check(view, key);
         console()
                 .message(
-                        WishHash.of(rollback.application().spec())
+                        ApplicationSpecHasher.of(rollback.application().spec())
                                         .equals(rollback.from().hash())
                                 ? "The content of generation " + rollback.to().generation()
                                         + " is in force already, so nothing changes."
                                 : "Going back from generation "
                                         + rollback.from().generation() + " to the content of generation "
                                         + rollback.to().generation() + ".");
-        ChangePreview.warn(console(), rollback.application(), view);
+        ChangePreviewPrinter.warn(console(), rollback.application(), view);
         return new SpecPublisher(connection, console(), waiting, takeOver, output == PublishCommand.Output.name)
                 .publish(rollback.application(), rollback.bytes(), rollback.expected());
     }

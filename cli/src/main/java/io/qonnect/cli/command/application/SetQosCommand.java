@@ -7,8 +7,8 @@ import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.WaitOptions;
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.publish.ApplicationExporter;
 import io.qonnect.client.publish.NewestSpecFinder;
-import io.qonnect.client.publish.WishToApplication;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
@@ -89,21 +89,21 @@ public final class SetQosCommand extends BaseCommand {
         output.check(dryRun != null);
         AppKey key = ArgumentParser.app(name);
         Map<Objective, Double> wanted = weights(weights);
-        FederationView view = connection.view(ConnectionOptions.Part.Applications);
-        NewestSpecFinder.Newest base = connection.newest(view, key);
+        FederationView view = connection.view(ConnectionOptions.ViewTopic.Applications);
+        NewestSpecFinder.NewestSpec base = connection.newest(view, key);
         ApplicationSpec newest =
                 base.spec().orElseThrow(() -> RequestFailed.notAccepted(ArgumentParser.noApplication(name)));
-        ObjectNode document = WishToApplication.document(key, newest, wanted);
+        ObjectNode document = ApplicationExporter.document(key, newest, wanted);
         byte[] bytes = Json.bytes(document);
         ReadResult<Application> read = ApplicationReader.read(bytes);
         if (!read.isOk()) {
             throw RequestFailed.refused(read.sentences());
         }
         if (dryRun != null) {
-            DryRunPrinter.show(
+            DryRunExecutor.show(
                     console(),
                     output,
-                    DryRunPrinter.ask(connection, key, read.orElseThrow().spec())
+                    DryRunExecutor.runDryRun(connection, key, read.orElseThrow().spec())
                             .outlook());
             console().message("Nothing was published. To publish it, leave out --dry-run.");
             return ExitCode.OK;
@@ -113,9 +113,9 @@ public final class SetQosCommand extends BaseCommand {
                 .publish(read.orElseThrow(), bytes, base.expected());
     }
 
-    public static Map<Objective, Double> weights(Map<String, String> given) {
+    public static Map<Objective, Double> weights(Map<String, String> rawWeights) {
         Map<Objective, Double> all = new TreeMap<>();
-        given.forEach((name, value) -> {
+        rawWeights.forEach((name, value) -> {
             Objective objective = Objective.named(name).orElse(null);
             if (objective == null) {
                 throw RequestFailed.refused("Objective is \"" + name + "\"; it must be one of "

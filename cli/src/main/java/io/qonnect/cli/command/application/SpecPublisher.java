@@ -7,10 +7,10 @@ import io.qonnect.cli.command.options.ProgressWaiter;
 import io.qonnect.cli.command.options.WaitOptions;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.kafka.RecordSender;
-import io.qonnect.client.text.Texts;
-import io.qonnect.client.view.IntakePreview;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.OperationProgress;
 import io.qonnect.client.view.QualifiedNames;
+import io.qonnect.client.view.SpecAcceptancePredictor;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.ExpectedGeneration;
@@ -22,7 +22,7 @@ import java.util.Map;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.jspecify.annotations.Nullable;
 
-/** Sends specs and deletes to the inbox topic and optionally waits for their effect. */
+/** Sends specs and deletes to the {@code specs} topic and optionally waits for their effect. */
 final class SpecPublisher {
 
     private final ConnectionOptions connection;
@@ -61,17 +61,18 @@ final class SpecPublisher {
         RecordMetadata at = send(key, bytes, expected);
         sent(
                 key,
-                Texts.app(key) + " published: " + at.topic() + " partition " + at.partition() + " offset " + at.offset()
-                        + " = generation " + at.offset());
+                DisplayFormatter.app(key) + " published: " + at.topic() + " partition " + at.partition() + " offset "
+                        + at.offset() + " = generation " + at.offset());
         if (!waiting.waits()) {
-            console.suggestNext("get components " + Texts.app(key) + " -w");
+            console.suggestNext("get components " + DisplayFormatter.app(key) + " -w");
             return ExitCode.OK;
         }
         OperationProgress end = ProgressWaiter.until(
                 connection,
                 console,
                 timeout,
-                view -> OperationProgress.ofSpec(view, key, at.offset(), IntakePreview.hash(view, application)));
+                view -> OperationProgress.ofSpec(
+                        view, key, at.offset(), SpecAcceptancePredictor.hash(view, application)));
         if (end.outcome() == OperationProgress.Outcome.Refused) {
             throw RequestFailed.refused(end.sentences());
         }
@@ -82,9 +83,9 @@ final class SpecPublisher {
         if (end.outcome() == OperationProgress.Outcome.LeftAlone) {
             console.message(
                     "Accepted, but not tried again automatically: correct it and publish it again, or resume it.");
-            console.suggestNext("resume " + Texts.app(key));
+            console.suggestNext("resume " + DisplayFormatter.app(key));
         } else {
-            console.suggestNext("explain " + Texts.app(key));
+            console.suggestNext("explain " + DisplayFormatter.app(key));
         }
         return ProgressWaiter.exitCode(end.outcome());
     }
@@ -92,8 +93,8 @@ final class SpecPublisher {
     /**
      * Deletes applications. Sends all deletes first, and only then waits for their effect.
      *
-     * @param staysOpen for each application, the copies that cannot be removed now; printed only when the command does
-     *     not wait
+     * @param staysOpen for each application, the component copies that cannot be removed now; printed only when the
+     *     command does not wait
      * @param options the value of each record; null = a plain delete
      * @param expected the generation that each application must have; null = the deletes have no condition
      */
@@ -106,7 +107,7 @@ final class SpecPublisher {
             sent.put(key, at.offset());
             sent(
                     key,
-                    Texts.app(key) + " deleted: " + at.topic() + " partition " + at.partition() + " offset "
+                    DisplayFormatter.app(key) + " deleted: " + at.topic() + " partition " + at.partition() + " offset "
                             + at.offset());
             if (!waiting.waits()) {
                 open.forEach(this::printResult);
@@ -119,7 +120,7 @@ final class SpecPublisher {
             }
         }
         AppKey first = staysOpen.keySet().iterator().next();
-        console.suggestNext(waiting.waits() ? "get apps" : "get components " + Texts.app(first) + " -w");
+        console.suggestNext(waiting.waits() ? "get apps" : "get components " + DisplayFormatter.app(first) + " -w");
         return code;
     }
 

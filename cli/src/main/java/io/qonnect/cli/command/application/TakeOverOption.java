@@ -3,9 +3,9 @@ package io.qonnect.cli.command.application;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.IntakePreview;
+import io.qonnect.client.view.SpecAcceptancePredictor;
 import io.qonnect.kb.application.Application;
-import io.qonnect.kb.change.Ownership;
+import io.qonnect.kb.change.ApplicationOwnershipCheck;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.record.ChangeHeaders;
@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The option {@code --take-over}, which lets a command change an application that is owned by a resource in a hub. */
+/**
+ * The option {@code --take-over}, which lets a command change an application that is owned by an Application resource
+ * in a Kubernetes cluster.
+ */
 final class TakeOverOption {
     @Option(
             names = "--take-over",
@@ -28,23 +31,23 @@ final class TakeOverOption {
     }
 
     /**
-     * Fails when Intake would refuse a change because the application has an owner.
+     * Fails when the Intake validator would refuse a change because a Kubernetes resource owns the application.
      *
-     * @param view contains the accepted wishes
+     * @param view contains the accepted application versions
      */
     void check(FederationView view, AppKey key) {
         Optional.ofNullable(view.wishes().get(key))
-                .flatMap(wish -> Ownership.conflict(wish, headers()))
+                .flatMap(wish -> ApplicationOwnershipCheck.conflict(wish, headers()))
                 .ifPresent(problem -> {
                     throw RequestFailed.notAccepted(
                             "The command " + problem.found() + ". " + problem.fix() + ". Nothing was changed.");
                 });
     }
 
-    /** Fails when Intake would refuse an application because of its owner or its tenant. */
+    /** Fails when the Intake validator would refuse an application because of its owner or its namespace's limits. */
     void check(FederationView view, Application application) {
         check(view, application.key());
-        List<Problem> problems = IntakePreview.problems(view, application);
+        List<Problem> problems = SpecAcceptancePredictor.problems(view, application);
         if (!problems.isEmpty()) {
             throw RequestFailed.refused(problems.stream().map(Problem::sentence).toList());
         }

@@ -22,8 +22,8 @@ public final class CordonCommand extends BaseCommand {
 
     @Override
     public Integer call() {
-        var at = new RegistrationStore(connection).change(name, ClusterRegistration::asCordoned);
-        console().data(name + " is cordoned: " + RegistrationStore.position(at));
+        var at = new ClusterRegistrationStore(connection).change(name, ClusterRegistration::asCordoned);
+        console().data(name + " is cordoned: " + ClusterRegistrationStore.position(at));
         console().suggestNext("drain " + name + " --wait        # moves away what runs there");
         return ExitCode.OK;
     }

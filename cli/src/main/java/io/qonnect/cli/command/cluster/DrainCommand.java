@@ -5,7 +5,7 @@ import io.qonnect.cli.command.options.ClusterNameConverter;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.ProgressWaiter;
 import io.qonnect.cli.command.options.WaitOptions;
-import io.qonnect.client.view.ClusterCopies;
+import io.qonnect.client.view.ClusterDrainStatus;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.OperationProgress;
 import io.qonnect.kb.cluster.ClusterRegistration;
@@ -43,15 +43,15 @@ public final class DrainCommand extends BaseCommand {
     @Override
     public Integer call() {
         Duration timeout = waiting.timeout();
-        var at = new RegistrationStore(connection)
+        var at = new ClusterRegistrationStore(connection)
                 .change(name, force ? ClusterRegistration::asForced : ClusterRegistration::asDraining);
-        console().data(name + " drains: " + RegistrationStore.position(at));
+        console().data(name + " drains: " + ClusterRegistrationStore.position(at));
         OperationProgress end = waiting.waits()
                 ? ProgressWaiter.until(connection, console(), timeout, this::drainProgress)
                 : drainProgress(connection.view(
-                        ConnectionOptions.Part.Decisions,
-                        ConnectionOptions.Part.Profiles,
-                        ConnectionOptions.Part.Reports));
+                        ConnectionOptions.ViewTopic.Decisions,
+                        ConnectionOptions.ViewTopic.Profiles,
+                        ConnectionOptions.ViewTopic.Reports));
         end.sentences().forEach(console()::data);
         switch (end.outcome()) {
             case Done -> console().suggestNext("remove " + name);
@@ -64,7 +64,7 @@ public final class DrainCommand extends BaseCommand {
     }
 
     private OperationProgress drainProgress(FederationView view) {
-        return ClusterCopies.of(view, name).drainProgress();
+        return ClusterDrainStatus.of(view, name).drainProgress();
     }
 
     private void printStuckAdvice() {

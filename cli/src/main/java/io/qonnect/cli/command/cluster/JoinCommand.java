@@ -4,12 +4,12 @@ import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.command.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.doctor.DriverAdvice;
+import io.qonnect.client.doctor.ConnectivityHints;
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.kafka.RegistrationWriter;
-import io.qonnect.client.kafka.TopicMaker;
-import io.qonnect.client.publish.ClusterChange;
-import io.qonnect.client.publish.ConnectivityChange;
+import io.qonnect.client.kafka.RequiredTopicCreator;
+import io.qonnect.client.publish.ClusterConnectivityEditor;
+import io.qonnect.client.publish.ClusterRegistrationEditor;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.name.DnsLabel;
@@ -90,7 +90,7 @@ public final class JoinCommand extends BaseCommand {
     @Option(
             names = "--connectivity",
             paramLabel = "DRIVER",
-            completionCandidates = DriverNames.class,
+            completionCandidates = ConnectivityDriverNames.class,
             description = "${COMPLETION-CANDIDATES}. Default: service with --network or --expose, else values.")
     @Nullable
     String connectivity;
@@ -140,12 +140,12 @@ public final class JoinCommand extends BaseCommand {
         ClusterRegistration registration = registration();
         byte[] bytes = RegistrationWriter.bytes(registration);
         ClusterRegistration present =
-                connection.view(ConnectionOptions.Part.Clusters).clusters().get(name);
+                connection.view(ConnectionOptions.ViewTopic.Clusters).clusters().get(name);
         if (present != null && !present.equals(registration)) {
             throw RequestFailed.notAccepted(name + " is a member already, with another registration. Change that with `"
                     + console().commands().of("set cluster " + name + " FIELD=VALUE") + "`.");
         }
-        List<String> problems = malformed(name, TopicMaker.ensure(connection.kafka(), topics(name)));
+        List<String> problems = malformed(name, RequiredTopicCreator.ensure(connection.kafka(), topics(name)));
         if (!problems.isEmpty()) {
             throw RequestFailed.notAccepted(problems);
         }
@@ -159,25 +159,25 @@ public final class JoinCommand extends BaseCommand {
                             + "; " + at.topic() + " offset "
                             + at.offset());
         }
-        AgentInstructions.lines(
+        AgentSetupInstructions.lines(
                         name,
                         connection.kafka().bootstrapServers(),
                         connection.configFile().orElse(null),
                         connection.profile(),
                         registration.connectivityOrNone().effectiveDriver())
                 .forEach(console()::message);
-        DriverAdvice.definitions(registration.connectivityOrNone()).ifPresent(console()::message);
-        DriverAdvice.warning(registration, console().commands()).ifPresent(console()::message);
+        ConnectivityHints.definitions(registration.connectivityOrNone()).ifPresent(console()::message);
+        ConnectivityHints.warning(registration, console().commands()).ifPresent(console()::message);
         console().suggestNext("get clusters " + name + " -w");
         return ExitCode.OK;
     }
 
     /**
      * Returns the topics to create: the cluster's own topics and the shared topics. The shared topics are missing on a
-     * new Kafka where no lead and no Streams instance has run yet.
+     * new Kafka where no leader and no Streams instance has run yet.
      */
     static List<TopicSpec> topics(String cluster) {
-        List<TopicSpec> all = new ArrayList<>(TopicMaker.sharedTopics(System.getenv()));
+        List<TopicSpec> all = new ArrayList<>(RequiredTopicCreator.sharedTopics(System.getenv()));
         all.addAll(Topics.ofCluster(cluster));
         return all;
     }
@@ -199,27 +199,27 @@ public final class JoinCommand extends BaseCommand {
     ClusterRegistration registration() {
         Map<String, String> changes = new LinkedHashMap<>();
         changes.put("tier", tier);
-        putGiven(changes, ClusterChange.ELASTIC, Arrays.asList(maxCpu, maxMemory, nodeCpu, nodeMemory));
-        putGiven(changes, ClusterChange.CONNECTIVITY, Arrays.asList(connectivity, network, expose));
-        putGiven(
+        putIfSet(changes, ClusterRegistrationEditor.ELASTIC, Arrays.asList(maxCpu, maxMemory, nodeCpu, nodeMemory));
+        putIfSet(changes, ClusterRegistrationEditor.CONNECTIVITY, Arrays.asList(connectivity, network, expose));
+        putIfSet(
                 changes,
-                List.of(ConnectivityChange.BALANCER_CLASS, ConnectivityChange.SOURCE_RANGES),
+                List.of(ClusterConnectivityEditor.BALANCER_CLASS, ClusterConnectivityEditor.SOURCE_RANGES),
                 Arrays.asList(balancerClass, String.join(",", sourceRanges)));
-        balancerAnnotations.forEach((key, value) -> changes.put(ConnectivityChange.ANNOTATION + key, value));
+        balancerAnnotations.forEach((key, value) -> changes.put(ClusterConnectivityEditor.ANNOTATION + key, value));
         labels.forEach((key, value) -> changes.put("label." + key, value));
         changes.putAll(facts);
         List<String> reserved = new ArrayList<>(List.of("tier", "region", "gateway", "gatewayAddress", "cordoned"));
-        reserved.addAll(ClusterChange.ELASTIC);
-        reserved.addAll(ClusterChange.CONNECTIVITY);
+        reserved.addAll(ClusterRegistrationEditor.ELASTIC);
+        reserved.addAll(ClusterRegistrationEditor.CONNECTIVITY);
         reserved.retainAll(facts.keySet());
         if (!reserved.isEmpty()) {
             throw RequestFailed.refused("--fact names " + reserved + ", which are no metrics.");
         }
         ClusterRegistration blank = ClusterRegistration.open(name, Tier.UNKNOWN, region, gateway, Map.of(), Map.of());
-        return ClusterChange.apply(blank, changes);
+        return ClusterRegistrationEditor.apply(blank, changes);
     }
 
-    private static void putGiven(Map<String, String> changes, List<String> fields, List<@Nullable String> values) {
+    private static void putIfSet(Map<String, String> changes, List<String> fields, List<@Nullable String> values) {
         for (int i = 0; i < fields.size(); i++) {
             String value = values.get(i);
             if (value != null) {

@@ -6,10 +6,10 @@ import io.qonnect.cli.command.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.kafka.RecordSender;
-import io.qonnect.client.publish.ReadingRemarks;
+import io.qonnect.client.publish.MetricReadingWarnings;
 import io.qonnect.kb.reader.ReadResult;
 import io.qonnect.kb.reading.Reading;
-import io.qonnect.kb.reading.ReadingReader;
+import io.qonnect.kb.reading.ReadingParser;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
 import java.time.Instant;
@@ -119,21 +119,21 @@ public final class PublishReadingCommand extends BaseCommand {
         }
         Instant now = Instant.now();
         byte[] record = Json.bytes(record(now));
-        ReadResult<Reading> read = ReadingReader.read(record, now);
+        ReadResult<Reading> read = ReadingParser.read(record, now);
         Reading reading = read.value()
                 .orElseThrow(() -> RequestFailed.refused(read.sentences().stream()
                         .map(sentence -> sentence.replaceFirst("^line \\d+, column \\d+: ", ""))
                         .toList()));
         List<String> remarks = connection
-                .viewIfAllowed(ConnectionOptions.Part.Clusters, ConnectionOptions.Part.Profiles)
-                .map(view -> ReadingRemarks.of(reading, view))
+                .viewIfAllowed(ConnectionOptions.ViewTopic.Clusters, ConnectionOptions.ViewTopic.Profiles)
+                .map(view -> MetricReadingWarnings.of(reading, view))
                 .orElse(List.of());
         try (RecordSender sender = connection.sender()) {
             var at = sender.send(Topics.READINGS, Reading.TYPE, source, record);
             console()
                     .data(reading.metric()
                             + (withdraw ? " withdrawn: " : " published: ")
-                            + RegistrationStore.position(at));
+                            + ClusterRegistrationStore.position(at));
         }
         remarks.forEach(console()::message);
         console().suggestNext(cluster == null ? "get clusters -o wide" : "describe cluster " + cluster);

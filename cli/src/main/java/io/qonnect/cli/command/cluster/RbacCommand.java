@@ -3,7 +3,7 @@ package io.qonnect.cli.command.cluster;
 import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.command.BaseCommand;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.rights.AgentRights;
+import io.qonnect.client.rights.AgentRbacManifests;
 import io.qonnect.kb.link.Driver;
 import io.qonnect.kb.reader.DidYouMean;
 import io.qonnect.kb.reader.SafeText;
@@ -26,7 +26,7 @@ public final class RbacCommand extends BaseCommand {
     @Option(
             names = "--connectivity",
             paramLabel = "DRIVER",
-            completionCandidates = DriverNames.class,
+            completionCandidates = ConnectivityDriverNames.class,
             description = "Adds the rights of the cluster's driver: ${COMPLETION-CANDIDATES}.")
     String connectivity = Driver.VALUES.id();
 
@@ -52,7 +52,10 @@ public final class RbacCommand extends BaseCommand {
                                 + "; it must be a name that `kubectl get crd` lists, such as externalsecrets.external-secrets.io.");
             }
         }
-        console().raw(AgentRights.yaml() + AgentRights.yaml(driver) + AgentRights.yaml(customResources));
+        console()
+                .raw(AgentRbacManifests.yaml()
+                        + AgentRbacManifests.yaml(driver)
+                        + AgentRbacManifests.yaml(customResources));
         return ExitCode.OK;
     }
 }

@@ -8,7 +8,7 @@ import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.ProgressWaiter;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.kafka.RegistrationWriter;
-import io.qonnect.client.view.ClusterCopies;
+import io.qonnect.client.view.ClusterDrainStatus;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.OperationProgress;
 import io.qonnect.kb.cluster.ClusterRegistration;
@@ -46,7 +46,7 @@ public final class RemoveCommand extends BaseCommand {
 
     @Option(names = "--yes-i-mean", paramLabel = "NAME", description = "Confirm without a prompt.")
     @Nullable
-    String yesIMean;
+    String confirmedName;
 
     @Option(
             names = "--timeout",
@@ -64,8 +64,8 @@ public final class RemoveCommand extends BaseCommand {
         if (mustForget(this::copies)) {
             forget(limit);
         }
-        var at = new RegistrationStore(connection).remove(name);
-        console().data(name + " is removed: " + RegistrationStore.position(at));
+        var at = new ClusterRegistrationStore(connection).remove(name);
+        console().data(name + " is removed: " + ClusterRegistrationStore.position(at));
         console()
                 .message("Stop its agent. Its topics stay: "
                         + Topics.ofCluster(name).stream().map(TopicSpec::name).collect(Collectors.joining(", ")) + ".");
@@ -73,19 +73,21 @@ public final class RemoveCommand extends BaseCommand {
         return ExitCode.OK;
     }
 
-    private ClusterCopies copies() {
+    private ClusterDrainStatus copies() {
         FederationView view = connection.view(
-                ConnectionOptions.Part.Clusters, ConnectionOptions.Part.Decisions, ConnectionOptions.Part.Profiles);
+                ConnectionOptions.ViewTopic.Clusters,
+                ConnectionOptions.ViewTopic.Decisions,
+                ConnectionOptions.ViewTopic.Profiles);
         RegistrationWriter.of(view, name);
-        return ClusterCopies.of(view, name);
+        return ClusterDrainStatus.of(view, name);
     }
 
     /**
-     * Returns whether the cluster has copies or data that must be forgotten, and asks the user for confirmation if it
-     * has. Checks again after the confirmation, since the cluster may have returned meanwhile.
+     * Returns whether the cluster has components or data that must be abandoned, and asks the user for confirmation if
+     * it has. Checks again after the confirmation, since the cluster may have returned meanwhile.
      */
-    boolean mustForget(Supplier<ClusterCopies> now) {
-        ClusterCopies copies = now.get();
+    boolean mustForget(Supplier<ClusterDrainStatus> now) {
+        ClusterDrainStatus copies = now.get();
         if (copies.isEmpty()) {
             return false;
         }
@@ -93,7 +95,7 @@ public final class RemoveCommand extends BaseCommand {
         console().message("To be forgotten on " + name + ":");
         copies.lines().forEach(l -> console().message("  " + l));
         confirm();
-        ClusterCopies left = now.get();
+        ClusterDrainStatus left = now.get();
         if (left.isEmpty()) {
             return false;
         }
@@ -101,7 +103,7 @@ public final class RemoveCommand extends BaseCommand {
         return true;
     }
 
-    private void refuse(ClusterCopies copies) {
+    private void refuse(ClusterDrainStatus copies) {
         List<String> sentences = new ArrayList<>(copies.lines());
         if (copies.onlyData()) {
             if (!forget) {
@@ -115,7 +117,7 @@ public final class RemoveCommand extends BaseCommand {
         }
     }
 
-    private void refuseCopies(ClusterCopies copies, List<String> sentences) {
+    private void refuseCopies(ClusterDrainStatus copies, List<String> sentences) {
         if (!forget) {
             sentences.add(0, name + " is not removed: copies are there.");
             sentences.add("Next: " + console().commands().of("drain " + name + " --wait"));
@@ -138,13 +140,13 @@ public final class RemoveCommand extends BaseCommand {
     }
 
     private void confirm() {
-        String said = yesIMean;
-        if (said == null) {
+        String confirmation = confirmedName;
+        if (confirmation == null) {
             console().message("If " + name + " comes back, nothing will remove these. Type its name to go on:");
-            said = readConfirmation();
+            confirmation = readConfirmation();
         }
-        if (!name.equals(said)) {
-            throw RequestFailed.refused("\"" + said + "\" is not \"" + name + "\"; nothing was done.");
+        if (!name.equals(confirmation)) {
+            throw RequestFailed.refused("\"" + confirmation + "\" is not \"" + name + "\"; nothing was done.");
         }
     }
 
@@ -158,10 +160,10 @@ public final class RemoveCommand extends BaseCommand {
     }
 
     private void forget(Duration limit) {
-        new RegistrationStore(connection).change(name, ClusterRegistration::asForgotten);
-        String again = name + " is still registered; run the same again.";
-        ProgressWaiter.until(connection, console(), limit, again, view -> {
-            ClusterCopies left = ClusterCopies.of(view, name);
+        new ClusterRegistrationStore(connection).change(name, ClusterRegistration::asForgotten);
+        String retryHint = name + " is still registered; run the same again.";
+        ProgressWaiter.until(connection, console(), limit, retryHint, view -> {
+            ClusterDrainStatus left = ClusterDrainStatus.of(view, name);
             return left.isEmpty()
                     ? left.drainProgress()
                     : new OperationProgress(OperationProgress.Outcome.Waiting, left.lines());

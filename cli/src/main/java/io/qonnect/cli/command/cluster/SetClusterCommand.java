@@ -4,8 +4,8 @@ import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.command.BaseCommand;
 import io.qonnect.cli.command.options.ClusterNameConverter;
 import io.qonnect.cli.command.options.ConnectionOptions;
-import io.qonnect.client.doctor.DriverAdvice;
-import io.qonnect.client.publish.ClusterChange;
+import io.qonnect.client.doctor.ConnectivityHints;
+import io.qonnect.client.publish.ClusterRegistrationEditor;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -54,16 +54,16 @@ public final class SetClusterCommand extends BaseCommand {
     @Override
     public Integer call() {
         AtomicReference<ClusterRegistration> declared = new AtomicReference<>();
-        RecordMetadata at = new RegistrationStore(connection).change(name, old -> {
-            ClusterRegistration changed = ClusterChange.apply(old, changes);
+        RecordMetadata at = new ClusterRegistrationStore(connection).change(name, old -> {
+            ClusterRegistration changed = ClusterRegistrationEditor.apply(old, changes);
             if (!changed.connectivityOrNone().equals(old.connectivityOrNone())) {
                 declared.set(changed);
             }
             return changed;
         });
-        console().data(name + " declared: " + RegistrationStore.position(at));
+        console().data(name + " declared: " + ClusterRegistrationStore.position(at));
         Optional.ofNullable(declared.get())
-                .flatMap(changed -> DriverAdvice.warning(changed, console().commands()))
+                .flatMap(changed -> ConnectivityHints.warning(changed, console().commands()))
                 .ifPresent(console()::message);
         console().suggestNext("get clusters " + name + " -o wide");
         return ExitCode.OK;

@@ -24,8 +24,8 @@ public final class UncordonCommand extends BaseCommand {
 
     @Override
     public Integer call() {
-        var at = new RegistrationStore(connection).change(name, ClusterRegistration::asOpen);
-        console().data(name + " is open: " + RegistrationStore.position(at));
+        var at = new ClusterRegistrationStore(connection).change(name, ClusterRegistration::asOpen);
+        console().data(name + " is open: " + ClusterRegistrationStore.position(at));
         console().suggestNext("get clusters " + name);
         return ExitCode.OK;
     }

@@ -3,16 +3,16 @@ package io.qonnect.cli.command.inspect;
 import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.command.BaseCommand;
 import io.qonnect.cli.command.options.ArgumentParser;
-import io.qonnect.cli.page.BacktestPage;
+import io.qonnect.cli.page.BacktestFormatter;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.backtest.Backtest;
 import io.qonnect.client.backtest.MetricSeries;
+import io.qonnect.client.backtest.csv.CsvSeriesReader;
 import io.qonnect.client.backtest.csv.InvalidSeriesException;
-import io.qonnect.client.backtest.csv.SeriesReader;
-import io.qonnect.client.text.Texts;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.quantity.Amount;
-import io.qonnect.kb.quantity.MetricText;
+import io.qonnect.kb.quantity.LenientMetricValueParser;
 import io.qonnect.kb.quantity.ParsedQuantity;
 import io.qonnect.kb.reader.SafeText;
 import java.io.IOException;
@@ -44,7 +44,7 @@ import picocli.CommandLine.Option;
             "  qonnect backtest -f co2.csv --metric carbon --unit g/kWh --move-time 30m"
         })
 public final class BacktestCommand extends BaseCommand {
-    private static final int MOST_MEBIBYTES = 32;
+    private static final int MAX_MEBIBYTES = 32;
 
     enum Output {
         text,
@@ -112,9 +112,9 @@ public final class BacktestCommand extends BaseCommand {
         console()
                 .raw(
                         switch (output) {
-                            case text -> BacktestPage.text(backtest);
-                            case json -> Texts.json(backtest.result());
-                            case yaml -> Texts.yaml(backtest.result());
+                            case text -> BacktestFormatter.text(backtest);
+                            case json -> DisplayFormatter.json(backtest.result());
+                            case yaml -> DisplayFormatter.yaml(backtest.result());
                         });
         return ExitCode.OK;
     }
@@ -133,7 +133,7 @@ public final class BacktestCommand extends BaseCommand {
                                     + Metric.hint(id))
                             .strip());
         }
-        ParsedQuantity<Amount> one = MetricText.parse(id, "1 " + unit);
+        ParsedQuantity<Amount> one = LenientMetricValueParser.parse(id, "1 " + unit);
         if (!one.isOk()) {
             throw RequestFailed.usage("--unit is " + SafeText.quoted(unit) + ", which does not fit a value of " + id
                     + "; " + one.allowed() + ".");
@@ -142,15 +142,15 @@ public final class BacktestCommand extends BaseCommand {
     }
 
     private MetricSeries series() {
-        SeriesReader reader = new SeriesReader(unit, zoneId(), zones, column);
+        CsvSeriesReader reader = new CsvSeriesReader(unit, zoneId(), zones, column);
         boolean piped = file.toString().equals("-");
         String name = piped ? "standard input" : SafeText.file(file.toString());
-        int most = MOST_MEBIBYTES * 1024 * 1024;
+        int maxBytes = MAX_MEBIBYTES * 1024 * 1024;
         try (InputStream in = piped ? System.in : Files.newInputStream(file)) {
-            byte[] bytes = in.readNBytes(most + 1);
-            if (bytes.length > most) {
+            byte[] bytes = in.readNBytes(maxBytes + 1);
+            if (bytes.length > maxBytes) {
                 throw RequestFailed.refused(
-                        name + " is larger than " + MOST_MEBIBYTES + " MiB. Take a shorter time or fewer zones.");
+                        name + " is larger than " + MAX_MEBIBYTES + " MiB. Take a shorter time or fewer zones.");
             }
             return reader.read(bytes, console()::message);
         } catch (IOException e) {

@@ -7,10 +7,10 @@ import io.qonnect.cli.command.options.ClusterNameConverter;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.KindConverter;
 import io.qonnect.cli.command.options.NamespaceOption;
-import io.qonnect.cli.page.AppDescription;
-import io.qonnect.cli.page.ClusterDescription;
+import io.qonnect.cli.page.AppDescriptionFormatter;
+import io.qonnect.cli.page.ClusterDescriptionFormatter;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.text.Texts;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.name.AppKey;
 import java.time.Instant;
@@ -24,11 +24,11 @@ import picocli.CommandLine.Parameters;
         description = {"Shows an application (wish, copies, reasons) or a cluster (values, copies), with its events."},
         footer = {"", "Examples:", "  qonnect describe app bookinfo", "  qonnect describe cluster fog-cost"})
 public final class DescribeCommand extends BaseCommand {
-    public enum What {
+    public enum ResourceType {
         app,
         cluster;
 
-        public static final class Converter extends KindConverter<What> {
+        public static final class Converter extends KindConverter<ResourceType> {
             public Converter() {
                 super(values());
             }
@@ -38,10 +38,10 @@ public final class DescribeCommand extends BaseCommand {
     @Parameters(
             index = "0",
             paramLabel = "WHAT",
-            converter = What.Converter.class,
-            completionCandidates = What.Converter.class,
+            converter = ResourceType.Converter.class,
+            completionCandidates = ResourceType.Converter.class,
             description = "One of ${COMPLETION-CANDIDATES}; or KIND/NAME.")
-    public KindConverter.Named<What> what = new KindConverter.Named<>(What.app, null);
+    public KindConverter.KindAndName<ResourceType> what = new KindConverter.KindAndName<>(ResourceType.app, null);
 
     @Parameters(index = "1..*", arity = "0..*", paramLabel = "NAME", description = "One or more names.")
     public List<String> more = List.of();
@@ -54,15 +54,20 @@ public final class DescribeCommand extends BaseCommand {
 
     @Override
     public Integer call() {
-        List<String> names = new What.Converter().requireNames(what, more);
-        List<AppKey> apps =
-                what.kind() == What.app ? names.stream().map(namespace::app).toList() : List.of();
-        FederationView view = connection.view(ConnectionOptions.Part.values());
+        List<String> names = new ResourceType.Converter().requireNames(what, more);
+        List<AppKey> apps = what.kind() == ResourceType.app
+                ? names.stream().map(namespace::app).toList()
+                : List.of();
+        FederationView view = connection.view(ConnectionOptions.ViewTopic.values());
         apps.forEach(key -> show(application(view, key)));
-        if (what.kind() == What.cluster) {
+        if (what.kind() == ResourceType.cluster) {
             names.forEach(name -> show(cluster(view, new ClusterNameConverter().convert(name))));
         }
-        console().suggestNext(what.kind() == What.app ? "explain " + Texts.app(apps.get(0)) : "get components");
+        console()
+                .suggestNext(
+                        what.kind() == ResourceType.app
+                                ? "explain " + DisplayFormatter.app(apps.get(0))
+                                : "get components");
         return ExitCode.OK;
     }
 
@@ -71,14 +76,16 @@ public final class DescribeCommand extends BaseCommand {
     }
 
     private String application(FederationView view, AppKey key) {
-        if (!view.wishes().containsKey(key) && view.fold().decision(key).isEmpty()) {
-            throw RequestFailed.notAccepted(ArgumentParser.noApplication(Texts.app(key)));
+        if (!view.wishes().containsKey(key)
+                && view.decisionState().decision(key).isEmpty()) {
+            throw RequestFailed.notAccepted(ArgumentParser.noApplication(DisplayFormatter.app(key)));
         }
-        return AppDescription.text(view, key, console().commands());
+        return AppDescriptionFormatter.text(view, key, console().commands());
     }
 
     private static String cluster(FederationView view, String name) {
-        return ClusterDescription.text(view, name, Instant.now())
-                .orElseThrow(() -> RequestFailed.notAccepted("There is no cluster \"" + Texts.plain(name) + "\"."));
+        return ClusterDescriptionFormatter.text(view, name, Instant.now())
+                .orElseThrow(() ->
+                        RequestFailed.notAccepted("There is no cluster \"" + DisplayFormatter.plain(name) + "\"."));
     }
 }

@@ -4,15 +4,15 @@ import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.command.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.EtcdOption;
-import io.qonnect.cli.page.DiagnosisPage;
+import io.qonnect.cli.page.DiagnosisFormatter;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.doctor.Diagnosis;
 import io.qonnect.client.doctor.FederationSnapshot;
 import io.qonnect.client.kafka.BootstrapServerProbe;
 import io.qonnect.client.kafka.KafkaInspector;
-import io.qonnect.client.text.Texts;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import java.time.Clock;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,22 +67,23 @@ public final class DoctorCommand extends BaseCommand {
             Map<String, Object> page = new LinkedHashMap<>();
             page.put("healthy", diagnosis.healthy());
             page.put("findings", diagnosis.findings());
-            console().raw(Texts.json(page));
+            console().raw(DisplayFormatter.json(page));
         } else {
-            console().page(DiagnosisPage.text(diagnosis));
+            console().page(DiagnosisFormatter.text(diagnosis));
         }
         console().suggestNext("events --last 200");
         return diagnosis.healthy() ? ExitCode.OK : ExitCode.REFUSED;
     }
 
     private FederationSnapshot observe() {
-        KafkaAccess kafka = connection.kafkaUnchecked();
+        KafkaConnectionSettings kafka = connection.kafkaUnchecked();
         String bootstrap = kafka.bootstrapServers();
         FederationView view = new FederationView();
-        Reading reading = BootstrapServerProbe.any(bootstrap)
+        KafkaInspection reading = BootstrapServerProbe.any(bootstrap)
                 ? read(kafka, view)
-                : new Reading(KafkaInspector.unreachable(bootstrap, "nothing listens there"), view.cited());
-        String systemId = view.fold().systemId().orElse(DEFAULT_SYSTEM_ID);
+                : new KafkaInspection(
+                        KafkaInspector.unreachable(bootstrap, "nothing listens there"), view.highestReferencedStamp());
+        String systemId = view.decisionState().systemId().orElse(DEFAULT_SYSTEM_ID);
         List<FederationSnapshot.Etcd> members = etcd.members(connection, systemId);
         return new FederationSnapshot(
                 console().commands(),
@@ -94,21 +95,21 @@ public final class DoctorCommand extends BaseCommand {
                 reading.cited());
     }
 
-    private record Reading(FederationSnapshot.Kafka kafka, FederationView.Cited cited) {}
+    private record KafkaInspection(FederationSnapshot.Kafka kafka, FederationView.ReferencedStamp cited) {}
 
     /**
-     * Reads the topics twice. The second pass makes sure that the log of decisions has been read at least as far as
-     * every stamp that the first pass found in placements and reports.
+     * Reads the topics twice. The second pass makes sure that the decision log has been read at least as far as every
+     * decision stamp that the first pass found in placements and reports.
      */
-    private Reading read(KafkaAccess kafka, FederationView into) {
-        FederationView.Cited cited;
-        try (var follower = connection.follow(into, ConnectionOptions.Part.values())) {
+    private KafkaInspection read(KafkaConnectionSettings kafka, FederationView into) {
+        FederationView.ReferencedStamp cited;
+        try (var follower = connection.follow(into, ConnectionOptions.ViewTopic.values())) {
             connection.readToEnd(follower);
-            cited = into.cited();
+            cited = into.highestReferencedStamp();
             connection.readToEnd(follower);
         } catch (RequestFailed e) {
-            return new Reading(KafkaInspector.diagnoseTimeout(kafka), into.cited());
+            return new KafkaInspection(KafkaInspector.diagnoseTimeout(kafka), into.highestReferencedStamp());
         }
-        return new Reading(KafkaInspector.inspect(kafka, into.clusters().keySet()), cited);
+        return new KafkaInspection(KafkaInspector.inspect(kafka, into.clusters().keySet()), cited);
     }
 }

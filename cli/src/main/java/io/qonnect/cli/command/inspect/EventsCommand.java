@@ -5,10 +5,10 @@ import io.qonnect.cli.command.BaseCommand;
 import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.cli.command.options.ClusterNameConverter;
 import io.qonnect.cli.command.options.ConnectionOptions;
-import io.qonnect.cli.page.EventLine;
+import io.qonnect.cli.page.EventLineFormatter;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.kafka.TopicFollower;
-import io.qonnect.client.text.Texts;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.record.Json;
@@ -67,7 +67,7 @@ public final class EventsCommand extends BaseCommand {
             throw RequestFailed.usage("--last is " + last + "; it must be 0 or more.");
         }
         FederationView view = new FederationView();
-        try (TopicFollower follower = connection.follow(view, ConnectionOptions.Part.Events)) {
+        try (TopicFollower follower = connection.follow(view, ConnectionOptions.ViewTopic.Events)) {
             connection.readToEnd(follower);
             List<Event> past = view.events().stream().filter(this::matches).toList();
             if (past.isEmpty()) {
@@ -75,7 +75,7 @@ public final class EventsCommand extends BaseCommand {
                         .message(
                                 name == null
                                         ? "There are no events yet."
-                                        : "There is no event of \"" + Texts.plain(name)
+                                        : "There is no event of \"" + DisplayFormatter.plain(name)
                                                 + "\", neither as an application nor as a cluster; those of the last 7 days are kept.");
             }
             show(past.subList(Math.max(0, past.size() - last), past.size()));
@@ -102,15 +102,15 @@ public final class EventsCommand extends BaseCommand {
             events.forEach(this::show);
         } else {
             Map<String, List<Event>> all = Map.of("items", events);
-            console().raw(output == Output.json ? Texts.json(all) : Texts.yaml(all));
+            console().raw(output == Output.json ? DisplayFormatter.json(all) : DisplayFormatter.yaml(all));
         }
     }
 
     private void show(Event event) {
         switch (output) {
-            case text -> console().page(EventLine.text(event) + "\n");
+            case text -> console().page(EventLineFormatter.text(event) + "\n");
             case json -> console().data(Json.text(event));
-            case yaml -> console().raw("---\n" + Texts.yaml(event));
+            case yaml -> console().raw("---\n" + DisplayFormatter.yaml(event));
         }
     }
 }

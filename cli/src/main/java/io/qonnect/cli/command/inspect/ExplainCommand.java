@@ -5,9 +5,9 @@ import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.command.BaseCommand;
 import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.cli.command.options.ConnectionOptions;
-import io.qonnect.cli.page.ExplanationPage;
+import io.qonnect.cli.page.PlacementExplanationFormatter;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.text.Texts;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.AppExplanation;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.name.AppKey;
@@ -54,12 +54,12 @@ public final class ExplainCommand extends BaseCommand {
     public Integer call() {
         AppKey key = ArgumentParser.app(name);
         FederationView view = connection.view(
-                ConnectionOptions.Part.Applications,
-                ConnectionOptions.Part.Decisions,
-                ConnectionOptions.Part.Sheets,
-                ConnectionOptions.Part.Profiles,
-                ConnectionOptions.Part.Placements,
-                ConnectionOptions.Part.Reports);
+                ConnectionOptions.ViewTopic.Applications,
+                ConnectionOptions.ViewTopic.Decisions,
+                ConnectionOptions.ViewTopic.Sheets,
+                ConnectionOptions.ViewTopic.Profiles,
+                ConnectionOptions.ViewTopic.Placements,
+                ConnectionOptions.ViewTopic.Reports);
         AppExplanation explanation = AppExplanation.at(Instant.now(), view, key, Optional.ofNullable(component));
         if (explanation.components().isEmpty()) {
             boolean known =
@@ -70,9 +70,9 @@ public final class ExplainCommand extends BaseCommand {
                             : ArgumentParser.noApplication(name));
         }
         switch (output) {
-            case text -> console().raw(ExplanationPage.text(explanation, Console.width()));
-            case json -> console().raw(Texts.json(explanation));
-            case yaml -> console().raw(Texts.yaml(explanation));
+            case text -> console().raw(PlacementExplanationFormatter.text(explanation, Console.width()));
+            case json -> console().raw(DisplayFormatter.json(explanation));
+            case yaml -> console().raw(DisplayFormatter.yaml(explanation));
         }
         console().suggestNext("describe app " + name);
         return ExitCode.OK;

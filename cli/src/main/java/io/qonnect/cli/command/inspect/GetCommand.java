@@ -5,7 +5,7 @@ import io.qonnect.cli.Console;
 import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.command.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
-import io.qonnect.cli.command.options.ConnectionOptions.Part;
+import io.qonnect.cli.command.options.ConnectionOptions.ViewTopic;
 import io.qonnect.cli.command.options.EtcdOption;
 import io.qonnect.cli.command.options.KindConverter;
 import io.qonnect.cli.command.options.NamespaceOption;
@@ -15,8 +15,8 @@ import io.qonnect.cli.render.Table;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.doctor.FederationSnapshot;
 import io.qonnect.client.kafka.TopicFollower;
-import io.qonnect.client.publish.WishToApplication;
-import io.qonnect.client.text.Texts;
+import io.qonnect.client.publish.ApplicationExporter;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.AppStatus;
 import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.client.view.FederationView;
@@ -58,10 +58,10 @@ public final class GetCommand extends BaseCommand {
     @Parameters(
             index = "0",
             paramLabel = "WHAT",
-            converter = What.Converter.class,
-            completionCandidates = What.Converter.class,
+            converter = ResourceType.Converter.class,
+            completionCandidates = ResourceType.Converter.class,
             description = "One of ${COMPLETION-CANDIDATES}; or KIND/NAME.")
-    public KindConverter.Named<What> what = new KindConverter.Named<>(What.apps, null);
+    public KindConverter.KindAndName<ResourceType> what = new KindConverter.KindAndName<>(ResourceType.apps, null);
 
     @Parameters(
             index = "1..*",
@@ -92,7 +92,7 @@ public final class GetCommand extends BaseCommand {
 
     private List<String> names = List.of();
 
-    /** The reason why the present lead is unknown; empty when it is known. */
+    /** The reason why the present leader is unknown; empty when it is known. */
     private String whyUnknown = "";
 
     @Option(
@@ -108,7 +108,7 @@ public final class GetCommand extends BaseCommand {
         name
     }
 
-    public enum What {
+    public enum ResourceType {
         apps,
         components,
         clusters,
@@ -116,18 +116,20 @@ public final class GetCommand extends BaseCommand {
         tenants;
 
         /** The topics that the listing needs. Reading all topics would need much more memory. */
-        public List<Part> parts() {
+        public List<ViewTopic> parts() {
             return switch (this) {
                 // whether the calls of an application arrive depends on the networks of the clusters
-                case apps -> List.of(Part.Applications, Part.Decisions, Part.Reports, Part.Clusters);
-                case components -> List.of(Part.Applications, Part.Decisions, Part.Reports);
-                case clusters -> List.of(Part.Clusters, Part.Profiles, Part.Decisions, Part.Reports);
-                case leads -> List.of(Part.Decisions);
-                case tenants -> List.of(Part.Applications);
+                case apps ->
+                    List.of(ViewTopic.Applications, ViewTopic.Decisions, ViewTopic.Reports, ViewTopic.Clusters);
+                case components -> List.of(ViewTopic.Applications, ViewTopic.Decisions, ViewTopic.Reports);
+                case clusters ->
+                    List.of(ViewTopic.Clusters, ViewTopic.Profiles, ViewTopic.Decisions, ViewTopic.Reports);
+                case leads -> List.of(ViewTopic.Decisions);
+                case tenants -> List.of(ViewTopic.Applications);
             };
         }
 
-        static final class Converter extends KindConverter<What> {
+        static final class Converter extends KindConverter<ResourceType> {
             Converter() {
                 super(values());
             }
@@ -136,7 +138,7 @@ public final class GetCommand extends BaseCommand {
 
     @Override
     public Integer call() {
-        names = new What.Converter().names(what, more);
+        names = new ResourceType.Converter().names(what, more);
         if (everywhere) {
             namespace.name = null;
         }
@@ -167,16 +169,16 @@ public final class GetCommand extends BaseCommand {
         return ExitCode.OK;
     }
 
-    /** Returns {@link EtcdOption#leaseEpoch}, or null when there has never been a lead. */
+    /** Returns {@link EtcdOption#leaseEpoch}, or null when there has never been a leader. */
     private @Nullable Long leaseEpoch(FederationView view) {
-        Optional<String> systemId = view.fold().systemId();
+        Optional<String> systemId = view.decisionState().systemId();
         if (systemId.isEmpty()) {
             return null;
         }
         List<FederationSnapshot.Etcd> members = etcd.members(connection, systemId.get());
-        Long held = EtcdOption.leaseEpoch(members);
-        whyUnknown = held == null ? EtcdOption.whyUnknown(members) : "";
-        return held;
+        Long leaseEpoch = EtcdOption.leaseEpoch(members);
+        whyUnknown = leaseEpoch == null ? EtcdOption.whyUnknown(members) : "";
+        return leaseEpoch;
     }
 
     /** Removes the kind that {@code -o name} prints before a name. */
@@ -213,7 +215,7 @@ public final class GetCommand extends BaseCommand {
             List<T> items = listing.items().apply(view).stream().filter(filter).toList();
             List<String> missing = names.stream()
                     .filter(n -> items.stream().noneMatch(item -> isNamed.test(item, n)))
-                    .map(n -> "There is no " + singular() + " \"" + Texts.plain(n) + "\".")
+                    .map(n -> "There is no " + singular() + " \"" + DisplayFormatter.plain(n) + "\".")
                     .toList();
             if (watch && (output == Output.json || output == Output.yaml)) {
                 // print one document per item, the format in which --watch prints the later changes
@@ -231,7 +233,7 @@ public final class GetCommand extends BaseCommand {
     }
 
     private String singular() {
-        return what.kind() == What.components
+        return what.kind() == ResourceType.components
                 ? "component of application"
                 : what.kind().name().replaceFirst("s$", "");
     }
@@ -241,7 +243,7 @@ public final class GetCommand extends BaseCommand {
      * requested by name.
      */
     private Object all(FederationView view, List<?> items) {
-        boolean one = names.size() == 1 && (what.kind() != What.components || isComponentName(names.get(0)));
+        boolean one = names.size() == 1 && (what.kind() != ResourceType.components || isComponentName(names.get(0)));
         List<Object> all = items.stream().map(item -> document(view, item)).toList();
         return one && all.size() == 1 ? all.get(0) : Map.of("items", all);
     }
@@ -257,21 +259,21 @@ public final class GetCommand extends BaseCommand {
         AppKey key = app.application();
         ObjectNode document = Optional.ofNullable(view.wishes().get(key))
                 .flatMap(Wish::wanted)
-                .map(spec -> WishToApplication.document(key, spec))
-                .orElseGet(() -> WishToApplication.head(key));
+                .map(spec -> ApplicationExporter.document(key, spec))
+                .orElseGet(() -> ApplicationExporter.head(key));
         return document.set("status", Json.mapper().valueToTree(app));
     }
 
     private <T> void printInitial(ResourceListing<T> listing, FederationView view, List<T> items) {
         switch (output) {
-            case json -> console().raw(Texts.json(all(view, items)));
-            case yaml -> console().raw(Texts.yaml(all(view, items)));
+            case json -> console().raw(DisplayFormatter.json(all(view, items)));
+            case yaml -> console().raw(DisplayFormatter.yaml(all(view, items)));
             case name -> items.forEach(i -> console().data(listing.name().apply(i)));
             case table, wide -> {
                 // do not fit the table to the terminal with --watch, because the rows that are appended later must have
                 // the same columns
                 int width = watch ? Integer.MAX_VALUE : Console.width();
-                String text = table(listing, items).text(width, what.kind() == What.components ? 2 : 1);
+                String text = table(listing, items).text(width, what.kind() == ResourceType.components ? 2 : 1);
                 console().raw(Console.colours().states(text));
                 if (items.isEmpty()) {
                     console()
@@ -318,7 +320,7 @@ public final class GetCommand extends BaseCommand {
         }
         switch (output) {
             case json -> changed.forEach(i -> console().data(Json.text(document(view, i))));
-            case yaml -> changed.forEach(i -> console().raw("---\n" + Texts.yaml(document(view, i))));
+            case yaml -> changed.forEach(i -> console().raw("---\n" + DisplayFormatter.yaml(document(view, i))));
             case name -> changed.forEach(i -> console().data(listing.name().apply(i)));
             case table, wide ->
                 console().raw(Console.colours().states(table(listing, changed).rowsOnly()));
@@ -353,6 +355,8 @@ public final class GetCommand extends BaseCommand {
     }
 
     private String app() {
-        return names.isEmpty() || isComponentName(names.get(0)) ? "APP" : Texts.app(namespace.app(names.get(0)));
+        return names.isEmpty() || isComponentName(names.get(0))
+                ? "APP"
+                : DisplayFormatter.app(namespace.app(names.get(0)));
     }
 }

@@ -3,14 +3,14 @@ package io.qonnect.cli.command.inspect;
 import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.Spinner;
 import io.qonnect.cli.command.BaseCommand;
-import io.qonnect.cli.command.application.DryRunPrinter;
+import io.qonnect.cli.command.application.DryRunExecutor;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.NamespaceOption;
-import io.qonnect.cli.page.WhatIfPage;
+import io.qonnect.cli.page.WhatIfAnswerFormatter;
 import io.qonnect.client.dryrun.FederationState;
-import io.qonnect.client.text.Texts;
-import io.qonnect.client.whatif.WhatIf;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.whatif.WhatIfAnswer;
+import io.qonnect.client.whatif.WhatIfEvaluator;
 import io.qonnect.client.whatif.WhatIfQuestion;
 import java.time.Instant;
 import picocli.CommandLine.Command;
@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
         })
 public final class WhatIfCommand extends BaseCommand {
     @Mixin
-    WhatIfOptions question = new WhatIfOptions();
+    WhatIfOptions whatIfOptions = new WhatIfOptions();
 
     @Mixin
     NamespaceOption namespace = new NamespaceOption();
@@ -46,28 +46,28 @@ public final class WhatIfCommand extends BaseCommand {
             names = {"-o", "--output"},
             defaultValue = "text",
             description = "One of ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}.")
-    ReportCommand.Output output = ReportCommand.Output.text;
+    SavingsReportCommand.Output output = SavingsReportCommand.Output.text;
 
     @Mixin
     ConnectionOptions connection = new ConnectionOptions();
 
     @Override
     public Integer call() {
-        WhatIfQuestion asked = question.question();
-        FederationState state = DryRunPrinter.state(connection);
+        WhatIfQuestion request = whatIfOptions.question();
+        FederationState state = DryRunExecutor.state(connection);
         Spinner spinner = console().spinner("planning all applications");
         WhatIfAnswer answer;
         try {
-            answer = WhatIf.answer(state, asked, Instant.now()).only(namespace::matches);
+            answer = WhatIfEvaluator.answer(state, request, Instant.now()).only(namespace::matches);
         } finally {
             spinner.close();
         }
         console()
                 .raw(
                         switch (output) {
-                            case text -> WhatIfPage.text(answer, all);
-                            case json -> Texts.json(answer);
-                            case yaml -> Texts.yaml(answer);
+                            case text -> WhatIfAnswerFormatter.text(answer, all);
+                            case json -> DisplayFormatter.json(answer);
+                            case yaml -> DisplayFormatter.yaml(answer);
                         });
         console().message("Nothing was changed." + (answer.commands().isEmpty() ? "" : " To make it real:"));
         // append the connection options, so that the commands act on the federation that was queried

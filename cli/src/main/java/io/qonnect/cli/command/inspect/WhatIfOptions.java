@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options of {@code whatif} that make up its question. */
+/** The options of {@code whatif} that describe the hypothetical changes. */
 final class WhatIfOptions {
     private static final Pattern CHANGE = Pattern.compile("(?:cluster/)?([^:=]+):([^:=]+)=(.+)");
     private static final String NUMBER = "([0-9]*\\.?[0-9]+)";
@@ -85,12 +85,12 @@ final class WhatIfOptions {
         return question;
     }
 
-    private List<WhatIfQuestion.Added> added() {
+    private List<WhatIfQuestion.AddedCluster> added() {
         if (added.isEmpty() ? !like.isEmpty() : like.size() != 1 && like.size() != added.size()) {
             throw RequestFailed.usage("--add and --like go together, such as --add edge-2 --like edge-cost.");
         }
         return IntStream.range(0, added.size())
-                .mapToObj(i -> new WhatIfQuestion.Added(added.get(i), like.get(like.size() == 1 ? 0 : i)))
+                .mapToObj(i -> new WhatIfQuestion.AddedCluster(added.get(i), like.get(like.size() == 1 ? 0 : i)))
                 .toList();
     }
 

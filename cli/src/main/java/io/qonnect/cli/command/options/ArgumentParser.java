@@ -1,7 +1,7 @@
 package io.qonnect.cli.command.options;
 
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.SuggestedCommands;
+import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.quantity.DurationParser;
 import java.time.Duration;
@@ -24,7 +24,8 @@ public final class ArgumentParser {
 
     /** The message for an application that does not exist. */
     public static String noApplication(String name) {
-        return "There is no application \"" + name + "\". To list them: " + SuggestedCommands.PROGRAM + " get apps";
+        return "There is no application \"" + name + "\". To list them: " + SuggestedCommandFormatter.PROGRAM
+                + " get apps";
     }
 
     /** Parses a duration such as {@code 30s}. */

@@ -8,12 +8,12 @@ import io.qonnect.client.kafka.BootstrapServerProbe;
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.publish.NewestSpecFinder;
-import io.qonnect.client.text.Texts;
-import io.qonnect.client.versions.VersionCollector;
-import io.qonnect.client.view.DecisionLogSkimmer;
+import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.versions.ApplicationVersionCollector;
 import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.LatestDecisionFilter;
 import io.qonnect.client.view.TopicRecord;
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Author;
 import io.qonnect.kb.record.ProductVersion;
@@ -35,8 +35,8 @@ import picocli.CommandLine.Spec;
 
 /** Options that select a federation, and access to its topics. */
 public final class ConnectionOptions {
-    /** The topics that a view can read. */
-    public enum Part {
+    /** The topics that a {@link FederationView} can read. */
+    public enum ViewTopic {
         /** The accepted applications, with the tenants that limit them. */
         Applications(Topics.APPLICATIONS),
         Decisions(Topics.DECISIONS),
@@ -51,7 +51,7 @@ public final class ConnectionOptions {
 
         private final String topic;
 
-        Part(String topic) {
+        ViewTopic(String topic) {
             this.topic = topic;
         }
 
@@ -88,10 +88,10 @@ public final class ConnectionOptions {
     @SuppressWarnings("NullAway.Init") // picocli injects this field before it runs the command
     CommandSpec command;
 
-    private @Nullable KafkaAccess access;
+    private @Nullable KafkaConnectionSettings access;
 
     /**
-     * Returns the context that {@code up} wrote for the selected federation.
+     * Returns the context file that {@code qonnect up} wrote for the selected federation.
      *
      * @throws RequestFailed when the federation is selected by bootstrap servers, because the local context may belong
      *     to another federation
@@ -106,7 +106,7 @@ public final class ConnectionOptions {
     }
 
     /** Returns the access to Kafka. Fails at once when the federation was started on this machine and has stopped. */
-    public KafkaAccess kafka() {
+    public KafkaConnectionSettings kafka() {
         return isContext() ? requireRunning(context()) : kafkaUnchecked();
     }
 
@@ -114,8 +114,8 @@ public final class ConnectionOptions {
      * Returns the access to Kafka without checking that Kafka is running. The client settings are read on the first
      * call only.
      */
-    public KafkaAccess kafkaUnchecked() {
-        KafkaAccess known = access;
+    public KafkaConnectionSettings kafkaUnchecked() {
+        KafkaConnectionSettings known = access;
         if (known == null) {
             known = read();
             access = known;
@@ -123,26 +123,27 @@ public final class ConnectionOptions {
         return known;
     }
 
-    private KafkaAccess read() {
+    private KafkaConnectionSettings read() {
         if (isContext()) {
             if (kafkaConfig != null) {
                 throw RequestFailed.usage(
                         "--kafka-config goes with --bootstrap-servers or $QONNECT_BOOTSTRAP_SERVERS: the"
                                 + " Kafka of a federation that `up` started asks for nothing.");
             }
-            return KafkaAccess.open(context().bootstrapServers());
+            return KafkaConnectionSettings.open(context().bootstrapServers());
         }
-        Map<String, String> said = new HashMap<>(System.getenv());
+        Map<String, String> environment = new HashMap<>(System.getenv());
         if (bootstrapServers != null) {
-            said.put(KafkaAccess.SERVERS, bootstrapServers);
+            environment.put(KafkaConnectionSettings.SERVERS, bootstrapServers);
         }
         if (kafkaConfig != null) {
-            said.put(KafkaAccess.FILE, kafkaConfig);
+            environment.put(KafkaConnectionSettings.FILE, kafkaConfig);
         }
         List<String> problems = new ArrayList<>();
-        KafkaAccess access = KafkaAccess.of(said, Duration.ZERO, problems);
+        KafkaConnectionSettings access = KafkaConnectionSettings.of(environment, Duration.ZERO, problems);
         if (kafkaConfig != null) {
-            problems.replaceAll(problem -> problem.replaceFirst("^" + KafkaAccess.FILE + " is", "--kafka-config is"));
+            problems.replaceAll(
+                    problem -> problem.replaceFirst("^" + KafkaConnectionSettings.FILE + " is", "--kafka-config is"));
         }
         if (!problems.isEmpty()) {
             throw RequestFailed.refused(problems);
@@ -152,7 +153,7 @@ public final class ConnectionOptions {
 
     /** The file of Kafka client settings that is in use; empty = none. */
     public Optional<String> configFile() {
-        String fromEnvironment = isContext() ? null : System.getenv(KafkaAccess.FILE);
+        String fromEnvironment = isContext() ? null : System.getenv(KafkaConnectionSettings.FILE);
         return Optional.ofNullable(kafkaConfig != null ? kafkaConfig : fromEnvironment)
                 .filter(file -> !file.isBlank());
     }
@@ -164,10 +165,10 @@ public final class ConnectionOptions {
     }
 
     /** Returns the access to the context's Kafka. Fails at once when the context's federation has stopped. */
-    private KafkaAccess requireRunning(FederationContext context) {
-        KafkaAccess access = kafkaUnchecked();
+    private KafkaConnectionSettings requireRunning(FederationContext context) {
+        KafkaConnectionSettings access = kafkaUnchecked();
         String bootstrap = access.bootstrapServers();
-        if (context.keeper().isEmpty() && !BootstrapServerProbe.any(bootstrap)) {
+        if (context.supervisor().isEmpty() && !BootstrapServerProbe.any(bootstrap)) {
             throw RequestFailed.notAccepted("The federation \"" + context.name()
                     + "\" does not run any more: nothing listens at " + bootstrap + ". Start it again with `"
                     + FederationContext.upCommand(context.name()) + "`.");
@@ -175,7 +176,7 @@ public final class ConnectionOptions {
         return access;
     }
 
-    /** The timing profile of the federation's processes; {@code default} when it is not known. */
+    /** The name of the set of timeouts that the federation's processes use; {@code default} when it is not known. */
     public String profile() {
         return isContext() ? context().content().path("profile").asText("default") : "default";
     }
@@ -198,8 +199,8 @@ public final class ConnectionOptions {
     }
 
     /** Returns a follower that reads these topics into the view. */
-    public TopicFollower follow(FederationView view, Part... parts) {
-        List<Part> all = Arrays.asList(parts);
+    public TopicFollower follow(FederationView view, ViewTopic... parts) {
+        List<ViewTopic> all = Arrays.asList(parts);
         TopicFollower follower =
                 new TopicFollower(kafka(), topic -> all.stream().anyMatch(p -> p.has(topic)), view::accept);
         follower.onRecordsLost(view::onRecordsLost);
@@ -210,23 +211,23 @@ public final class ConnectionOptions {
      * Reads the present state of these topics into a view, without the history of moves. Returns a follower for what
      * comes afterwards, which the caller closes.
      */
-    public TopicFollower followPresent(FederationView view, List<Part> parts) {
-        DecisionLogSkimmer skimmer = new DecisionLogSkimmer(view);
+    public TopicFollower followPresent(FederationView view, List<ViewTopic> parts) {
+        LatestDecisionFilter decisionFilter = new LatestDecisionFilter(view);
         TopicFollower follower =
-                new TopicFollower(kafka(), topic -> parts.stream().anyMatch(part -> part.has(topic)), skimmer);
-        follower.onRecordsLost(skimmer::onRecordsLost);
+                new TopicFollower(kafka(), topic -> parts.stream().anyMatch(part -> part.has(topic)), decisionFilter);
+        follower.onRecordsLost(decisionFilter::onRecordsLost);
         try {
             readCurrentState(follower);
         } catch (RuntimeException failed) {
             follower.close();
             throw failed;
         }
-        skimmer.finish();
+        decisionFilter.finish();
         return follower;
     }
 
     /** Reads these topics to their ends. */
-    public FederationView view(Part... parts) {
+    public FederationView view(ViewTopic... parts) {
         FederationView view = new FederationView();
         try (TopicFollower follower = follow(view, parts)) {
             readCurrentState(follower);
@@ -237,9 +238,9 @@ public final class ConnectionOptions {
     /**
      * Returns the newest version that was published for an application, accepted or not.
      *
-     * @param view contains the accepted wishes
+     * @param view contains the accepted application versions
      */
-    public NewestSpecFinder.Newest newest(FederationView view, AppKey application) {
+    public NewestSpecFinder.NewestSpec newest(FederationView view, AppKey application) {
         List<TopicRecord> inbox = new ArrayList<>();
         Set<String> topics = Set.of(Topics.SPECS, Topics.deadLetters(Topics.SPECS));
         Consumer<TopicRecord> sink = entry -> {
@@ -259,18 +260,19 @@ public final class ConnectionOptions {
     /**
      * Reads the kept versions of an application.
      *
-     * @param view receives the accepted wishes of all applications, from the same read
+     * @param view receives the accepted versions of all applications, from the same read
      */
-    public VersionCollector versions(AppKey application, FederationView view) {
-        VersionCollector fold = new VersionCollector(application);
-        Consumer<TopicRecord> sink = fold::accept;
-        try (TopicFollower follower = new TopicFollower(kafka(), VersionCollector::reads, sink.andThen(view::accept))) {
+    public ApplicationVersionCollector versions(AppKey application, FederationView view) {
+        ApplicationVersionCollector collector = new ApplicationVersionCollector(application);
+        Consumer<TopicRecord> sink = collector::accept;
+        try (TopicFollower follower =
+                new TopicFollower(kafka(), ApplicationVersionCollector::reads, sink.andThen(view::accept))) {
             readToEnd(follower);
         }
-        if (fold.of(application).isEmpty()) {
-            throw RequestFailed.notAccepted(ArgumentParser.noApplication(Texts.app(application)));
+        if (collector.of(application).isEmpty()) {
+            throw RequestFailed.notAccepted(ArgumentParser.noApplication(DisplayFormatter.app(application)));
         }
-        return fold;
+        return collector;
     }
 
     /** Reads to the end of the topics and shows a spinner meanwhile. */
@@ -300,7 +302,7 @@ public final class ConnectionOptions {
      * Reads these topics like {@link #view}, for a command that also works without a view. Returns empty if the Kafka
      * user is not allowed to read.
      */
-    public Optional<FederationView> viewIfAllowed(Part... parts) {
+    public Optional<FederationView> viewIfAllowed(ViewTopic... parts) {
         FederationView view = new FederationView();
         try (TopicFollower follower = follow(view, parts)) {
             try {

@@ -2,14 +2,14 @@ package io.qonnect.cli.command.options;
 
 import io.qonnect.client.context.FederationContext;
 import io.qonnect.client.doctor.FederationSnapshot;
-import io.qonnect.client.etcd.EtcdGateway;
+import io.qonnect.client.etcd.EtcdHttpClient;
 import io.qonnect.client.etcd.EtcdInspector;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The option {@code --etcd}. Only etcd knows which lead holds the lease now. */
+/** The option {@code --etcd}. Only etcd knows which process holds the lease now. */
 public final class EtcdOption {
     @Option(
             names = "--etcd",
@@ -17,21 +17,25 @@ public final class EtcdOption {
             split = ",",
             description = "Endpoints of etcd, which knows who leads (default: the context's). Credentials: "
                     + "$QONNECT_ETCD_CA, _CERT, _KEY, _USER and _PASSWORD_FILE.")
-    List<String> given = List.of();
+    List<String> configuredEndpoints = List.of();
 
     /** Inspects every known member of etcd. */
     public List<FederationSnapshot.Etcd> members(ConnectionOptions connection, String systemId) {
-        List<String> endpoints = given.isEmpty() && connection.isContext()
+        List<String> endpoints = configuredEndpoints.isEmpty() && connection.isContext()
                 ? connection.context().etcdEndpoints()
-                : given.stream().map(FederationContext::withScheme).toList();
+                : configuredEndpoints.stream()
+                        .map(FederationContext::withScheme)
+                        .toList();
         return endpoints.stream()
                 .map(endpoint -> EtcdInspector.inspect(
-                        given.isEmpty() ? new EtcdGateway(endpoint) : EtcdGateway.of(System.getenv(), endpoint),
+                        configuredEndpoints.isEmpty()
+                                ? new EtcdHttpClient(endpoint)
+                                : EtcdHttpClient.of(System.getenv(), endpoint),
                         systemId))
                 .toList();
     }
 
-    /** The epoch of the lead that holds the lease; 0 = no lead holds it, null = no member answers. */
+    /** The epoch of the leader that holds the lease; 0 = no leader holds it, null = no member answers. */
     public static @Nullable Long leaseEpoch(List<FederationSnapshot.Etcd> members) {
         return members.stream()
                 .filter(member -> member.fault() == null)
@@ -40,7 +44,7 @@ public final class EtcdOption {
                 .orElse(null);
     }
 
-    /** Explains why the present lead is not known. */
+    /** Explains why the present leader is not known. */
     public static String whyUnknown(List<FederationSnapshot.Etcd> members) {
         return members.isEmpty()
                 ? "give it with --etcd URL"

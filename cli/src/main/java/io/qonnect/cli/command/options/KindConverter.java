@@ -18,7 +18,7 @@ import picocli.CommandLine.TypeConversionException;
  * @param <E> the kinds that the command accepts
  */
 public abstract class KindConverter<E extends Enum<E>>
-        implements ITypeConverter<KindConverter.Named<E>>, Iterable<String> {
+        implements ITypeConverter<KindConverter.KindAndName<E>>, Iterable<String> {
     private final E[] known;
 
     /**
@@ -27,19 +27,19 @@ public abstract class KindConverter<E extends Enum<E>>
      * @param <E> the kinds that the command accepts
      * @param name null = only the kind was given, and names may follow
      */
-    public record Named<E>(E kind, @Nullable String name) {}
+    public record KindAndName<E>(E kind, @Nullable String name) {}
 
     public KindConverter(E[] known) {
         this.known = known.clone();
     }
 
     @Override
-    public Named<E> convert(String text) {
+    public KindAndName<E> convert(String text) {
         int slash = text.indexOf('/');
         E kind = kind(slash < 0 ? text : text.substring(0, slash))
                 .orElseThrow(() -> new TypeConversionException(
                         "expected one of " + Arrays.toString(known) + " but was '" + text + "'"));
-        return new Named<>(kind, slash < 0 ? null : text.substring(slash + 1));
+        return new KindAndName<>(kind, slash < 0 ? null : text.substring(slash + 1));
     }
 
     private Optional<E> kind(String text) {
@@ -58,7 +58,7 @@ public abstract class KindConverter<E extends Enum<E>>
      *
      * @param more the further arguments; after a KIND/NAME, each must be a KIND/NAME of the same kind
      */
-    public List<String> names(Named<E> first, List<String> more) {
+    public List<String> names(KindAndName<E> first, List<String> more) {
         if (first.name() == null) {
             return more;
         }
@@ -75,7 +75,7 @@ public abstract class KindConverter<E extends Enum<E>>
     }
 
     /** Returns all names; fails when there is none. */
-    public List<String> requireNames(Named<E> first, List<String> more) {
+    public List<String> requireNames(KindAndName<E> first, List<String> more) {
         List<String> names = names(first, more);
         if (names.isEmpty()) {
             throw RequestFailed.usage("Which " + singularOf(first.kind().name()) + "? Give its name.");

@@ -5,7 +5,7 @@ import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.Spinner;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.kafka.TopicFollower;
-import io.qonnect.client.text.Texts;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.OperationProgress;
 import java.time.Duration;
@@ -22,13 +22,13 @@ public final class ProgressWaiter {
 
     /**
      * Returns the sentences that were not printed before. Printing only these keeps the output short: when a hundred
-     * copies move, usually only one sentence changes at a time.
+     * component copies move, usually only one sentence changes at a time.
      */
     static List<String> newSentences(List<String> before, List<String> now) {
         return now.stream().filter(sentence -> !before.contains(sentence)).toList();
     }
 
-    /** The exit code of an outcome. An accepted wish that still waits for something is neither done nor refused. */
+    /** The exit code of an outcome. An accepted change that still waits for something is neither done nor refused. */
     public static int exitCode(OperationProgress.Outcome outcome) {
         return outcome == OperationProgress.Outcome.Done ? ExitCode.OK : ExitCode.UNKNOWN;
     }
@@ -58,33 +58,35 @@ public final class ProgressWaiter {
             String afterwards,
             Function<FederationView, OperationProgress> progress) {
         FederationView view = new FederationView();
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         List<String> before = List.of();
         try (Spinner spinner = console.spinner("reading the topics");
                 TopicFollower follower = connection.follow(
                         view,
-                        ConnectionOptions.Part.Applications,
-                        ConnectionOptions.Part.Decisions,
-                        ConnectionOptions.Part.Profiles,
-                        ConnectionOptions.Part.Reports,
-                        ConnectionOptions.Part.RefusedSpecs)) {
+                        ConnectionOptions.ViewTopic.Applications,
+                        ConnectionOptions.ViewTopic.Decisions,
+                        ConnectionOptions.ViewTopic.Profiles,
+                        ConnectionOptions.ViewTopic.Reports,
+                        ConnectionOptions.ViewTopic.RefusedSpecs)) {
             follower.readToEnd();
             while (true) {
                 OperationProgress now = progress.apply(view);
                 if (now.outcome() != OperationProgress.Outcome.Waiting) {
                     return now;
                 }
-                Duration spent = Duration.ofNanos(System.nanoTime() - begun);
+                Duration spent = Duration.ofNanos(System.nanoTime() - startNanos);
                 if (!now.sentences().equals(before)) {
-                    String after = "[" + Texts.span(spent) + "] ";
-                    List<String> news = newSentences(before, now.sentences());
+                    String after = "[" + DisplayFormatter.span(spent) + "] ";
+                    List<String> newMessages = newSentences(before, now.sentences());
                     spinner.update(
                             after + String.join("; ", now.sentences()),
-                            news.stream().map(sentence -> after + sentence).collect(Collectors.joining("\n")));
+                            newMessages.stream()
+                                    .map(sentence -> after + sentence)
+                                    .collect(Collectors.joining("\n")));
                     before = now.sentences();
                 }
                 if (spent.compareTo(timeout) > 0) {
-                    throw RequestFailed.unknown("Not done within " + Texts.span(timeout) + ": "
+                    throw RequestFailed.unknown("Not done within " + DisplayFormatter.span(timeout) + ": "
                             + String.join("; ", before) + ". "
                             + Objects.requireNonNullElse(now.help(), afterwards));
                 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.qonnect.client.kafka.RegistrationWriter;
-import io.qonnect.kb.cluster.NodeLimits;
+import io.qonnect.kb.cluster.NodeAutoscalingLimits;
 import io.qonnect.kb.topic.TopicSpec;
 import io.qonnect.kb.topic.Topics;
 import java.util.Map;
@@ -25,7 +25,7 @@ class JoinCommandTest {
         JoinCommand join = new JoinCommand();
         new CommandLine(join)
                 .parseArgs("gke", "--tier", "cloud", "--max-cpu", "64", "--max-memory", "256Gi", "--node-cpu", "8");
-        assertThat(join.registration().elastic()).isEqualTo(new NodeLimits("64", "256Gi", "8", null));
+        assertThat(join.registration().elastic()).isEqualTo(new NodeAutoscalingLimits("64", "256Gi", "8", null));
 
         JoinCommand wrong = new JoinCommand();
         new CommandLine(wrong).parseArgs("gke", "--tier", "cloud", "--max-cpu", "-1", "--max-memory", "lots");

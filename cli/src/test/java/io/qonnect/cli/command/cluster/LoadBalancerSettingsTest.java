@@ -3,8 +3,8 @@ package io.qonnect.cli.command.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.qonnect.client.doctor.DriverAdvice;
-import io.qonnect.client.publish.ClusterChange;
+import io.qonnect.client.doctor.ConnectivityHints;
+import io.qonnect.client.publish.ClusterRegistrationEditor;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.reading.ClusterReader;
 import io.qonnect.kb.link.LoadBalancerSettings;
@@ -37,7 +37,7 @@ class LoadBalancerSettingsTest {
                         .loadBalancer())
                 .isEqualTo(new LoadBalancerSettings(
                         Map.of("example.com/tags", "a=b,c"), "example.com/lb", List.of("10.0.0.0/8", "2001:db8::/32")));
-        assertThat(ClusterChange.apply(
+        assertThat(ClusterRegistrationEditor.apply(
                         joined,
                         Map.of(
                                 "load-balancer.class",
@@ -74,16 +74,16 @@ class LoadBalancerSettingsTest {
 
     @Test
     void joinNamesTheDefinitionsThatIstioDoesNotInstall() {
-        assertThat(DriverAdvice.definitions(join("--connectivity istio").connectivityOrNone()))
+        assertThat(ConnectivityHints.definitions(join("--connectivity istio").connectivityOrNone()))
                 .get()
                 .asString()
                 .contains("the Gateway API");
-        assertThat(DriverAdvice.definitions(
+        assertThat(ConnectivityHints.definitions(
                         join("--connectivity istio-multicluster").connectivityOrNone()))
                 .get()
                 .asString()
                 .contains("ServiceExport");
-        assertThat(DriverAdvice.definitions(join("--expose nodes").connectivityOrNone()))
+        assertThat(ConnectivityHints.definitions(join("--expose nodes").connectivityOrNone()))
                 .isEmpty();
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.view.ClusterCopies;
+import io.qonnect.client.view.ClusterDrainStatus;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.cluster.Resources;
@@ -36,7 +36,8 @@ class RemoveCommandTest {
 
     @Test
     void forgetsNothingWhenTheClusterReturned() {
-        Iterator<ClusterCopies> looks = List.of(copies(false), copies(true)).iterator();
+        Iterator<ClusterDrainStatus> looks =
+                List.of(copies(false), copies(true)).iterator();
         assertThatThrownBy(() -> command.mustForget(looks::next))
                 .isInstanceOf(RequestFailed.class)
                 .hasMessageContaining("fog-cost is not removed: its agent is heard");
@@ -47,7 +48,7 @@ class RemoveCommandTest {
         assertThat(command.mustForget(() -> copies(false))).isTrue();
     }
 
-    private static ClusterCopies copies(boolean ready) {
+    private static ClusterDrainStatus copies(boolean ready) {
         FederationView view = new FederationView();
         Decision barrier = Decision.barrier(new Stamp(5, 0), "t", "s", Instant.EPOCH, "lead-1");
         view.accept(new TopicRecord(Topics.DECISIONS, 0, 0, 0, "", Json.bytes(barrier)));
@@ -56,7 +57,7 @@ class RemoveCommandTest {
             var profile = PaperTestbed.profile(Tier.fog, PaperTestbed.Kind.cost);
             view.accept(new TopicRecord(Topics.CLUSTER_PROFILES, 0, 0, 0, profile.cluster(), Json.bytes(profile)));
         }
-        return ClusterCopies.of(view, "fog-cost");
+        return ClusterDrainStatus.of(view, "fog-cost");
     }
 
     private static Decision retired() {

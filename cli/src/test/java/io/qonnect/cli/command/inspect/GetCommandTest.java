@@ -2,8 +2,8 @@ package io.qonnect.cli.command.inspect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.cli.command.inspect.GetCommand.What;
-import io.qonnect.cli.command.options.ConnectionOptions.Part;
+import io.qonnect.cli.command.inspect.GetCommand.ResourceType;
+import io.qonnect.cli.command.options.ConnectionOptions.ViewTopic;
 import io.qonnect.cli.page.ResourceListing;
 import io.qonnect.cli.page.ResourceListings;
 import io.qonnect.client.view.FederationView;
@@ -37,21 +37,21 @@ class GetCommandTest {
     /** All topics of a large federation together would not fit into the memory of the command line. */
     @ParameterizedTest
     @EnumSource
-    void readsOnlyTheTopicsOfTheListing(What what) {
-        assertThat(what.parts()).doesNotContain(Part.Events, Part.Sheets, Part.Placements);
+    void readsOnlyTheTopicsOfTheListing(ResourceType what) {
+        assertThat(what.parts()).doesNotContain(ViewTopic.Events, ViewTopic.Sheets, ViewTopic.Placements);
     }
 
     static Stream<Arguments> listings() {
         return Stream.of(
-                Arguments.of(What.apps, ResourceListings.APPS),
-                Arguments.of(What.components, ResourceListings.COMPONENTS),
-                Arguments.of(What.clusters, ResourceListings.CLUSTERS),
-                Arguments.of(What.leads, ResourceListings.leads(view -> 5L)));
+                Arguments.of(ResourceType.apps, ResourceListings.APPS),
+                Arguments.of(ResourceType.components, ResourceListings.COMPONENTS),
+                Arguments.of(ResourceType.clusters, ResourceListings.CLUSTERS),
+                Arguments.of(ResourceType.leads, ResourceListings.leads(view -> 5L)));
     }
 
     @ParameterizedTest
     @MethodSource("listings")
-    void listsTheSameAsWithAllTopics(What what, ResourceListing<?> listing) {
+    void listsTheSameAsWithAllTopics(ResourceType what, ResourceListing<?> listing) {
         PaperTestbed.registrations().forEach(r -> put(Topics.CLUSTERS, r.name(), r));
         PaperTestbed.profiles().forEach(p -> put(Topics.CLUSTER_PROFILES, p.cluster(), p));
         put(Topics.APPLICATIONS, Bookinfo.KEY.toString(), Bookinfo.wish(1, Objective.cost));
@@ -59,12 +59,12 @@ class GetCommandTest {
         put(Topics.DECISIONS, Bookinfo.KEY.toString(), decision());
         put(Topics.reports("fog-cost"), "component/details", Report.of("i", 1, report()));
 
-        List<?> all = listing.items().apply(view(List.of(Part.values())));
+        List<?> all = listing.items().apply(view(List.of(ViewTopic.values())));
         assertThat(all).isNotEmpty();
         assertThat(listing.items().apply(view(what.parts()))).isEqualTo(all);
     }
 
-    private FederationView view(List<Part> parts) {
+    private FederationView view(List<ViewTopic> parts) {
         FederationView view = new FederationView();
         entries.stream()
                 .filter(e -> parts.stream().anyMatch(p -> p.has(e.topic())))
@@ -95,6 +95,6 @@ class GetCommandTest {
      */
     @Test
     void readsNetworksOfClustersForApplications() {
-        assertThat(GetCommand.What.apps.parts()).contains(Part.Clusters);
+        assertThat(GetCommand.ResourceType.apps.parts()).contains(ViewTopic.Clusters);
     }
 }

@@ -3,7 +3,7 @@ package io.qonnect.cli.command.inspect;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.qonnect.cli.page.WhatIfPage;
+import io.qonnect.cli.page.WhatIfAnswerFormatter;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.whatif.WhatIfAnswer;
 import io.qonnect.client.whatif.WhatIfQuestion;
@@ -30,7 +30,7 @@ class WhatIfCommandTest {
                         List.of("c"),
                         List.of("d"),
                         List.of(),
-                        List.of(new WhatIfQuestion.Added("e", "a"), new WhatIfQuestion.Added("f", "a")),
+                        List.of(new WhatIfQuestion.AddedCluster("e", "a"), new WhatIfQuestion.AddedCluster("f", "a")),
                         List.of(new WhatIfQuestion.Weights("shop/shop", Map.of("carbon", 2.0, "cost", 1.0)))));
     }
 
@@ -81,7 +81,7 @@ class WhatIfCommandTest {
                 List.of(),
                 null);
 
-        assertThat(WhatIfPage.text(answer, false)).isEqualTo("""
+        assertThat(WhatIfAnswerFormatter.text(answer, false)).isEqualTo("""
                 1 component would move. 1 component would find no place. 1 component would hold up the drain.
 
                 No place
@@ -123,18 +123,18 @@ class WhatIfCommandTest {
                 List.of(),
                 null);
 
-        String text = WhatIfPage.text(answer, false);
+        String text = WhatIfAnswerFormatter.text(answer, false);
 
         assertThat(text)
                 .contains("a      b    21", "and 10 more; --all lists them")
                 .doesNotContain("c29", "\u001b");
         assertThat(text.lines()).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(100));
-        assertThat(WhatIfPage.text(answer, true)).contains("shop c29: a -> c");
+        assertThat(WhatIfAnswerFormatter.text(answer, true)).contains("shop c29: a -> c");
     }
 
     private static WhatIfQuestion question(String arguments) {
         WhatIfCommand command = new WhatIfCommand();
         new CommandLine(command).parseArgs(arguments.split(" ", -1));
-        return command.question.question();
+        return command.whatIfOptions.question();
     }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.qonnect.cli.command.cluster.DrainCommand;
 import io.qonnect.cli.command.inspect.DescribeCommand;
 import io.qonnect.cli.command.inspect.GetCommand;
-import io.qonnect.client.text.Texts;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.QualifiedNames;
 import io.qonnect.kb.name.AppKey;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,7 @@ class ArgumentParserTest {
     void parsesPrintedApplicationNames(String key) {
         AppKey app = AppKey.parse(key);
         assertThat(ArgumentParser.app(QualifiedNames.application(app))).isEqualTo(app);
-        assertThat(ArgumentParser.app(Texts.app(app))).isEqualTo(app);
+        assertThat(ArgumentParser.app(DisplayFormatter.app(app))).isEqualTo(app);
     }
 
     @Test
@@ -34,10 +34,10 @@ class ArgumentParserTest {
 
     @ParameterizedTest
     @CsvSource({"app, apps", "application, apps", "APPS, apps", "cluster, clusters", "component, components"})
-    void parsesSingularAndPluralKinds(String given, GetCommand.What expected) {
+    void parsesSingularAndPluralKinds(String given, GetCommand.ResourceType expected) {
         GetCommand get = new GetCommand();
         new CommandLine(get).parseArgs(given);
-        assertThat(get.what).isEqualTo(new KindConverter.Named<>(expected, null));
+        assertThat(get.what).isEqualTo(new KindConverter.KindAndName<>(expected, null));
     }
 
     @ParameterizedTest
@@ -51,7 +51,7 @@ class ArgumentParserTest {
     void parsesNamesAsKubectlDoes(String given, String names) {
         DescribeCommand describe = new DescribeCommand();
         new CommandLine(describe).parseArgs(given.split(" "));
-        assertThat(new DescribeCommand.What.Converter().requireNames(describe.what, describe.more))
+        assertThat(new DescribeCommand.ResourceType.Converter().requireNames(describe.what, describe.more))
                 .containsExactly(names.split(" "));
     }
 
@@ -64,7 +64,8 @@ class ArgumentParserTest {
     void explainsInvalidNames(String given, String sentence) {
         DescribeCommand describe = new DescribeCommand();
         new CommandLine(describe).parseArgs(given.split(" "));
-        assertThatThrownBy(() -> new DescribeCommand.What.Converter().requireNames(describe.what, describe.more))
+        assertThatThrownBy(
+                        () -> new DescribeCommand.ResourceType.Converter().requireNames(describe.what, describe.more))
                 .hasMessage(sentence);
     }
 }

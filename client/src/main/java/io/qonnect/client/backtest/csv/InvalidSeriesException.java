@@ -5,7 +5,7 @@ public final class InvalidSeriesException extends RuntimeException {
     private final int line;
 
     /**
-     * Creates a problem.
+     * Creates the exception.
      *
      * @param line counted from 1; 0 = the problem concerns the whole file
      */

@@ -15,10 +15,10 @@ final class NumberCellParser {
 
     private static final Pattern WITH_POINT = numberPattern("\\.", ",");
     private static final Pattern WITH_COMMA = numberPattern(",", "\\.");
-    private static final int LONGEST = 64;
+    private static final int MAX_LENGTH = 64;
 
     /** The largest accepted value. Larger values cannot be prices or intensities, and their sums could overflow. */
-    private static final double LARGEST = 1e15;
+    private static final double MAX_MAGNITUDE = 1e15;
 
     private final boolean decimalComma;
 
@@ -82,7 +82,7 @@ final class NumberCellParser {
         }
         double value =
                 Double.parseDouble(decimalComma ? text.replace(".", "").replace(',', '.') : text.replace(",", ""));
-        if (Math.abs(value) > LARGEST) {
+        if (Math.abs(value) > MAX_MAGNITUDE) {
             throw problem(sample, "which is too large. Correct the cell.");
         }
         return value;
@@ -96,7 +96,7 @@ final class NumberCellParser {
     }
 
     private static String stripFormatting(String cell) {
-        String text = cell.length() > LONGEST
+        String text = cell.length() > MAX_LENGTH
                 ? ""
                 : DECORATION.matcher(cell).replaceAll("").replace('\u2212', '-');
         // the currency format of spreadsheets puts negative numbers in brackets

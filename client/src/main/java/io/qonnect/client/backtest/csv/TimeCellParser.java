@@ -32,7 +32,7 @@ final class TimeCellParser {
      *
      * @param timeZone the time zone of times without an offset; null = not known, so that UTC is assumed
      */
-    TimeCellParser(List<RawSample> samples, @Nullable ZoneId timeZone, Consumer<String> notes) {
+    TimeCellParser(List<RawSample> samples, @Nullable ZoneId timeZone, Consumer<String> warnings) {
         this.timeZone = timeZone;
         Map<String, CellTimestamp> dayFirst = parse(samples, false);
         Map<String, CellTimestamp> monthFirst = parse(samples, true);
@@ -43,10 +43,11 @@ final class TimeCellParser {
                 : dayFirst.size() - monthFirst.size();
         times = fit >= 0 ? dayFirst : monthFirst;
         if (fit == 0 && !dayFirst.equals(monthFirst)) {
-            notes.accept("Dates such as " + SafeText.quoted(samples.get(0).time()) + " are read with the day first.");
+            warnings.accept(
+                    "Dates such as " + SafeText.quoted(samples.get(0).time()) + " are read with the day first.");
         }
         if (assumesUtc()) {
-            notes.accept("The times have no offset and are read as UTC. Name their zone with --time-zone.");
+            warnings.accept("The times have no offset and are read as UTC. Name their zone with --time-zone.");
         }
         newestFirst = written(samples.get(0))
                 .clock()

@@ -1,10 +1,10 @@
 package io.qonnect.client.publish.rendering;
 
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.SuggestedCommands;
+import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.reader.SopsDetector;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
  * @param settings values as for {@code --set}; they override the files
  * @param target the cluster that it is rendered for
  */
-public record Chart(Path path, List<Path> values, List<String> settings, ChartTarget target) {
+public record Chart(Path path, List<Path> values, List<String> settings, HelmTargetCluster target) {
     private static final InstalledProgram HELM = new InstalledProgram("helm", "https://helm.sh/docs/intro/install/");
 
     /**
@@ -54,13 +54,14 @@ public record Chart(Path path, List<Path> values, List<String> settings, ChartTa
 
     RenderedManifests render(InstalledProgram helm, AppKey release) {
         values.forEach(Chart::refuseEncrypted);
-        InstalledProgram.Printed printed = run(helm, release, target.common());
+        InstalledProgram.ProgramOutput printed = run(helm, release, target.common());
         Map<String, String> files = templates(printed.output());
         List<String> remarks = new ArrayList<>(printed.remarks());
         remarks.addAll(target.remarks());
         if (files.keySet().removeIf(name -> DEFINITIONS.matcher(name).matches())) {
             remarks.add("Left out: definitions of custom resources. The operators of a cluster install them: helm show"
-                    + " crds " + SuggestedCommands.word(path.toString()) + " | kubectl apply --server-side -f -");
+                    + " crds " + SuggestedCommandFormatter.shellQuote(path.toString())
+                    + " | kubectl apply --server-side -f -");
         }
         Set<String> generated = differing(files, run(helm, release, target.common()));
         generated.forEach(name ->
@@ -70,7 +71,7 @@ public record Chart(Path path, List<Path> values, List<String> settings, ChartTa
         return new RenderedManifests(files, remarks);
     }
 
-    private InstalledProgram.Printed run(InstalledProgram helm, AppKey release, HelmCapabilities capabilities) {
+    private InstalledProgram.ProgramOutput run(InstalledProgram helm, AppKey release, HelmCapabilities capabilities) {
         List<String> arguments = new ArrayList<>(
                 List.of("template", "--skip-tests", "--include-crds", "--namespace", release.namespace()));
         arguments.addAll(capabilities.arguments());
@@ -88,7 +89,7 @@ public record Chart(Path path, List<Path> values, List<String> settings, ChartTa
     }
 
     /**
-     * Returns a warning if {@code helm install} would render different objects on some members, because their
+     * Returns a warning if {@code helm install} would render different objects on some member clusters, because their
      * Kubernetes versions or kinds differ.
      */
     private Optional<String> differenceOfMembers(
@@ -114,7 +115,7 @@ public record Chart(Path path, List<Path> values, List<String> settings, ChartTa
     }
 
     /** Returns the names of the templates that another run rendered differently, or that only one of the runs has. */
-    private Set<String> differing(Map<String, String> files, InstalledProgram.Printed other) {
+    private Set<String> differing(Map<String, String> files, InstalledProgram.ProgramOutput other) {
         Map<String, String> others = templates(other.output());
         Set<String> names = new LinkedHashSet<>(files.keySet());
         names.addAll(others.keySet());
@@ -129,7 +130,10 @@ public record Chart(Path path, List<Path> values, List<String> settings, ChartTa
             return;
         }
         try (InputStream in = Files.newInputStream(file)) {
-            StrictReader.readFile(in.readNBytes(StrictReader.LIMIT + 1)).value().orElse(List.of()).stream()
+            StrictDocumentParser.readFile(in.readNBytes(StrictDocumentParser.LIMIT + 1))
+                    .value()
+                    .orElse(List.of())
+                    .stream()
                     .flatMap(document -> SopsDetector.problem(document).stream())
                     .findFirst()
                     .ifPresent(problem -> {

@@ -1,7 +1,7 @@
 package io.qonnect.client.publish.rendering;
 
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.text.Texts;
+import io.qonnect.client.text.DisplayFormatter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,14 +24,14 @@ record InstalledProgram(String name, String guide) {
      * @param output the text on standard output
      * @param remarks the lines on standard error
      */
-    record Printed(String output, List<String> remarks) {}
+    record ProgramOutput(String output, List<String> remarks) {}
 
     /**
      * Runs the program and waits until it ends.
      *
      * @param input name of the chart or Kustomization that is rendered, for error messages
      */
-    Printed run(String input, List<String> arguments) {
+    ProgramOutput run(String input, List<String> arguments) {
         List<String> command = new ArrayList<>(List.of(name));
         command.addAll(arguments);
         Process process;
@@ -44,19 +44,20 @@ record InstalledProgram(String name, String guide) {
         }
         try {
             process.getOutputStream().close();
-            CompletableFuture<String> said = CompletableFuture.supplyAsync(() -> text(process.getErrorStream()));
+            CompletableFuture<String> outputText = CompletableFuture.supplyAsync(() -> text(process.getErrorStream()));
             String output = text(process.getInputStream());
-            List<String> remarks = said.join()
+            List<String> remarks = outputText
+                    .join()
                     .lines()
                     .filter(line -> !line.isBlank())
-                    .map(Texts::plain)
+                    .map(DisplayFormatter::plain)
                     .toList();
             if (process.waitFor() != 0) {
                 List<String> sentences = new ArrayList<>(List.of(name + " cannot render " + input + ":"));
                 sentences.addAll(remarks);
                 throw RequestFailed.refused(sentences);
             }
-            return new Printed(output, remarks);
+            return new ProgramOutput(output, remarks);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {

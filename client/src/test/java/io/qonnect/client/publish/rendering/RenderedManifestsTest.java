@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RenderedManifestsTest {
     private static final AppKey SHOP = AppKey.parse("team/shop");
     private static final HelmCapabilities NONE = new HelmCapabilities(null, Set.of());
-    private static final ChartTarget NOWHERE = new ChartTarget(NONE, NONE, List.of());
+    private static final HelmTargetCluster NOWHERE = new HelmTargetCluster(NONE, NONE, List.of());
 
     @TempDir
     @SuppressWarnings("NullAway.Init")
@@ -119,7 +119,8 @@ class RenderedManifestsTest {
 
     @Test
     void passesOnWarnings() throws IOException {
-        RenderedManifests rendering = Kustomization.render(program("echo careful >&2; echo 'kind: Service'"), folder);
+        RenderedManifests rendering =
+                KustomizationRenderer.render(program("echo careful >&2; echo 'kind: Service'"), folder);
         assertThat(rendering.remarks()).containsExactly("careful");
         assertThat(rendering.files()).containsEntry(folder + ", rendered", "kind: Service\n");
     }
@@ -127,7 +128,7 @@ class RenderedManifestsTest {
     @Test
     void passesOnErrors() throws IOException {
         InstalledProgram kubectl = program("echo no such resource >&2; exit 1");
-        assertThatThrownBy(() -> Kustomization.render(kubectl, folder))
+        assertThatThrownBy(() -> KustomizationRenderer.render(kubectl, folder))
                 .isInstanceOfSatisfying(RequestFailed.class, refused -> {
                     assertThat(refused.kind()).isEqualTo(RequestFailed.Kind.Refused);
                     assertThat(refused.sentences())

@@ -26,12 +26,12 @@ import okhttp3.Request;
 import okhttp3.Response;
 import org.jspecify.annotations.Nullable;
 
-/** Sends the gateway's requests to the hub's API server. Thread safe. */
+/** Sends the gateway's requests to the hub cluster's API server. Thread safe. */
 final class HubClient implements HubApi {
     static final String RESOURCES = "/apis/" + ApplicationReader.API_VERSION + "/applications";
     private static final String DEFINITION =
             "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/applications.qonnect.io";
-    private static final int LONGEST_ERROR = 500;
+    private static final int MAX_ERROR_LENGTH = 500;
 
     private final ApiClient api;
     private final Supplier<List<HubResource>> cache;
@@ -81,7 +81,7 @@ final class HubClient implements HubApi {
                 + "/applications/" + resource.name() + subresource;
         try (Response response = send("PATCH", path, "application/json-patch+json", patch)) {
             if (response.code() == 404 || response.code() == 409) {
-                throw new HubApi.Outdated(resource.id());
+                throw new HubApi.StaleResourceException(resource.id());
             }
             try (JsonParser in = ResourceParser.open(body(response))) {
                 HubResource written = ResourceParser.resource(in);
@@ -169,7 +169,7 @@ final class HubClient implements HubApi {
         if (!response.isSuccessful()) {
             throw new IOException(response.request().method() + " "
                     + response.request().url().encodedPath() + " was answered with " + response.code() + ": "
-                    + response.peekBody(LONGEST_ERROR).string().strip());
+                    + response.peekBody(MAX_ERROR_LENGTH).string().strip());
         }
         return response.body().byteStream();
     }

@@ -10,11 +10,11 @@ import io.kubernetes.client.informer.impl.DefaultSharedIndexInformer;
 import io.kubernetes.client.openapi.ApiClient;
 import io.kubernetes.client.util.ClientBuilder;
 import io.kubernetes.client.util.KubeConfig;
-import io.qonnect.gateway.api.ChangeWriter;
+import io.qonnect.gateway.api.UserChangeWriter;
 import io.qonnect.gateway.hub.HubApi;
 import io.qonnect.gateway.hub.HubSettings;
 import io.qonnect.gateway.hub.Reconciler;
-import io.qonnect.gateway.hub.kubernetes.ResourceSource.Item;
+import io.qonnect.gateway.hub.kubernetes.ApplicationListerWatcher.Item;
 import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.kb.access.LogThrottle;
 import io.qonnect.kb.name.AppKey;
@@ -54,13 +54,13 @@ public final class HubController implements AutoCloseable {
     private final HubElection election;
     private final FederationModel model;
 
-    /** Creates a controller without starting it. Fails if the credentials for the hub cannot be read. */
-    public HubController(HubSettings settings, FederationModel model, ChangeWriter writer) throws IOException {
+    /** Creates a controller without starting it. Fails if the credentials for the hub cluster cannot be read. */
+    public HubController(HubSettings settings, FederationModel model, UserChangeWriter writer) throws IOException {
         this.model = model;
         ApiClient api = connect(settings.kubeconfig());
         informer = new DefaultSharedIndexInformer<>(
                 Item.class,
-                new ResourceSource(api),
+                new ApplicationListerWatcher(api),
                 RESYNC.toMillis(),
                 new Cache<>(),
                 (type, failure) -> warn(
@@ -156,7 +156,7 @@ public final class HubController implements AutoCloseable {
                 reconciler.reconcile(item.resource()).ifPresent(delay -> queue.addAfter(id, delay));
             }
             queue.forget(id);
-        } catch (HubApi.Outdated changed) {
+        } catch (HubApi.StaleResourceException changed) {
             queue.addRateLimited(id);
         } catch (IOException | RuntimeException e) {
             warn("A resource cannot be reconciled now, and is tried again.", e);

@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Uses a Kubernetes Lease to elect the gateway replica that mirrors the hub. A brief overlap of two leaders is
- * harmless: writes to the hub are conditional on the resource version, and Intake ignores a record that changes
- * nothing.
+ * Uses a Kubernetes Lease to elect the gateway replica that mirrors the hub cluster's Application resources to Kafka. A
+ * brief overlap of two leaders is harmless: writes to the hub cluster are conditional on the resource version, and the
+ * Intake validator ignores a record that changes nothing.
  */
 final class HubElection implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HubElection.class);

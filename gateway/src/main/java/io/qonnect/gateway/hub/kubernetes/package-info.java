@@ -1,4 +1,4 @@
-/** The hub's API server, through the official client: informer, work queue and leader election. */
+/** The hub cluster's API server, through the official client: informer, work queue and leader election. */
 @NullMarked
 package io.qonnect.gateway.hub.kubernetes;
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class BrowserCookie {
     private static final int PART_LENGTH = 3800;
     private static final int PARTS = 3;
-    static final int LONGEST_VALUE = PART_LENGTH * PARTS;
+    static final int MAX_VALUE_LENGTH = PART_LENGTH * PARTS;
 
     private final String name;
     private final boolean https;
@@ -50,7 +50,7 @@ final class BrowserCookie {
 
     /** Replaces the value. The reply's headers must not have been sent. */
     void write(RoutingContext request, String value) {
-        if (value.length() > LONGEST_VALUE) {
+        if (value.length() > MAX_VALUE_LENGTH) {
             throw new IllegalArgumentException(
                     "A cookie of " + value.length() + " characters is more than browsers keep");
         }

@@ -20,7 +20,7 @@ final class BrowserRoutes {
      */
     static final String REQUEST_HEADER = "X-Qonnect-Request";
 
-    private static final int LONGEST_BODY = 16 * 1024;
+    private static final int MAX_BODY_BYTES = 16 * 1024;
 
     private BrowserRoutes() {}
 
@@ -62,7 +62,7 @@ final class BrowserRoutes {
     /** Adds the route at which a browser trades a token for a cookie. */
     static void mountToken(Router router, BrowserCookie cookie, Function<String, Future<Boolean>> isValid) {
         router.post("/auth/token")
-                .handler(BodyHandler.create(false).setBodyLimit(LONGEST_BODY))
+                .handler(BodyHandler.create(false).setBodyLimit(MAX_BODY_BYTES))
                 .handler(request -> {
                     String origin = request.request().getHeader("Origin");
                     if (origin != null && LoopbackHosts.protectedUrl(origin).isEmpty()) {
@@ -71,7 +71,7 @@ final class BrowserRoutes {
                                 "The browser keeps a login only with TLS or on loopback. Open the console with https://.");
                     }
                     String token = token(request);
-                    boolean fits = BearerToken.isWellFormed(token) && token.length() <= BrowserCookie.LONGEST_VALUE;
+                    boolean fits = BearerToken.isWellFormed(token) && token.length() <= BrowserCookie.MAX_VALUE_LENGTH;
                     (fits ? isValid.apply(token) : Future.succeededFuture(false))
                             .onFailure(failed -> request.fail(unavailable(failed)))
                             .onSuccess(valid -> {

@@ -1,7 +1,7 @@
 package io.qonnect.gateway.vertx.login;
 
 import io.qonnect.gateway.access.User;
-import io.qonnect.gateway.kubernetes.KubernetesUsers;
+import io.qonnect.gateway.kubernetes.KubernetesUserResolver;
 import io.qonnect.gateway.vertx.Login;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -15,10 +15,10 @@ import java.util.Set;
  */
 final class KubernetesLogin implements Login {
     private final Vertx vertx;
-    private final KubernetesUsers users;
+    private final KubernetesUserResolver users;
     private final BrowserCookie cookie;
 
-    KubernetesLogin(Vertx vertx, KubernetesUsers users, boolean https) {
+    KubernetesLogin(Vertx vertx, KubernetesUserResolver users, boolean https) {
         this.vertx = vertx;
         this.users = users;
         cookie = BrowserCookie.session(https);

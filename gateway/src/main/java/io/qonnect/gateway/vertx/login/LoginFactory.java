@@ -1,6 +1,6 @@
 package io.qonnect.gateway.vertx.login;
 
-import io.qonnect.gateway.kubernetes.KubernetesUsers;
+import io.qonnect.gateway.kubernetes.KubernetesUserResolver;
 import io.qonnect.gateway.vertx.Login;
 import io.vertx.core.Vertx;
 import java.net.URI;
@@ -43,8 +43,8 @@ public final class LoginFactory {
                 boolean https = url(settings)
                         .filter(url -> url.getScheme().equals("https"))
                         .isPresent();
-                yield ApiServerReviews.connect(vertx, settings, clock)
-                        .map(reviews -> new KubernetesLogin(vertx, new KubernetesUsers(reviews, clock), https));
+                yield HttpAccessReviewClient.connect(vertx, settings, clock)
+                        .map(reviews -> new KubernetesLogin(vertx, new KubernetesUserResolver(reviews, clock), https));
             }
             default -> {
                 settings.addProblem(LOGIN + " is '" + name + "'; it must be none, token, oidc or kubernetes.");

@@ -2,7 +2,7 @@ package io.qonnect.gateway.vertx.login;
 
 import io.qonnect.kb.access.EnvironmentReader;
 import io.qonnect.kb.access.PemLoader;
-import io.qonnect.kb.access.TextFile;
+import io.qonnect.kb.access.TextFileReader;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.net.TrustOptions;
 import java.io.IOException;
@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 /** The environment variables of the logins. Each method adds what is wrong with a variable to the list of problems. */
 final class LoginSettings {
     /** The length below which a token or key could be guessed. {@code openssl rand -hex 16} prints 32 characters. */
-    static final int SHORTEST_SECRET = 32;
+    static final int MIN_SECRET_LENGTH = 32;
 
     private static final int TIMEOUT_MILLIS = 10_000;
 
@@ -55,8 +55,8 @@ final class LoginSettings {
     Optional<String> fileText(String variable) {
         return optional(variable).flatMap(file -> {
             try {
-                return Optional.of(
-                        TextFile.read(Path.of(file), StandardCharsets.UTF_8).strip());
+                return Optional.of(TextFileReader.read(Path.of(file), StandardCharsets.UTF_8)
+                        .strip());
             } catch (IOException | InvalidPathException unreadable) {
                 // the message omits the path, because users may have pasted the secret in its place
                 addProblem(variable + " names no file that can be read ("
@@ -68,10 +68,10 @@ final class LoginSettings {
 
     /** Returns a secret that the operator has generated, from the file that a variable names. */
     Optional<String> secret(String variable) {
-        String advice =
-                "a file with at least " + SHORTEST_SECRET + " random characters, as `openssl rand -hex 32` prints them";
+        String advice = "a file with at least " + MIN_SECRET_LENGTH
+                + " random characters, as `openssl rand -hex 32` prints them";
         Optional<String> secret = required(variable, "the path of " + advice).flatMap(file -> fileText(variable));
-        if (secret.isPresent() && secret.get().length() < SHORTEST_SECRET) {
+        if (secret.isPresent() && secret.get().length() < MIN_SECRET_LENGTH) {
             addProblem(variable + " names a file whose text is too short; it must name " + advice + ".");
             return Optional.empty();
         }

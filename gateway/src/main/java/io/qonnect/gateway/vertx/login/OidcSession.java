@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A user's session, made from the claims of an OpenID provider. A browser keeps the session in a sealed cookie, so the
- * replicas share no state.
+ * A user's session, made from the claims of an OpenID provider. A browser keeps the session in an encrypted cookie, so
+ * the replicas share no state.
  *
  * @param subject the provider's own, permanent name of the user
  * @param groups only the groups that a grant names, which keeps the cookie small
@@ -52,8 +52,8 @@ record OidcSession(
                 refreshToken);
     }
 
-    static Optional<OidcSession> open(String cookie, CookieSeal seal) {
-        return seal.open(cookie).flatMap(json -> {
+    static Optional<OidcSession> open(String cookie, CookieCipher cipher) {
+        return cipher.open(cookie).flatMap(json -> {
             try {
                 return Optional.of(Json.mapper().readValue(json, OidcSession.class));
             } catch (JsonProcessingException ofAnotherVersion) {
@@ -62,8 +62,8 @@ record OidcSession(
         });
     }
 
-    String seal(CookieSeal seal) {
-        return seal.seal(Json.mapper().valueToTree(this).toString());
+    String seal(CookieCipher cipher) {
+        return cipher.seal(Json.mapper().valueToTree(this).toString());
     }
 
     boolean isValid(Instant now) {

@@ -27,7 +27,7 @@ record OidcSettings(
         String groupsClaim,
         HttpClientOptions client,
         Grants grants,
-        CookieSeal seal) {
+        CookieCipher seal) {
     static final String ISSUER = "QONNECT_GATEWAY_OIDC_ISSUER";
     static final String CLIENT_ID = "QONNECT_GATEWAY_OIDC_CLIENT_ID";
     static final String CLIENT_SECRET_FILE = "QONNECT_GATEWAY_OIDC_CLIENT_SECRET_FILE";
@@ -52,7 +52,7 @@ record OidcSettings(
                     CLIENT_SECRET_FILE + " names an empty file. For a public client, leave the variable out.");
         }
         Optional<Grants> grants = grants(settings);
-        Optional<CookieSeal> seal = settings.secret(COOKIE_KEY_FILE).map(CookieSeal::new);
+        Optional<CookieCipher> seal = settings.secret(COOKIE_KEY_FILE).map(CookieCipher::new);
         HttpClientOptions client = settings.clientOptions(CA);
         if (url.isEmpty() || issuer.isEmpty() || clientId.isEmpty() || grants.isEmpty() || seal.isEmpty()) {
             return Optional.empty();

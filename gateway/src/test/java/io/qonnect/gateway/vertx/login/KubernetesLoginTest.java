@@ -69,9 +69,9 @@ class KubernetesLoginTest extends LoginFixture {
         environment.putAll(Map.of(
                 LoginFactory.LOGIN,
                 "kubernetes",
-                ApiServerReviews.URL,
+                HttpAccessReviewClient.URL,
                 "http://127.0.0.1:" + serve(router),
-                ApiServerReviews.TOKEN_FILE,
+                HttpAccessReviewClient.TOKEN_FILE,
                 file("token", "first\n")));
     }
 
@@ -110,7 +110,7 @@ class KubernetesLoginTest extends LoginFixture {
 
     @Test
     void refusesATokenForAnotherAudience() {
-        environment.put(ApiServerReviews.AUDIENCE, "qonnect");
+        environment.put(HttpAccessReviewClient.AUDIENCE, "qonnect");
 
         assertThat(browser.logIn(replica(), "valid").status()).isEqualTo(401);
     }
@@ -130,10 +130,10 @@ class KubernetesLoginTest extends LoginFixture {
 
     @Test
     void needsAnApiServerWithTls() {
-        environment.put(ApiServerReviews.URL, "http://api.example.org");
+        environment.put(HttpAccessReviewClient.URL, "http://api.example.org");
         assertThat(problems(false)).singleElement().asString().contains("https://HOST");
 
-        environment.remove(ApiServerReviews.URL);
+        environment.remove(HttpAccessReviewClient.URL);
         assertThat(problems(false)).singleElement().asString().contains("runs in no pod");
     }
 }

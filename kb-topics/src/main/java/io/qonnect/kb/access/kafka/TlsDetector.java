@@ -18,7 +18,7 @@ final class TlsDetector {
      * An {@code ApiVersions} request, version 0, correlation id 0, without client id. Every broker answers it without
      * authentication.
      */
-    private static final byte[] QUESTION = HexFormat.of().parseHex("0000000a0012000000000000ffff");
+    private static final byte[] API_VERSIONS_REQUEST = HexFormat.of().parseHex("0000000a0012000000000000ffff");
 
     /** First byte of a TLS alert. A Kafka response begins with its length, whose first byte is never this large. */
     private static final int ALERT = 0x15;
@@ -31,7 +31,7 @@ final class TlsDetector {
      * Returns a problem message with its fix if a broker unexpectedly requires TLS. Returns empty otherwise, also when
      * no broker answers.
      */
-    static Optional<String> problem(KafkaAccess kafka) {
+    static Optional<String> problem(KafkaConnectionSettings kafka) {
         String protocol = kafka.security().getOrDefault("security.protocol", "PLAINTEXT");
         if (!protocol.toUpperCase(Locale.ROOT).endsWith("PLAINTEXT")) {
             return Optional.empty();
@@ -42,7 +42,7 @@ final class TlsDetector {
                 .findFirst()
                 .filter(answer -> answer == ALERT)
                 .map(tls -> "Kafka at " + kafka.bootstrapServers() + " speaks TLS; name a file of client settings with"
-                        + " security.protocol=SSL or SASL_SSL in " + KafkaAccess.FILE + ".");
+                        + " security.protocol=SSL or SASL_SSL in " + KafkaConnectionSettings.FILE + ".");
     }
 
     /** Returns the first byte of the response; -1 = no response. */
@@ -55,7 +55,7 @@ final class TlsDetector {
                     new InetSocketAddress(
                             server.substring(0, Math.max(0, colon)).strip(), port),
                     MILLIS);
-            socket.getOutputStream().write(QUESTION);
+            socket.getOutputStream().write(API_VERSIONS_REQUEST);
             return socket.getInputStream().read();
         } catch (IOException | IllegalArgumentException silent) {
             return -1;

@@ -6,22 +6,22 @@ import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.QosSpec;
-import io.qonnect.kb.application.SharedObjects;
+import io.qonnect.kb.application.SharedObjectFinder;
 import io.qonnect.kb.application.reading.manifest.HelmHooks;
 import io.qonnect.kb.application.reading.manifest.Manifest;
 import io.qonnect.kb.application.reading.manifest.NodeRequirementCheck;
-import io.qonnect.kb.application.reading.manifest.ServerFields;
+import io.qonnect.kb.application.reading.manifest.ServerFieldRemover;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.kubernetes.ManifestValueConverter;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.DnsLabel;
+import io.qonnect.kb.reader.DocumentParseResult;
 import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.InspectedDocument;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.Problems;
 import io.qonnect.kb.reader.ReadResult;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.reader.ValueChecks;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -53,11 +53,11 @@ public final class ApplicationReader {
 
     /** Returns the normalised application, or all syntax and validation problems in order of lines. */
     public static ReadResult<Application> read(byte[] bytes) {
-        return read(StrictReader.inspect(bytes));
+        return read(StrictDocumentParser.inspect(bytes));
     }
 
     /** Reads a document that was parsed before. */
-    public static ReadResult<Application> read(InspectedDocument inspected) {
+    public static ReadResult<Application> read(DocumentParseResult inspected) {
         LocatedValue document = inspected.orNull();
         if (document == null) {
             return ReadResult.refused(inspected.problems());
@@ -95,7 +95,7 @@ public final class ApplicationReader {
     /**
      * Returns the key of an application if the document states it, even when the rest of the application is invalid.
      */
-    public static Optional<AppKey> keyOf(InspectedDocument inspected) {
+    public static Optional<AppKey> keyOf(DocumentParseResult inspected) {
         return inspected.document().flatMap(document -> {
             Optional<LocatedValue> metadata = document.field("metadata");
             Optional<String> name = metadata.flatMap(m -> label(m, "name"));
@@ -112,23 +112,23 @@ public final class ApplicationReader {
                 .filter(DnsLabel::is);
     }
 
-    private ReadResult<Application> read(List<Problem> ofWriting) {
+    private ReadResult<Application> read(List<Problem> syntaxProblems) {
         Optional<Application> application = checks.isObject(root) ? document() : Optional.empty();
-        List<Problem> all = merged(ofWriting);
+        List<Problem> all = merged(syntaxProblems);
         return all.isEmpty() && application.isPresent() ? ReadResult.ok(application.get()) : ReadResult.refused(all);
     }
 
     /** Merges syntax and validation problems, without validation problems that only follow from a syntax problem. */
-    private List<Problem> merged(List<Problem> ofWriting) {
-        List<Problem> all = new ArrayList<>(ofWriting);
+    private List<Problem> merged(List<Problem> syntaxProblems) {
+        List<Problem> all = new ArrayList<>(syntaxProblems);
         checks.problems().list().stream()
                 .flatMap(p -> paper == null ? Stream.of(p) : paper.asWritten(p).stream())
-                .filter(p -> ofWriting.stream().noneMatch(w -> isCausedBy(p, w)))
+                .filter(p -> syntaxProblems.stream().noneMatch(w -> isCausedBy(p, w)))
                 .forEach(all::add);
         all.sort(Comparator.comparing((Problem p) -> p.file() == null ? "" : p.file())
                 .thenComparingInt(Problem::line)
                 .thenComparingInt(Problem::column));
-        return all.subList(0, Math.min(all.size(), Problems.MOST));
+        return all.subList(0, Math.min(all.size(), Problems.MAX_PROBLEMS));
     }
 
     private static boolean isCausedBy(Problem meaning, Problem writing) {
@@ -143,7 +143,7 @@ public final class ApplicationReader {
     }
 
     private Optional<Application> document() {
-        checks.fields(root, List.of("apiVersion", "kind", "metadata", "spec"), PlannedFields.DOCUMENT);
+        checks.fields(root, List.of("apiVersion", "kind", "metadata", "spec"), UnimplementedFields.DOCUMENT);
         requireValue("apiVersion", API_VERSION);
         requireValue("kind", KIND);
         Optional<AppKey> key = checks.required(root, "metadata", "Write metadata: {name: ...}")
@@ -177,7 +177,7 @@ public final class ApplicationReader {
         for (LocatedValue field : metadata.fields()) {
             boolean isOfTools = List.of("labels", "annotations").contains(field.key())
                     && field.value().isObject();
-            if (isOfTools || ServerFields.isServerMetadata(field)) {
+            if (isOfTools || ServerFieldRemover.isServerMetadata(field)) {
                 own = own.without(field.key());
             }
         }
@@ -218,8 +218,9 @@ public final class ApplicationReader {
                         "failover",
                         "rescheduling",
                         "deletionPolicy"),
-                PlannedFields.SPEC);
-        // only a hub acts on the deletion policy, so the policy is not part of the wish
+                UnimplementedFields.SPEC);
+        // the deletion policy matters only where the application is a Kubernetes resource, so it is not part of the
+        // normalised specification
         at.field("deletionPolicy")
                 .ifPresent(policy -> checks.oneOf(policy, new TreeMap<>(Map.of("Delete", false, "Orphan", true))));
         Optional<ClusterAffinity> placement = at.field("placement").map(p -> new PlacementReader(checks).placement(p));
@@ -233,7 +234,7 @@ public final class ApplicationReader {
         FailoverReader failover = new FailoverReader(checks, at.field("failover"));
         Optional<LocatedValue> rescheduling = at.field("rescheduling").filter(checks::isObject);
         rescheduling.ifPresent(
-                r -> checks.fields(r, List.of("minImprovementPercent", "cooldown"), PlannedFields.RESCHEDULING));
+                r -> checks.fields(r, List.of("minImprovementPercent", "cooldown"), UnimplementedFields.RESCHEDULING));
         double improvement = rescheduling
                 .flatMap(r -> r.field("minImprovementPercent"))
                 .map(m -> checks.number(m, 0, 100).orElse(0))
@@ -260,7 +261,7 @@ public final class ApplicationReader {
                 .map(reader::read)
                 .toList();
         checkUnique(drafts);
-        return ImpliedServices.add(drafts);
+        return CamelServiceInjector.add(drafts);
     }
 
     private List<ComponentSpec> components(
@@ -269,11 +270,11 @@ public final class ApplicationReader {
             @Nullable Integer startDeadline,
             boolean adopt) {
         ConnectivityReader connectivity = new ConnectivityReader(checks, drafts);
-        NodeRequirementCheck needs = new NodeRequirementCheck(checks);
+        NodeRequirementCheck requirementCheck = new NodeRequirementCheck(checks);
         List<ComponentSpec> components = new ArrayList<>();
         for (UnresolvedComponent draft : drafts) {
             ClusterAffinity affinity = draft.affinity().orElse(placement);
-            needs.check(draft.manifests(), affinity);
+            requirementCheck.check(draft.manifests(), affinity);
             var dependencies = connectivity.edges(draft);
             components.add(new ComponentSpec(
                             draft.name().orElse(""),
@@ -294,12 +295,12 @@ public final class ApplicationReader {
                     .withForeignServices(connectivity.foreignServices(draft))
                     .withAddresses(connectivity.addresses(draft)));
         }
-        return SharedObjects.resolve(new EntryReader(checks).split(drafts, components));
+        return SharedObjectFinder.resolve(new EntryPointReader(checks).split(drafts, components));
     }
 
     private void checkUnique(List<UnresolvedComponent> drafts) {
         Map<String, UnresolvedComponent> names = new LinkedHashMap<>();
-        Map<String, List<Owned>> objects = new LinkedHashMap<>();
+        Map<String, List<ObjectTiers>> objects = new LinkedHashMap<>();
         for (UnresolvedComponent draft : drafts) {
             draft.name().ifPresent(name -> {
                 UnresolvedComponent first = names.putIfAbsent(name, draft);
@@ -320,7 +321,7 @@ public final class ApplicationReader {
     }
 
     /** An object with the tiers in which it may be placed. */
-    private record Owned(List<Tier> tiers, LocatedValue at) {
+    private record ObjectTiers(List<Tier> tiers, LocatedValue at) {
         /**
          * Whether this object and an object with the given tiers could be placed in the same cluster. Each cluster has
          * one tier, so objects with disjoint tiers never conflict.
@@ -330,11 +331,11 @@ public final class ApplicationReader {
         }
     }
 
-    private void checkUnique(UnresolvedComponent draft, Manifest object, Map<String, List<Owned>> objects) {
-        List<Owned> same = objects.computeIfAbsent(object.id(), id -> new ArrayList<>());
-        Optional<Owned> met =
+    private void checkUnique(UnresolvedComponent draft, Manifest object, Map<String, List<ObjectTiers>> objects) {
+        List<ObjectTiers> same = objects.computeIfAbsent(object.id(), id -> new ArrayList<>());
+        Optional<ObjectTiers> met =
                 same.stream().filter(o -> o.overlaps(draft.tiers())).findFirst();
-        same.add(new Owned(draft.tiers(), object.at()));
+        same.add(new ObjectTiers(draft.tiers(), object.at()));
         if (met.isPresent() && !checks.problems().isFull()) {
             LocatedValue first = met.get().at();
             checks.add(object.at()

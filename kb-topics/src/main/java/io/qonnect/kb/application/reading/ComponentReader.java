@@ -1,13 +1,13 @@
 package io.qonnect.kb.application.reading;
 
-import io.qonnect.kb.application.reading.manifest.CamelTraits;
-import io.qonnect.kb.application.reading.manifest.ComponentRequest;
+import io.qonnect.kb.application.reading.manifest.CamelTraitReader;
+import io.qonnect.kb.application.reading.manifest.ComponentResourceRequest;
 import io.qonnect.kb.application.reading.manifest.DuplicateListKeyCheck;
 import io.qonnect.kb.application.reading.manifest.HelmHooks;
 import io.qonnect.kb.application.reading.manifest.Manifest;
 import io.qonnect.kb.application.reading.manifest.ManifestReader;
-import io.qonnect.kb.application.reading.manifest.PodRequests;
-import io.qonnect.kb.application.reading.manifest.PodSecurity;
+import io.qonnect.kb.application.reading.manifest.PodRequestCalculator;
+import io.qonnect.kb.application.reading.manifest.PodSecurityCheck;
 import io.qonnect.kb.application.reading.manifest.PodSelectorCheck;
 import io.qonnect.kb.application.reading.manifest.RoleBindingCheck;
 import io.qonnect.kb.cluster.Resources;
@@ -24,7 +24,7 @@ final class ComponentReader {
     /** Problem text for a component without objects. */
     static final String EMPTY = "is empty";
 
-    private static final int MOST_REPLICAS = 1000;
+    private static final int MAX_REPLICAS = 1000;
     private static final List<String> FIELDS = List.of(
             "name",
             "tier",
@@ -42,9 +42,9 @@ final class ComponentReader {
     private final HelmHooks hooks;
     private final ManifestReader manifests;
     private final PlacementReader placement;
-    private final PodSecurity security;
+    private final PodSecurityCheck security;
     private final DuplicateListKeyCheck lists;
-    private final PodRequests requests;
+    private final PodRequestCalculator requests;
     private final PodSelectorCheck selector;
     private final RoleBindingCheck bindings;
 
@@ -53,9 +53,9 @@ final class ComponentReader {
         this.hooks = hooks;
         this.manifests = new ManifestReader(checks, namespace, hooks);
         this.placement = new PlacementReader(checks);
-        this.security = new PodSecurity(checks);
+        this.security = new PodSecurityCheck(checks);
         this.lists = new DuplicateListKeyCheck(checks);
-        this.requests = new PodRequests(checks);
+        this.requests = new PodRequestCalculator(checks);
         this.selector = new PodSelectorCheck(checks);
         this.bindings = new RoleBindingCheck(checks, namespace);
     }
@@ -63,7 +63,7 @@ final class ComponentReader {
     UnresolvedComponent read(LocatedValue at) {
         Optional<LocatedValue> files = at.field("manifestFiles");
         files.ifPresent(this::refuseFiles);
-        checks.fields(at, FIELDS, PlannedFields.COMPONENT);
+        checks.fields(at, FIELDS, UnimplementedFields.COMPONENT);
         Optional<String> name =
                 checks.required(at, "name", "Name the component").flatMap(checks::dnsLabel);
         List<Manifest> objects = files.isPresent() ? List.of() : objects(at);
@@ -72,7 +72,7 @@ final class ComponentReader {
                 name,
                 at.field("tier").map(placement::tiers).orElse(List.of()),
                 replicas(at, objects),
-                ComponentRequest.of(objects, this::request),
+                ComponentResourceRequest.of(objects, this::request),
                 at.field("placement").map(placement::placement),
                 new TimeSpanReader(checks).startDeadline(at),
                 adopt(at, checks),
@@ -103,7 +103,7 @@ final class ComponentReader {
         return at.fields().stream()
                 .filter(field -> !FIELDS.contains(field.key()))
                 .flatMap(field -> DidYouMean.nearest(field.key(), FIELDS).stream())
-                .anyMatch(meant -> meant.startsWith("manifest"));
+                .anyMatch(suggestion -> suggestion.startsWith("manifest"));
     }
 
     private List<Manifest> objects(LocatedValue at) {
@@ -140,10 +140,10 @@ final class ComponentReader {
         bindings.check(object);
         lists.check(object, pod);
         if (object.kind().isIntegration()) {
-            CamelTraits.checkForm(object.at(), checks);
-            Optional<LocatedValue> container = CamelTraits.container(object.at());
+            CamelTraitReader.checkForm(object.at(), checks);
+            Optional<LocatedValue> container = CamelTraitReader.container(object.at());
             container.ifPresent(security::checkTrait);
-            CamelTraits.securityContext(object.at()).ifPresent(security::checkTrait);
+            CamelTraitReader.securityContext(object.at()).ifPresent(security::checkTrait);
             return requests.ofTrait(container);
         }
         Resources one = pod.map(requests::of).orElse(Resources.ZERO);
@@ -159,19 +159,19 @@ final class ComponentReader {
         List<Manifest> workloads =
                 objects.stream().filter(o -> o.kind().hasReplicas()).toList();
         Optional<LocatedValue> own = at.field("replicas");
-        OptionalInt wanted = own.isPresent() ? checks.wholeNumber(own.get(), 0, MOST_REPLICAS) : OptionalInt.empty();
+        OptionalInt wanted = own.isPresent() ? checks.wholeNumber(own.get(), 0, MAX_REPLICAS) : OptionalInt.empty();
         if (own.isPresent() && workloads.isEmpty() && !objects.isEmpty()) {
             checks.add(
                     own.get().wrong(ErrorCodes.REPLICAS, "only a Deployment or StatefulSet has replicas", "Remove it"));
         }
         int sum = 0;
         for (Manifest workload : workloads) {
-            int said = replicasOf(workload);
-            int replicas = wanted.orElse(said);
+            int declaredReplicas = replicasOf(workload);
+            int replicas = wanted.orElse(declaredReplicas);
             workload.object().withObject("/spec").put("replicas", replicas);
             sum += replicas;
         }
-        return ComponentRequest.haveOwnReplicas(workloads)
+        return ComponentResourceRequest.haveOwnReplicas(workloads)
                 ? sum
                 : workloads.stream().findFirst().map(Manifest::replicas).orElse(wanted.orElse(1));
     }
@@ -180,7 +180,7 @@ final class ComponentReader {
         return workload.at()
                 .field("spec")
                 .flatMap(s -> s.field("replicas"))
-                .map(r -> checks.wholeNumber(r, 0, MOST_REPLICAS).orElse(1))
+                .map(r -> checks.wholeNumber(r, 0, MAX_REPLICAS).orElse(1))
                 .orElse(1);
     }
 }

@@ -1,14 +1,14 @@
 package io.qonnect.kb.application.reading;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.kb.application.CalledAddress;
+import io.qonnect.kb.application.CrossAppServiceRef;
 import io.qonnect.kb.application.Dependency;
-import io.qonnect.kb.application.ForeignService;
-import io.qonnect.kb.application.Placeholders;
-import io.qonnect.kb.application.Placeholders.Placeholder;
+import io.qonnect.kb.application.EndpointPlaceholderResolver;
+import io.qonnect.kb.application.EndpointPlaceholderResolver.Placeholder;
+import io.qonnect.kb.application.ExternalEndpoint;
 import io.qonnect.kb.application.reading.manifest.Kind;
 import io.qonnect.kb.application.reading.manifest.Manifest;
-import io.qonnect.kb.camel.IntegrationService;
+import io.qonnect.kb.camel.CamelServiceGenerator;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.DnsLabel;
@@ -31,9 +31,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Reads the connections of a component, resolves the Service and port of each provider, and checks placeholders. Cycles
- * are allowed: all components start together, and a consumer gets its provider's address as soon as the provider has a
- * copy.
+ * Reads the connections of a component, resolves the Service and port of each provider (called component), and checks
+ * placeholders. Cycles are allowed: all components start together, and a consumer gets its provider's address as soon
+ * as the provider is placed in a cluster.
  */
 final class ConnectivityReader {
     private static final String APPLICATION = "application";
@@ -58,7 +58,7 @@ final class ConnectivityReader {
                 checks.fields(
                         item,
                         List.of("target", APPLICATION, ADDRESS, "port", "service", "maxLatency", "enforcement"),
-                        PlannedFields.EDGE);
+                        UnimplementedFields.EDGE);
                 Dependency.Limit limit = maxLatency(item).orElse(null);
                 provider(item, consumer).ifPresent(provider -> {
                     String target = provider.name().orElse("");
@@ -69,7 +69,7 @@ final class ConnectivityReader {
                                 "each component may be named once",
                                 "Remove one of the two"));
                     }
-                    edge(item, provider)
+                    resolveDependency(item, provider)
                             .ifPresent(dependency -> dependencies.put(target, dependency.withMaxLatency(limit)));
                 });
             }
@@ -79,8 +79,8 @@ final class ConnectivityReader {
     }
 
     /** Returns the Services of other applications that a component names. Those applications may be published later. */
-    List<ForeignService> foreignServices(UnresolvedComponent consumer) {
-        Set<ForeignService> services = new LinkedHashSet<>();
+    List<CrossAppServiceRef> foreignServices(UnresolvedComponent consumer) {
+        Set<CrossAppServiceRef> services = new LinkedHashSet<>();
         for (LocatedValue item :
                 consumer.at().field("connectivity").map(LocatedValue::items).orElse(List.of())) {
             item.field(APPLICATION).ifPresent(at -> {
@@ -88,7 +88,7 @@ final class ConnectivityReader {
                 Optional<AppKey> application = application(at);
                 checks.required(item, "service", "Name the Service of that application that is called")
                         .flatMap(checks::dnsLabel)
-                        .flatMap(service -> application.map(key -> new ForeignService(key, service)))
+                        .flatMap(service -> application.map(key -> new CrossAppServiceRef(key, service)))
                         .ifPresent(services::add);
             });
         }
@@ -96,15 +96,15 @@ final class ConnectivityReader {
     }
 
     /** Returns the addresses outside the application that a component names. */
-    List<CalledAddress> addresses(UnresolvedComponent consumer) {
-        Map<String, CalledAddress> addresses = new LinkedHashMap<>();
+    List<ExternalEndpoint> addresses(UnresolvedComponent consumer) {
+        Map<String, ExternalEndpoint> addresses = new LinkedHashMap<>();
         for (LocatedValue item :
                 consumer.at().field("connectivity").map(LocatedValue::items).orElse(List.of())) {
             item.field(ADDRESS).filter(at -> item.field(APPLICATION).isEmpty()).ifPresent(at -> {
                 checks.fields(item, List.of(ADDRESS, "maxLatency", "enforcement"), List.of());
                 Dependency.Limit limit = maxLatency(item).orElse(null);
                 address(at)
-                        .filter(address -> addresses.put(address, new CalledAddress(address, limit)) != null)
+                        .filter(address -> addresses.put(address, new ExternalEndpoint(address, limit)) != null)
                         .ifPresent(address -> checks.add(item.problem(
                                 ErrorCodes.DUPLICATE_EDGE,
                                 "names " + address + " again",
@@ -170,8 +170,11 @@ final class ConnectivityReader {
         return Optional.ofNullable(provider);
     }
 
-    /** Finds the provider's Service and port for a connection. The user may omit both when there is only one choice. */
-    private Optional<Dependency> edge(LocatedValue at, UnresolvedComponent provider) {
+    /**
+     * Finds the called component's Service and port for a connection. The user may omit both when there is only one
+     * choice.
+     */
+    private Optional<Dependency> resolveDependency(LocatedValue at, UnresolvedComponent provider) {
         Map<String, Set<Integer>> written = services(provider);
         Map<String, Set<Integer>> services = new TreeMap<>(servicesOfIntegrations(provider));
         services.putAll(written);
@@ -190,10 +193,10 @@ final class ConnectivityReader {
         if (portAt.isPresent() && port.isEmpty()) {
             return Optional.empty();
         }
-        List<Dependency> meant = fitting(written, target, service, port);
+        List<Dependency> matching = fitting(written, target, service, port);
         // prefer the Services that the manifests declare; the Service of a Camel K integration is only a fallback,
         // because most integrations have none
-        List<Dependency> possible = meant.isEmpty() ? fitting(services, target, service, port) : meant;
+        List<Dependency> possible = matching.isEmpty() ? fitting(services, target, service, port) : matching;
         if (possible.size() != 1) {
             checks.add(at.problem(
                     ErrorCodes.NO_SERVICE,
@@ -215,12 +218,12 @@ final class ConnectivityReader {
         return fitting;
     }
 
-    /** Returns the Services that Camel K creates for the provider's integrations. */
+    /** Returns the Services that Camel K creates for a called component's integrations. */
     private static Map<String, Set<Integer>> servicesOfIntegrations(UnresolvedComponent provider) {
         Map<String, Set<Integer>> services = new TreeMap<>();
         provider.manifests().stream()
                 .filter(object -> object.kind().isIntegration())
-                .forEach(object -> services.put(object.name(), Set.of(IntegrationService.port(object.object()))));
+                .forEach(object -> services.put(object.name(), Set.of(CamelServiceGenerator.port(object.object()))));
         return services;
     }
 
@@ -247,7 +250,7 @@ final class ConnectivityReader {
 
     private void check(LocatedValue at, Optional<String> own, Set<String> targets) {
         if (at.value().isTextual()) {
-            Placeholders.in(at.value().textValue()).stream()
+            EndpointPlaceholderResolver.in(at.value().textValue()).stream()
                     .filter(p -> components.containsKey(p.component()) && !own.equals(Optional.of(p.component())))
                     .forEach(p -> check(at, p, targets));
         }
@@ -262,9 +265,9 @@ final class ConnectivityReader {
      */
     private void check(LocatedValue at, Placeholder placeholder, Set<String> targets) {
         String name = placeholder.component();
-        boolean known = Placeholders.ATTRIBUTES.contains(placeholder.attribute());
+        boolean known = EndpointPlaceholderResolver.ATTRIBUTES.contains(placeholder.attribute());
         if (!known
-                && DidYouMean.hint(placeholder.attribute(), Placeholders.ATTRIBUTES)
+                && DidYouMean.hint(placeholder.attribute(), EndpointPlaceholderResolver.ATTRIBUTES)
                         .isEmpty()) {
             return;
         }
@@ -279,7 +282,7 @@ final class ConnectivityReader {
             checks.add(at.problem(
                     ErrorCodes.PLACEHOLDER,
                     shown,
-                    "a component has " + DidYouMean.joinWithOr(Placeholders.ATTRIBUTES),
+                    "a component has " + DidYouMean.joinWithOr(EndpointPlaceholderResolver.ATTRIBUTES),
                     "Write ${" + name + ".host} or another of them"));
         }
     }

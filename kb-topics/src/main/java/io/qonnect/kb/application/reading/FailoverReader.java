@@ -3,7 +3,7 @@ package io.qonnect.kb.application.reading;
 import io.qonnect.kb.application.Fencing;
 import io.qonnect.kb.application.reading.manifest.Kind;
 import io.qonnect.kb.application.reading.manifest.Manifest;
-import io.qonnect.kb.camel.ExclusiveIntegration;
+import io.qonnect.kb.camel.StoppableIntegrationConfigurer;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.ValueChecks;
@@ -12,13 +12,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Reads {@code spec.failover}: the toleration time for lost clusters, and the fencing of old copies. */
+/**
+ * Reads {@code spec.failover}: how long to wait for a lost cluster, and whether a component must have stopped there
+ * before it starts elsewhere.
+ */
 final class FailoverReader {
-    private static final int MOST_SECONDS = 10 * 365 * 24 * 3600;
+    private static final int MAX_SECONDS = 10 * 365 * 24 * 3600;
     private static final Map<String, Fencing> FENCING =
             new TreeMap<>(Map.of("None", Fencing.None, "Strict", Fencing.Strict));
 
-    private static final Map<String, String> TRUTH = Map.of("true", "Strict", "false", "None");
+    private static final Map<String, String> BOOLEAN_SUGGESTIONS = Map.of("true", "Strict", "false", "None");
 
     private final ValueChecks checks;
     private final Optional<LocatedValue> failover;
@@ -26,25 +29,25 @@ final class FailoverReader {
     FailoverReader(ValueChecks checks, Optional<LocatedValue> failover) {
         this.checks = checks;
         this.failover = failover.filter(checks::isObject);
-        this.failover.ifPresent(f -> checks.fields(f, List.of("cluster", "fencing"), PlannedFields.FAILOVER));
+        this.failover.ifPresent(f -> checks.fields(f, List.of("cluster", "fencing"), UnimplementedFields.FAILOVER));
     }
 
     int tolerationSeconds() {
         Optional<LocatedValue> cluster =
                 failover.flatMap(f -> f.field("cluster")).filter(checks::isObject);
-        cluster.ifPresent(c -> checks.fields(c, List.of("tolerationSeconds"), PlannedFields.FAILOVER_CLUSTER));
+        cluster.ifPresent(c -> checks.fields(c, List.of("tolerationSeconds"), UnimplementedFields.FAILOVER_CLUSTER));
         return cluster.flatMap(c -> c.field("tolerationSeconds"))
-                .map(t -> checks.wholeNumber(t, 0, MOST_SECONDS).orElse(0))
+                .map(t -> checks.wholeNumber(t, 0, MAX_SECONDS).orElse(0))
                 .orElse(0);
     }
 
     Fencing fencing(List<UnresolvedComponent> components) {
         Fencing fencing = failover.flatMap(f -> f.field("fencing"))
-                .flatMap(f -> checks.oneOf(f, FENCING, TRUTH))
+                .flatMap(f -> checks.oneOf(f, FENCING, BOOLEAN_SUGGESTIONS))
                 .orElse(Fencing.None);
         if (fencing == Fencing.Strict) {
             components.forEach(c -> c.manifests().forEach(this::checkStoppable));
-            components.forEach(c -> EntryReader.followsPolicy(c).ifPresent(this::refuseFollowsPolicy));
+            components.forEach(c -> EntryPointReader.followsPolicy(c).ifPresent(this::refuseFollowsPolicy));
         }
         return fencing;
     }
@@ -58,7 +61,7 @@ final class FailoverReader {
 
     private void checkStoppable(Manifest object) {
         if (!object.kind().canBeFenced()
-                || (object.kind().isIntegration() && !ExclusiveIntegration.canBeStopped(object.object()))) {
+                || (object.kind().isIntegration() && !StoppableIntegrationConfigurer.canBeStopped(object.object()))) {
             refuse(object);
         } else if (object.kind() == Kind.StatefulSet && object.replicas() > 1 && !isParallel(object)) {
             checks.add(object.at()

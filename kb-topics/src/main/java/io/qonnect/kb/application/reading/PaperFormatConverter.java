@@ -20,8 +20,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Converts the Application format of the QONNECT paper ({@code swarmchestrate.tu-berlin.de/v1}) to the current format.
- * Each tier file becomes a component in that tier, the weights are kept, and {@code [FOG_CLUSTER_IP]} becomes
+ * Converts the Application format of the QONNECT research paper ({@code swarmchestrate.tu-berlin.de/v1}) to the current
+ * format. Each tier file becomes a component in that tier, the weights are kept, and {@code [FOG_CLUSTER_IP]} becomes
  * <code>${fog.host}</code>. Problems refer to the original document. Labels do not affect placement.
  */
 public final class PaperFormatConverter {
@@ -36,7 +36,7 @@ public final class PaperFormatConverter {
         this.root = root;
     }
 
-    /** Whether a document declares the paper's format. */
+    /** Whether a document declares the format of the QONNECT research paper. */
     public static boolean is(LocatedValue document) {
         return document.field("apiVersion")
                 .filter(v -> API_VERSION.equals(v.value().textValue()))
@@ -53,7 +53,7 @@ public final class PaperFormatConverter {
         PaperFormatConverter form = new PaperFormatConverter(root);
         List<String> fields = new ArrayList<>(List.of("apiVersion", "kind", "metadata"));
         fields.addAll(tierFields());
-        form.checks.fields(root, fields, PlannedFields.DOCUMENT);
+        form.checks.fields(root, fields, UnimplementedFields.DOCUMENT);
         root.field("metadata")
                 .filter(m -> m.value().isObject())
                 .ifPresent(m -> form.checks.fields(

@@ -1,13 +1,13 @@
 package io.qonnect.kb.application.reading;
 
 import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.reader.DocumentParseResult;
 import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.InspectedDocument;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.Problems;
 import io.qonnect.kb.reader.ReadResult;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.reader.ValueChecks;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Inlines the manifest files of an application in the QONNECT paper's format, which must be done before publishing. The
- * fields {@code cloud_svc}, {@code fog_svc} and {@code edge_svc} name one file for each tier. The default file name is
- * the field's name plus {@code .yaml}.
+ * Inlines the manifest files of an application in the QONNECT research paper's format, which must be done before
+ * publishing. The fields {@code cloud_svc}, {@code fog_svc} and {@code edge_svc} name one file for each tier. The
+ * default file name is the field's name plus {@code .yaml}.
  */
 public final class PaperFormatFileInliner {
     private final ValueChecks checks = new ValueChecks(new Problems());
@@ -33,7 +33,8 @@ public final class PaperFormatFileInliner {
      *
      * @param files gives the content of a file by its name as written; empty = no such file may be read
      */
-    public static InspectedDocument inline(InspectedDocument application, Function<String, Optional<byte[]>> files) {
+    public static DocumentParseResult inline(
+            DocumentParseResult application, Function<String, Optional<byte[]>> files) {
         LocatedValue document = application.orNull();
         if (document == null || !PaperFormatConverter.is(document)) {
             return application;
@@ -46,7 +47,7 @@ public final class PaperFormatFileInliner {
         }
         List<Problem> problems = new ArrayList<>(application.problems());
         problems.addAll(inliner.checks.problems().list());
-        return new InspectedDocument(whole, problems);
+        return new DocumentParseResult(whole, problems);
     }
 
     private Optional<LocatedValue> objects(LocatedValue document, String field) {
@@ -72,7 +73,7 @@ public final class PaperFormatFileInliner {
     }
 
     private LocatedValue list(LocatedValue at, String file, byte[] content) {
-        ReadResult<List<LocatedValue>> documents = StrictReader.readFile(content);
+        ReadResult<List<LocatedValue>> documents = StrictDocumentParser.readFile(content);
         documents.problems().forEach(p -> checks.add(p.withFile(file)));
         return at.list(documents.value().orElse(List.of()).stream()
                 .map(d -> d.withFile(file))

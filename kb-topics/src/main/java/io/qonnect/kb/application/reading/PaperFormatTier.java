@@ -5,7 +5,7 @@ import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.ReadResult;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.reader.ValueChecks;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The objects of one tier in the QONNECT paper's application format, and their references to the addresses of other
- * tiers.
+ * The objects of one tier in the QONNECT research paper's application format, and their references to the addresses of
+ * other tiers.
  */
 final class PaperFormatTier {
     static final List<Tier> TIERS = List.of(Tier.cloud, Tier.fog, Tier.edge);
@@ -64,7 +64,7 @@ final class PaperFormatTier {
                     "Publish it with `qonnect publish -f`, which puts the file's content there"));
             return new PaperFormatTier(tier, at, List.of());
         }
-        ReadResult<List<LocatedValue>> documents = StrictReader.readAll(text.getBytes(StandardCharsets.UTF_8));
+        ReadResult<List<LocatedValue>> documents = StrictDocumentParser.readAll(text.getBytes(StandardCharsets.UTF_8));
         documents.problems().forEach(p -> checks.add(p.withFile(fieldOf(tier))));
         return new PaperFormatTier(
                 tier,
@@ -123,7 +123,7 @@ final class PaperFormatTier {
         return List.copyOf(addresses);
     }
 
-    /** Returns the objects, with the paper's placeholders converted to those of QONNECT. */
+    /** Returns the objects, with placeholders such as {@code [FOG_CLUSTER_IP]} converted to the current syntax. */
     LocatedValue converted() {
         return at.list(items.stream().map(i -> i.mapTexts(this::converted)).toList());
     }

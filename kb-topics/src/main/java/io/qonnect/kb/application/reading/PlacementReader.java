@@ -48,7 +48,7 @@ final class PlacementReader {
         if (!checks.isObject(at)) {
             return ClusterAffinity.ANY;
         }
-        checks.fields(at, List.of("clusterAffinity"), PlannedFields.PLACEMENT);
+        checks.fields(at, List.of("clusterAffinity"), UnimplementedFields.PLACEMENT);
         return at.field("clusterAffinity")
                 .filter(checks::isObject)
                 .map(this::affinity)

@@ -7,7 +7,7 @@ import io.qonnect.kb.application.RankingAlgorithm;
 import io.qonnect.kb.application.UnknownValuePolicy;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.quantity.Amount;
-import io.qonnect.kb.quantity.MetricText;
+import io.qonnect.kb.quantity.LenientMetricValueParser;
 import io.qonnect.kb.quantity.ParsedQuantity;
 import io.qonnect.kb.reader.DidYouMean;
 import io.qonnect.kb.reader.ErrorCodes;
@@ -29,12 +29,13 @@ final class QosReader {
     private static final double ROUNDING = 1e-9;
 
     /**
-     * The objectives that the QONNECT paper defines. They have equal default weights and are always listed, even with
-     * weight 0.
+     * The objectives that the QONNECT research paper defines. They have equal default weights and are always listed,
+     * even with weight 0.
      */
-    private static final List<Objective> USUAL = List.of(Objective.energy, Objective.cost, Objective.performance);
+    private static final List<Objective> DEFAULT_OBJECTIVES =
+            List.of(Objective.energy, Objective.cost, Objective.performance);
 
-    /** Default when no quality is given: equal weights. */
+    /** Default when no quality of service is given: equal weights. */
     static final QosSpec DEFAULT = new QosSpec(
             normalised(Map.of(Objective.energy, 1.0, Objective.cost, 1.0, Objective.performance, 1.0)),
             RankingAlgorithm.Borda,
@@ -63,7 +64,9 @@ final class QosReader {
             return DEFAULT;
         }
         checks.fields(
-                at, List.of("weights", "algorithm", "constraints", "whenUnknown", "moreIsBetter"), PlannedFields.QOS);
+                at,
+                List.of("weights", "algorithm", "constraints", "whenUnknown", "moreIsBetter"),
+                UnimplementedFields.QOS);
         List<Constraint> constraints = new ArrayList<>();
         at.field("constraints")
                 .map(checks::items)
@@ -166,7 +169,7 @@ final class QosReader {
         if (!checks.isObject(at)) {
             return Optional.empty();
         }
-        checks.fields(at, List.of("metric", "op", "value", "enforcement"), PlannedFields.CONSTRAINT);
+        checks.fields(at, List.of("metric", "op", "value", "enforcement"), UnimplementedFields.CONSTRAINT);
         boolean preferred = isPreferred(at);
         Optional<String> metric = checks.required(at, "metric", "Write metric: power.node or another")
                 .flatMap(this::metric);
@@ -195,7 +198,7 @@ final class QosReader {
 
     private Optional<Amount> amount(String metric, LocatedValue value) {
         String text = value.value().isContainerNode() ? "" : value.value().asText();
-        ParsedQuantity<Amount> parsed = MetricText.parse(metric, text);
+        ParsedQuantity<Amount> parsed = LenientMetricValueParser.parse(metric, text);
         if (!parsed.isOk()) {
             checks.add(value.problem(ErrorCodes.UNIT, parsed.found(), parsed.allowed(), remedy(text)));
         }
@@ -222,7 +225,7 @@ final class QosReader {
                 weights.values().stream().mapToDouble(Double::doubleValue).sum();
         double sum = Math.abs(written - 1) < ROUNDING ? 1 : written;
         Map<Objective, Double> all = new TreeMap<>();
-        USUAL.forEach(objective -> all.put(objective, 0.0));
+        DEFAULT_OBJECTIVES.forEach(objective -> all.put(objective, 0.0));
         weights.forEach((objective, weight) -> {
             if (weight > 0) {
                 all.put(objective, weight / sum);

@@ -2,7 +2,7 @@ package io.qonnect.kb.application.reading;
 
 import io.qonnect.kb.application.ServiceLevel;
 import io.qonnect.kb.quantity.Amount;
-import io.qonnect.kb.quantity.MetricText;
+import io.qonnect.kb.quantity.LenientMetricValueParser;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.ValueChecks;
@@ -18,13 +18,19 @@ import java.util.function.Predicate;
 final class ServiceLevelReader {
     private static final String WINDOW = "window";
     private static final List<String> FIELDS = List.of("latencyP95", "errorRate", WINDOW);
-    private static final Duration USUAL_WINDOW = Duration.ofMinutes(5);
+    private static final Duration DEFAULT_WINDOW = Duration.ofMinutes(5);
 
-    /** The shortest allowed window. A window needs several readings, and readings reach the lead at most every 5 s. */
-    private static final Duration SHORTEST_WINDOW = Duration.ofSeconds(10);
+    /**
+     * The shortest allowed time window for judging a service level. A window needs several measurements, which reach
+     * the lead at most every 5 s.
+     */
+    private static final Duration MIN_WINDOW = Duration.ofSeconds(10);
 
-    /** The longest allowed window. The limit is needed because the lead keeps all readings of a window in memory. */
-    private static final Duration LONGEST_WINDOW = Duration.ofHours(6);
+    /**
+     * The longest allowed time window for judging a service level. The lead keeps all measurements of a window in
+     * memory.
+     */
+    private static final Duration MAX_WINDOW = Duration.ofHours(6);
 
     private final ValueChecks checks;
 
@@ -53,7 +59,7 @@ final class ServiceLevelReader {
         errors.flatMap(this::errorRate).ifPresent(share -> limits.put(ServiceReading.ERRORS, share));
         return new ServiceLevel(
                 limits,
-                at.field(WINDOW).flatMap(this::window).orElse(USUAL_WINDOW).toSeconds());
+                at.field(WINDOW).flatMap(this::window).orElse(DEFAULT_WINDOW).toSeconds());
     }
 
     private Optional<Double> latency(LocatedValue at) {
@@ -76,8 +82,10 @@ final class ServiceLevelReader {
 
     private Optional<Double> limit(
             LocatedValue at, String metric, Predicate<Double> fits, String allowed, String example) {
-        Optional<Double> parsed =
-                MetricText.parse(metric, at.value().asText()).value().map(Amount::value);
+        Optional<Double> parsed = LenientMetricValueParser.parse(
+                        metric, at.value().asText())
+                .value()
+                .map(Amount::value);
         Optional<Double> limit = parsed.filter(fits);
         if (limit.isEmpty()) {
             checks.add(at.wrong(
@@ -91,8 +99,7 @@ final class ServiceLevelReader {
     private Optional<Duration> window(LocatedValue at) {
         Optional<Duration> duration = new TimeSpanReader(checks).read(at);
         if (duration.isPresent()
-                && (duration.get().compareTo(SHORTEST_WINDOW) < 0
-                        || duration.get().compareTo(LONGEST_WINDOW) > 0)) {
+                && (duration.get().compareTo(MIN_WINDOW) < 0 || duration.get().compareTo(MAX_WINDOW) > 0)) {
             checks.add(at.wrong(ErrorCodes.VALUE, "it must be from 10s to 6h", "Write window: 5m, or leave it out"));
         }
         return duration;

@@ -53,9 +53,10 @@ final class TimeSpanReader {
 
     /** Suggests the correct spelling of a time span whose unit is recognizable, such as {@code 5 min}. */
     private static String remedy(LocatedValue at) {
-        Matcher said = IN_WORDS.matcher(at.value().asText().toLowerCase(Locale.ROOT));
-        return said.matches()
-                ? "Write " + at.key() + ": \"" + said.group(1) + said.group(2).charAt(0) + "\""
+        Matcher matcher = IN_WORDS.matcher(at.value().asText().toLowerCase(Locale.ROOT));
+        return matcher.matches()
+                ? "Write " + at.key() + ": \"" + matcher.group(1)
+                        + matcher.group(2).charAt(0) + "\""
                 : "Write it with one of these units";
     }
 }

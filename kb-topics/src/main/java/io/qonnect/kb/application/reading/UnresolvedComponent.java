@@ -2,7 +2,7 @@ package io.qonnect.kb.application.reading;
 
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ServiceLevel;
-import io.qonnect.kb.application.reading.manifest.ComponentRequest;
+import io.qonnect.kb.application.reading.manifest.ComponentResourceRequest;
 import io.qonnect.kb.application.reading.manifest.Manifest;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.reader.LocatedValue;
@@ -23,7 +23,7 @@ record UnresolvedComponent(
         Optional<String> name,
         List<Tier> tiers,
         int replicas,
-        ComponentRequest requested,
+        ComponentResourceRequest requested,
         Optional<ClusterAffinity> affinity,
         Optional<Integer> startDeadline,
         Optional<Boolean> adopt,

@@ -4,9 +4,9 @@ import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.link.AddressRange;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.link.Driver;
-import io.qonnect.kb.link.Exposure;
 import io.qonnect.kb.link.LoadBalancerSettings;
-import io.qonnect.kb.quantity.MetricValue;
+import io.qonnect.kb.link.ServiceExposureMode;
+import io.qonnect.kb.quantity.BuiltInMetricParser;
 import io.qonnect.kb.quantity.ParsedQuantity;
 import io.qonnect.kb.reader.DidYouMean;
 import io.qonnect.kb.reader.ErrorCodes;
@@ -40,7 +40,7 @@ final class ClusterConnectivityReader {
                         .orElse(null),
                 at.field("network").flatMap(checks::dnsLabel).orElse(null),
                 at.field("expose")
-                        .flatMap(expose -> checks.oneOf(expose, Exposure.byId()))
+                        .flatMap(expose -> checks.oneOf(expose, ServiceExposureMode.byId()))
                         .orElse(null),
                 at.field("distances").map(this::distances).orElse(Map.of()),
                 at.field("loadBalancer")
@@ -98,7 +98,7 @@ final class ClusterConnectivityReader {
         Map<String, String> distances = new TreeMap<>();
         for (LocatedValue field : checks.isObject(at) ? at.fields() : List.<LocatedValue>of()) {
             String text = field.value().isContainerNode() ? "" : field.value().asText();
-            ParsedQuantity<Double> parsed = MetricValue.parse(Metric.LATENCY, text);
+            ParsedQuantity<Double> parsed = BuiltInMetricParser.parse(Metric.LATENCY, text);
             if (!parsed.isOk()) {
                 checks.add(field.problem(
                         ErrorCodes.UNIT, parsed.found(), parsed.allowed(), "Write the value with its unit"));

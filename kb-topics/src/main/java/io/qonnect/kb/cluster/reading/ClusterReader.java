@@ -3,19 +3,19 @@ package io.qonnect.kb.cluster.reading;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Metric;
-import io.qonnect.kb.cluster.NodeLimits;
+import io.qonnect.kb.cluster.NodeAutoscalingLimits;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.link.Connectivity;
-import io.qonnect.kb.quantity.MetricText;
+import io.qonnect.kb.quantity.LenientMetricValueParser;
 import io.qonnect.kb.quantity.ParsedQuantity;
 import io.qonnect.kb.reader.DidYouMean;
+import io.qonnect.kb.reader.DocumentParseResult;
 import io.qonnect.kb.reader.ErrorCodes;
-import io.qonnect.kb.reader.InspectedDocument;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.reader.Problems;
 import io.qonnect.kb.reader.ReadResult;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.reader.ValueChecks;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -67,7 +67,7 @@ public final class ClusterReader {
      * @param key the record's key, which must be the cluster's name; null = there is no record yet
      */
     public static ReadResult<ClusterRegistration> read(@Nullable String key, byte[] bytes) {
-        InspectedDocument inspected = StrictReader.inspect(bytes);
+        DocumentParseResult inspected = StrictDocumentParser.inspect(bytes);
         LocatedValue document = inspected.orNull();
         ClusterReader reader = new ClusterReader();
         Optional<ClusterRegistration> registration = document != null && reader.checks.isObject(document)
@@ -77,7 +77,7 @@ public final class ClusterReader {
         problems.addAll(reader.checks.problems().list());
         return problems.isEmpty() && registration.isPresent()
                 ? ReadResult.ok(registration.get())
-                : ReadResult.refused(problems.subList(0, Math.min(problems.size(), Problems.MOST)));
+                : ReadResult.refused(problems.subList(0, Math.min(problems.size(), Problems.MAX_PROBLEMS)));
     }
 
     private Optional<ClusterRegistration> registration(@Nullable String key, LocatedValue at) {
@@ -102,7 +102,8 @@ public final class ClusterReader {
         boolean draining = flag(at, "draining");
         boolean forgotten = flag(at, "forgotten");
         boolean forced = flag(at, "forced");
-        Optional<NodeLimits> elastic = at.field("elastic").flatMap(new NodeLimitsReader(checks)::read);
+        Optional<NodeAutoscalingLimits> elastic =
+                at.field("elastic").flatMap(new NodeAutoscalingLimitsReader(checks)::read);
         Optional<Connectivity> connectivity =
                 at.field("connectivity").flatMap(new ClusterConnectivityReader(checks)::read);
         if (name.isEmpty() || tier.isEmpty()) {
@@ -164,7 +165,7 @@ public final class ClusterReader {
             return checks.text(at);
         }
         String text = at.value().isContainerNode() ? "" : at.value().asText();
-        ParsedQuantity<String> parsed = MetricText.normal(at.key(), text);
+        ParsedQuantity<String> parsed = LenientMetricValueParser.toStoredForm(at.key(), text);
         if (!parsed.isOk()) {
             checks.add(at.problem(ErrorCodes.UNIT, parsed.found(), parsed.allowed(), "Write the value with its unit"));
         }

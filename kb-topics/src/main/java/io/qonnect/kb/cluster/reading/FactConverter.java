@@ -4,22 +4,25 @@ import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.quantity.Amount;
-import io.qonnect.kb.quantity.MetricText;
+import io.qonnect.kb.quantity.LenientMetricValueParser;
 import io.qonnect.kb.quantity.ParsedQuantity;
-import io.qonnect.kb.quantity.PriceUnits;
+import io.qonnect.kb.quantity.PriceUnitParser;
 import java.util.List;
 import java.util.Map;
 
-/** Turns declared values into facts, and converts the prices among the facts of a cluster. */
+/**
+ * Turns the metric values that operators declare into {@link Fact}s, and converts the prices among the facts of a
+ * cluster.
+ */
 public final class FactConverter {
-    /** The source of a fact that an operator has declared. */
+    /** The {@link Fact#source} of a value that an operator has declared. */
     public static final String DECLARED = "declared";
 
     private FactConverter() {}
 
-    /** Returns the fact of a declared value; Unknown if the text cannot be read. */
+    /** Parses a metric value that an operator has declared; Unknown if the text cannot be read. */
     public static Fact declared(String metric, String text) {
-        ParsedQuantity<Amount> parsed = MetricText.parse(metric, text);
+        ParsedQuantity<Amount> parsed = LenientMetricValueParser.parse(metric, text);
         return parsed.value()
                 .map(amount -> new Fact(amount.value(), amount.unit(), FactState.Fresh, DECLARED, null, null))
                 .orElseGet(() -> Fact.unknown(
@@ -35,12 +38,12 @@ public final class FactConverter {
         if (rate == null || factor == null) {
             return;
         }
-        String to = PriceUnits.currency(rate.unit());
+        String to = PriceUnitParser.currency(rate.unit());
         String from = rate.unit().substring(to.length() + 1);
         for (Metric price : List.of(Metric.COST, Metric.ENERGY_PRICE)) {
             facts.computeIfPresent(
                     price.id(),
-                    (metric, fact) -> PriceUnits.currency(fact.unit()).equals(from)
+                    (metric, fact) -> PriceUnitParser.currency(fact.unit()).equals(from)
                             ? fact.converted(factor, to + fact.unit().substring(from.length()))
                             : fact);
         }

@@ -27,26 +27,26 @@ import org.apache.kafka.common.config.ConfigResource;
  */
 record DescribedConfigs(Map<String, Map<String, String>> shown, List<TopicFinding> hidden) {
     /** Waits for Kafka's responses, and keeps all settings. */
-    static DescribedConfigs of(Map<ConfigResource, KafkaFuture<Config>> asked, Duration timeout) {
-        return of(asked, timeout, setting -> true);
+    static DescribedConfigs of(Map<ConfigResource, KafkaFuture<Config>> configFutures, Duration timeout) {
+        return of(configFutures, timeout, setting -> true);
     }
 
     /**
      * Waits for Kafka's responses, and keeps the selected settings.
      *
      * @param timeout total time for all responses
-     * @param which selects the settings to keep
+     * @param filter selects the settings to keep
      * @throws IllegalStateException if the thread is interrupted
      */
     static DescribedConfigs of(
-            Map<ConfigResource, KafkaFuture<Config>> asked, Duration timeout, Predicate<ConfigEntry> which) {
+            Map<ConfigResource, KafkaFuture<Config>> configFutures, Duration timeout, Predicate<ConfigEntry> filter) {
         long deadline = System.nanoTime() + timeout.toNanos();
         Map<String, Map<String, String>> shown = new TreeMap<>();
         List<TopicFinding> hidden = new ArrayList<>();
-        asked.forEach((resource, answer) -> {
+        configFutures.forEach((resource, answer) -> {
             try {
                 long left = Math.max(0, deadline - System.nanoTime());
-                shown.put(resource.name(), values(answer.get(left, TimeUnit.NANOSECONDS), which));
+                shown.put(resource.name(), values(answer.get(left, TimeUnit.NANOSECONDS), filter));
             } catch (ExecutionException e) {
                 hidden.add(hidden(resource, String.valueOf(e.getCause())));
             } catch (TimeoutException e) {
@@ -67,10 +67,10 @@ record DescribedConfigs(Map<String, Map<String, String>> shown, List<TopicFindin
                 "allowed and answered, so that the settings can be checked");
     }
 
-    private static Map<String, String> values(Config config, Predicate<ConfigEntry> which) {
+    private static Map<String, String> values(Config config, Predicate<ConfigEntry> filter) {
         Map<String, String> values = new HashMap<>();
         config.entries().stream()
-                .filter(e -> e.value() != null && which.test(e))
+                .filter(e -> e.value() != null && filter.test(e))
                 .forEach(e -> values.put(e.name(), e.value()));
         return values;
     }

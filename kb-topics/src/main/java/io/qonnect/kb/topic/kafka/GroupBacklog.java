@@ -21,8 +21,8 @@ import org.apache.kafka.common.TopicPartition;
 public record GroupBacklog(TopicPartition partition, long next, long waiting) {
 
     /**
-     * Returns the backlog in each existing partition that the group has read. For Score, {@code specs} is included even
-     * if the group has never read it.
+     * Returns the backlog in each existing partition that the group has read. For the group that validates and scores
+     * applications, {@code specs} is included even if the group has never read it.
      */
     public static List<GroupBacklog> read(Admin admin, String group) throws ExecutionException, InterruptedException {
         Map<TopicPartition, Long> committed = new HashMap<>();
@@ -49,10 +49,11 @@ public record GroupBacklog(TopicPartition partition, long next, long waiting) {
         return all;
     }
 
-    private static Map<TopicPartition, Long> offsets(Admin admin, Set<TopicPartition> partitions, OffsetSpec which)
+    private static Map<TopicPartition, Long> offsets(Admin admin, Set<TopicPartition> partitions, OffsetSpec offsetSpec)
             throws ExecutionException, InterruptedException {
         Map<TopicPartition, Long> offsets = new HashMap<>();
-        admin.listOffsets(partitions.stream().collect(Collectors.toMap(partition -> partition, partition -> which)))
+        admin.listOffsets(
+                        partitions.stream().collect(Collectors.toMap(partition -> partition, partition -> offsetSpec)))
                 .all()
                 .get()
                 .forEach((partition, found) -> offsets.put(partition, found.offset()));
@@ -60,10 +61,10 @@ public record GroupBacklog(TopicPartition partition, long next, long waiting) {
     }
 
     /**
-     * Returns whether the partition belongs to {@code specs}, so that the waiting records are wishes that Intake has
-     * neither accepted nor refused.
+     * Returns whether the partition belongs to {@code specs}, so that the waiting records are submitted applications
+     * that are neither accepted nor refused yet.
      */
-    public boolean isInbox() {
+    public boolean isSpecsTopic() {
         return partition.topic().equals(Topics.SPECS);
     }
 }

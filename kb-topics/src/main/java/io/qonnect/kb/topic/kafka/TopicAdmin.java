@@ -1,7 +1,7 @@
 package io.qonnect.kb.topic.kafka;
 
-import io.qonnect.kb.access.kafka.AccessRefusal;
-import io.qonnect.kb.topic.ApplicationPartitions;
+import io.qonnect.kb.access.kafka.AuthFailureExplainer;
+import io.qonnect.kb.topic.ApplicationTopicPartitionCount;
 import io.qonnect.kb.topic.ObservedTopic;
 import io.qonnect.kb.topic.TopicCheck;
 import io.qonnect.kb.topic.TopicFinding;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Creates missing topics and checks existing ones. The caller owns the client. */
 public final class TopicAdmin {
-    private static final int MOST_REPLICAS = 3;
+    private static final int MAX_REPLICAS = 3;
     private static final String OFFSETS_REPLICAS = "offsets.topic.replication.factor";
     private static final long POLL_NANOS = Duration.ofMillis(20).toNanos();
 
@@ -42,10 +42,10 @@ public final class TopicAdmin {
      * Timeout for reading broker settings. The timeout is short so as not to delay start-up, because the settings are
      * used only for warnings and defaults.
      */
-    private static final Duration BROKERS_WITHIN = Duration.ofSeconds(10);
+    private static final Duration BROKERS_TIMEOUT = Duration.ofSeconds(10);
 
     /** Kafka's default for the shortest session timeout. */
-    private static final Duration SHORTEST_SESSION = Duration.ofSeconds(6);
+    private static final Duration MIN_SESSION_TIMEOUT = Duration.ofSeconds(6);
 
     private final Admin admin;
     private final Duration timeout;
@@ -74,9 +74,9 @@ public final class TopicAdmin {
         if (!missing.isEmpty()) {
             short replication = replicationOfNew();
             Set<String> keyed = new HashSet<>(existing);
-            keyed.retainAll(ApplicationPartitions.TOPICS);
+            keyed.retainAll(ApplicationTopicPartitionCount.TOPICS);
             new TopicCreator(admin, timeout)
-                    .make(withPartitionsInUse(missing, describe(keyed)).stream()
+                    .create(withPartitionsInUse(missing, describe(keyed)).stream()
                             .map(s -> newTopic(s, replication))
                             .toList());
         }
@@ -91,13 +91,13 @@ public final class TopicAdmin {
     private short replicationOfNew() {
         List<String> ids = brokers().stream().map(Node::idString).toList();
         int replicas = ids.size();
-        if (replicas < MOST_REPLICAS) {
+        if (replicas < MAX_REPLICAS) {
             DescribedConfigs brokers = settings(ConfigResource.Type.BROKER, ids, brokerConfigTimeout());
             for (Map<String, String> broker : brokers.shown().values()) {
                 replicas = Math.max(replicas, Integer.parseInt(broker.getOrDefault(OFFSETS_REPLICAS, "1")));
             }
         }
-        return (short) Math.min(MOST_REPLICAS, replicas);
+        return (short) Math.min(MAX_REPLICAS, replicas);
     }
 
     /** The names of all topics. */
@@ -120,11 +120,11 @@ public final class TopicAdmin {
         return partitions;
     }
 
-    /** Returns the definitions with the number of {@link ApplicationPartitions} that the federation already has. */
+    /** Returns the definitions with the number of {@link ApplicationTopicPartitionCount} that the federation already has. */
     private static Collection<TopicSpec> withPartitionsInUse(
             Collection<TopicSpec> specs, Map<String, TopicDescription> existing) {
-        Optional<Integer> inUse = ApplicationPartitions.inUse(partitions(existing));
-        return inUse.isPresent() ? ApplicationPartitions.applyTo(specs, inUse.get()) : specs;
+        Optional<Integer> inUse = ApplicationTopicPartitionCount.inUse(partitions(existing));
+        return inUse.isPresent() ? ApplicationTopicPartitionCount.applyTo(specs, inUse.get()) : specs;
     }
 
     /**
@@ -146,9 +146,10 @@ public final class TopicAdmin {
      * @throws IllegalStateException if the thread is interrupted
      */
     public Map<String, String> configOverrides(String topic) {
-        List<ConfigResource> asked = List.of(new ConfigResource(ConfigResource.Type.TOPIC, topic));
+        List<ConfigResource> configResources = List.of(new ConfigResource(ConfigResource.Type.TOPIC, topic));
         DescribeConfigsOptions options = new DescribeConfigsOptions().includeSynonyms(true);
-        return DescribedConfigs.of(admin.describeConfigs(asked, options).values(), timeout, TopicAdmin::isOverride)
+        return DescribedConfigs.of(
+                        admin.describeConfigs(configResources, options).values(), timeout, TopicAdmin::isOverride)
                 .shown()
                 .getOrDefault(topic, Map.of());
     }
@@ -163,7 +164,8 @@ public final class TopicAdmin {
     }
 
     /**
-     * Returns all differences from the catalogue. Settings that Kafka does not return yield a warning.
+     * Returns all differences of topics and brokers from their required settings. Settings that Kafka does not return
+     * yield a warning.
      *
      * @throws IllegalStateException when Kafka does not say which brokers and topics there are
      */
@@ -177,14 +179,14 @@ public final class TopicAdmin {
     }
 
     /**
-     * Returns the differences between the topics and the catalogue. Unlike {@link #check}, does not check the settings
-     * of the brokers.
+     * Returns the differences between the topics and their definitions. Unlike {@link #check}, does not check the
+     * settings of the brokers.
      */
     public List<TopicFinding> checkTopics(Collection<TopicSpec> specs) {
         Map<String, TopicDescription> described =
                 describe(specs.stream().map(TopicSpec::name).collect(Collectors.toSet()));
         DescribedConfigs topics = settings(ConfigResource.Type.TOPIC, described.keySet(), timeout);
-        int replicas = Math.min(MOST_REPLICAS, brokers().size());
+        int replicas = Math.min(MAX_REPLICAS, brokers().size());
         List<TopicFinding> findings = new ArrayList<>(topics.hidden());
         for (TopicSpec spec : withPartitionsInUse(specs, described)) {
             TopicDescription topic = described.get(spec.name());
@@ -207,12 +209,12 @@ public final class TopicAdmin {
                 settings(ConfigResource.Type.BROKER, ids, brokerConfigTimeout()).shown();
         return ids.stream()
                 .map(id -> shown.getOrDefault(id, Map.of()).get("group.min.session.timeout.ms"))
-                .map(millis -> millis == null ? SHORTEST_SESSION : Duration.ofMillis(Long.parseLong(millis)))
+                .map(millis -> millis == null ? MIN_SESSION_TIMEOUT : Duration.ofMillis(Long.parseLong(millis)))
                 .reduce(Duration.ZERO, (a, b) -> a.compareTo(b) > 0 ? a : b);
     }
 
     private Duration brokerConfigTimeout() {
-        return timeout.compareTo(BROKERS_WITHIN) < 0 ? timeout : BROKERS_WITHIN;
+        return timeout.compareTo(BROKERS_TIMEOUT) < 0 ? timeout : BROKERS_TIMEOUT;
     }
 
     private DescribedConfigs settings(ConfigResource.Type type, Collection<String> names, Duration within) {
@@ -231,7 +233,7 @@ public final class TopicAdmin {
 
     private static NewTopic newTopic(TopicSpec spec, short replication) {
         Map<String, String> config = new TreeMap<>(spec.config());
-        config.put("min.insync.replicas", replication < MOST_REPLICAS ? "1" : "2");
+        config.put("min.insync.replicas", replication < MAX_REPLICAS ? "1" : "2");
         return new NewTopic(spec.name(), spec.partitions(), replication).configs(config);
     }
 
@@ -266,7 +268,7 @@ public final class TopicAdmin {
             } catch (ExecutionException e) {
                 if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
                     throw new IllegalStateException(
-                            "Kafka does not describe topic " + name + ": " + AccessRefusal.explain(e), e);
+                            "Kafka does not describe topic " + name + ": " + AuthFailureExplainer.explain(e), e);
                 }
             } catch (TimeoutException e) {
                 throw timedOut(timeout, e);
@@ -295,7 +297,7 @@ public final class TopicAdmin {
         try {
             return future.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
-            throw new IllegalStateException("A request to Kafka failed: " + AccessRefusal.explain(e), e);
+            throw new IllegalStateException("A request to Kafka failed: " + AuthFailureExplainer.explain(e), e);
         } catch (TimeoutException e) {
             throw timedOut(timeout, e);
         } catch (InterruptedException e) {

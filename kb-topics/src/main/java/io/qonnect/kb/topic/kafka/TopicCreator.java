@@ -2,7 +2,7 @@ package io.qonnect.kb.topic.kafka;
 
 import static java.util.Objects.requireNonNull;
 
-import io.qonnect.kb.access.kafka.AccessRefusal;
+import io.qonnect.kb.access.kafka.AuthFailureExplainer;
 import io.qonnect.kb.topic.TopicCheck;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,21 +44,22 @@ final class TopicCreator {
     }
 
     /** Creates the topics. Existing ones are left unchanged. */
-    void make(List<NewTopic> topics) {
-        make(topics, DISPENSABLE);
+    void create(List<NewTopic> topics) {
+        create(topics, DISPENSABLE);
     }
 
-    private void make(List<NewTopic> topics, List<Set<String>> dispensable) {
-        Map<String, KafkaFuture<Void>> made = admin.createTopics(topics).values();
+    private void create(List<NewTopic> topics, List<Set<String>> dispensable) {
+        Map<String, KafkaFuture<Void>> futures = admin.createTopics(topics).values();
         List<NewTopic> refused = new ArrayList<>();
         for (NewTopic topic : topics) {
             try {
-                requireNonNull(made.get(topic.name())).get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+                requireNonNull(futures.get(topic.name())).get(timeout.toMillis(), TimeUnit.MILLISECONDS);
             } catch (ExecutionException e) {
                 if (isConfigRejection(e.getCause()) && !dispensable.isEmpty()) {
                     refused.add(without(dispensable.get(0), topic));
                 } else if (!(e.getCause() instanceof TopicExistsException)) {
-                    throw new IllegalStateException("Kafka does not create topic " + topic.name() + ": " + why(e), e);
+                    throw new IllegalStateException(
+                            "Kafka does not create topic " + topic.name() + ": " + failureReason(e), e);
                 }
             } catch (TimeoutException e) {
                 throw TopicAdmin.timedOut(timeout, e);
@@ -67,7 +68,7 @@ final class TopicCreator {
             }
         }
         if (!refused.isEmpty()) {
-            make(refused, dispensable.subList(1, dispensable.size()));
+            create(refused, dispensable.subList(1, dispensable.size()));
         }
     }
 
@@ -81,10 +82,11 @@ final class TopicCreator {
         return new NewTopic(topic.name(), topic.numPartitions(), topic.replicationFactor()).configs(rest);
     }
 
-    private static String why(ExecutionException e) {
-        return e.getCause() instanceof InvalidReplicationFactorException few
+    private static String failureReason(ExecutionException e) {
+        return e.getCause() instanceof InvalidReplicationFactorException tooFewBrokers
                 ? "it has too few brokers yet; start the others, or, if there are no more, set"
-                        + " offsets.topic.replication.factor of the brokers to their number (" + few.getMessage() + ")"
-                : AccessRefusal.explain(e);
+                        + " offsets.topic.replication.factor of the brokers to their number ("
+                        + tooFewBrokers.getMessage() + ")"
+                : AuthFailureExplainer.explain(e);
     }
 }

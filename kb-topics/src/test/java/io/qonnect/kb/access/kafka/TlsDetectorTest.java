@@ -23,7 +23,9 @@ class TlsDetectorTest {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             CompletableFuture<Void> answered = CompletableFuture.runAsync(() -> answer(server, answer));
             List<String> problems = new ArrayList<>();
-            KafkaAccess.of(Map.of(KafkaAccess.SERVERS, "127.0.0.1:1, 127.0.0.1:" + server.getLocalPort()), problems);
+            KafkaConnectionSettings.of(
+                    Map.of(KafkaConnectionSettings.SERVERS, "127.0.0.1:1, 127.0.0.1:" + server.getLocalPort()),
+                    problems);
             answered.join();
             return problems;
         }

@@ -18,9 +18,9 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;
-import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.record.UnreadableRecordException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -256,13 +256,14 @@ class ApplicationReaderTest {
 
     @Test
     void readsTheSameFromJson() {
-        byte[] json = Json.bytes(
-                StrictReader.read(Texts.bytes(Texts.shop())).orElseThrow().value());
+        byte[] json = Json.bytes(StrictDocumentParser.read(Texts.bytes(Texts.shop()))
+                .orElseThrow()
+                .value());
         assertThat(ApplicationReader.read(json).orElseThrow().wish(3)).isEqualTo(shop.wish(3));
     }
 
     @Test
-    void isTheSameAfterItWasWrittenAndRead() throws UnreadableRecord {
+    void isTheSameAfterItWasWrittenAndRead() throws UnreadableRecordException {
         Wish wish = shop.wish(12);
         assertThat(Json.read(Json.bytes(wish), Wish.class)).isEqualTo(wish);
     }
@@ -270,11 +271,11 @@ class ApplicationReaderTest {
     @Test
     void knowsTheKeyOfARefusedApplication() {
         assertThat(ApplicationReader.keyOf(
-                        StrictReader.inspect(Texts.bytes("metadata: {name: a, namespace: b}\nspec: !x 3"))))
+                        StrictDocumentParser.inspect(Texts.bytes("metadata: {name: a, namespace: b}\nspec: !x 3"))))
                 .contains(new AppKey("b", "a"));
-        assertThat(ApplicationReader.keyOf(StrictReader.inspect(Texts.bytes("garbage"))))
+        assertThat(ApplicationReader.keyOf(StrictDocumentParser.inspect(Texts.bytes("garbage"))))
                 .isEmpty();
-        assertThat(ApplicationReader.keyOf(StrictReader.inspect(Texts.bytes("metadata: {name: A_B}"))))
+        assertThat(ApplicationReader.keyOf(StrictDocumentParser.inspect(Texts.bytes("metadata: {name: A_B}"))))
                 .isEmpty();
     }
 

@@ -6,7 +6,7 @@ import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.fixture.Bookinfo;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -49,8 +49,8 @@ class BookinfoExampleTest {
     }
 
     private static Application read(String file) {
-        return ApplicationReader.read(
-                        ManifestFiles.inline(StrictReader.inspect(content(file)), name -> Optional.of(content(name))))
+        return ApplicationReader.read(ManifestFileInliner.inline(
+                        StrictDocumentParser.inspect(content(file)), name -> Optional.of(content(name))))
                 .orElseThrow();
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.reader.ReadResult;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -37,7 +37,7 @@ class DocumentedApplicationTest {
                 .filter(text -> text.contains("kind: Application\n"))
                 .map(text -> text.getBytes(StandardCharsets.UTF_8))
                 .map(text -> ApplicationReader.read(
-                        ManifestFiles.inline(StrictReader.inspect(text), name -> Optional.of(STORE))))
+                        ManifestFileInliner.inline(StrictDocumentParser.inspect(text), name -> Optional.of(STORE))))
                 .toList();
 
         assertThat(applications)

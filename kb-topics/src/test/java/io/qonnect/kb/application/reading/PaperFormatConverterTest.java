@@ -12,9 +12,9 @@ import io.qonnect.kb.application.FormatConversion;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.InspectedDocument;
+import io.qonnect.kb.reader.DocumentParseResult;
 import io.qonnect.kb.reader.ReadResult;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -76,7 +76,7 @@ class PaperFormatConverterTest {
 
     @Test
     void acceptsTiersAsListsOrTexts() {
-        InspectedDocument inlined = inlined();
+        DocumentParseResult inlined = inlined();
         byte[] lists = Json.bytes(inlined.document().orElseThrow().value());
         String texts = """
             {"apiVersion":"swarmchestrate.tu-berlin.de/v1","kind":"Application",
@@ -86,7 +86,8 @@ class PaperFormatConverterTest {
 
         assertThat(ApplicationReader.read(lists).orElseThrow()).isEqualTo(example());
         assertThat(ApplicationReader.read(bytes(texts)).orElseThrow()).isEqualTo(example());
-        assertThat(ApplicationReader.keyOf(StrictReader.inspect(lists))).contains(AppKey.parse("paper-bookinfo"));
+        assertThat(ApplicationReader.keyOf(StrictDocumentParser.inspect(lists)))
+                .contains(AppKey.parse("paper-bookinfo"));
     }
 
     @Test
@@ -192,7 +193,7 @@ class PaperFormatConverterTest {
             edge_svc: absent.yaml
             """;
         ReadResult<Application> read = ApplicationReader.read(PaperFormatFileInliner.inline(
-                StrictReader.inspect(bytes(named)),
+                StrictDocumentParser.inspect(bytes(named)),
                 name -> name.equals("elsewhere.yaml") ? Optional.of(content("edge_svc.yaml")) : Optional.empty()));
         assertThat(read.sentences())
                 .anySatisfy(s -> assertThat(s)
@@ -226,9 +227,9 @@ class PaperFormatConverterTest {
         return ApplicationReader.read(inlined()).orElseThrow();
     }
 
-    private static InspectedDocument inlined() {
+    private static DocumentParseResult inlined() {
         return PaperFormatFileInliner.inline(
-                StrictReader.inspect(content("application.yaml")), name -> Optional.of(content(name)));
+                StrictDocumentParser.inspect(content("application.yaml")), name -> Optional.of(content(name)));
     }
 
     private static String quoted(String file) {

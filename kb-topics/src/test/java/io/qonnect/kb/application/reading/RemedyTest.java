@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.reader.ReadResult;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,8 +91,8 @@ class RemedyTest {
     void recognisesFilesThatAreNoManifests(String file, String sentence) {
         byte[] application = Texts.bytes("{apiVersion: qonnect.io/v1alpha1, kind: Application, metadata: {name: mini},"
                 + " spec: {components: [{name: web, manifestFiles: [f.yaml]}]}}");
-        assertThat(ApplicationReader.read(ManifestFiles.inline(
-                                StrictReader.inspect(application),
+        assertThat(ApplicationReader.read(ManifestFileInliner.inline(
+                                StrictDocumentParser.inspect(application),
                                 name -> Optional.of(Texts.bytes(file.replace("\\n", "\n")))))
                         .sentences())
                 .singleElement()

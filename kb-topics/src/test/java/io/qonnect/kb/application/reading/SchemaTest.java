@@ -11,8 +11,8 @@ import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.fixture.Seeds;
 import io.qonnect.kb.reader.LocatedValue;
-import io.qonnect.kb.reader.StrictReader;
-import io.qonnect.kb.reading.ReadingReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
+import io.qonnect.kb.reading.ReadingParser;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -49,7 +49,7 @@ class SchemaTest {
 
         assertThat(examples).hasSize(2).allSatisfy(example -> {
             assertThat(errors("reading", value(example))).isEmpty();
-            assertThat(ReadingReader.read(Texts.bytes(example), Instant.parse("2026-05-04T09:00:00Z"))
+            assertThat(ReadingParser.read(Texts.bytes(example), Instant.parse("2026-05-04T09:00:00Z"))
                             .sentences())
                     .isEmpty();
         });
@@ -67,8 +67,8 @@ class SchemaTest {
     @ValueSource(strings = {"", "-cost", "-performance"})
     void describesTheExamplesAsTheyArePublished(String variant) {
         Path folder = Path.of("..", "examples", "bookinfo");
-        LocatedValue published = ManifestFiles.inline(
-                        StrictReader.inspect(bytes(folder.resolve("application" + variant + ".yaml"))),
+        LocatedValue published = ManifestFileInliner.inline(
+                        StrictDocumentParser.inspect(bytes(folder.resolve("application" + variant + ".yaml"))),
                         name -> Optional.of(bytes(folder.resolve(name))))
                 .document()
                 .orElseThrow();
@@ -118,8 +118,8 @@ class SchemaTest {
         Texts.mutate(text, new Random(seed));
         byte[] bytes = Texts.bytes(text.toString());
         if (ApplicationReader.read(bytes).isOk()) {
-            JsonNode value =
-                    Texts.withoutNulls(StrictReader.read(bytes).orElseThrow().value());
+            JsonNode value = Texts.withoutNulls(
+                    StrictDocumentParser.read(bytes).orElseThrow().value());
             assertThat(errors("application", value)).isEmpty();
         }
     }
@@ -131,11 +131,11 @@ class SchemaTest {
     }
 
     private static JsonNode tree(Path file) {
-        return StrictReader.read(bytes(file)).orElseThrow().value();
+        return StrictDocumentParser.read(bytes(file)).orElseThrow().value();
     }
 
     private static JsonNode value(String yaml) {
-        return StrictReader.read(Texts.bytes(yaml)).orElseThrow().value();
+        return StrictDocumentParser.read(Texts.bytes(yaml)).orElseThrow().value();
     }
 
     private static byte[] bytes(Path file) {

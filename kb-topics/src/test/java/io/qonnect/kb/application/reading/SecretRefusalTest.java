@@ -2,11 +2,11 @@ package io.qonnect.kb.application.reading;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.kb.reader.AmbiguousWordDetector;
+import io.qonnect.kb.reader.AmbiguousScalarDetector;
 import io.qonnect.kb.reader.Problem;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.DeadLetter;
-import io.qonnect.kb.record.DeadLetters;
+import io.qonnect.kb.record.DeadLetterFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -57,7 +57,8 @@ class SecretRefusalTest {
         assertRefusedWithoutValue(bytes(application(fields + "\n" + HEAD)));
         assertRefusedWithoutValue(application(manifest).getBytes(StandardCharsets.UTF_16));
         assertRefusedWithoutValue(bytes(manifest));
-        assertThat(StrictReader.readFile(bytes(manifest)).sentences()).noneMatch(sentence -> sentence.contains(VALUE));
+        assertThat(StrictDocumentParser.readFile(bytes(manifest)).sentences())
+                .noneMatch(sentence -> sentence.contains(VALUE));
     }
 
     @ParameterizedTest
@@ -88,7 +89,7 @@ class SecretRefusalTest {
 
     @Test
     void remarksQuoteNoValue() {
-        assertThat(AmbiguousWordDetector.remarks(bytes(HEAD + "stringData: {p: 7654321_0}"), "db.yaml"))
+        assertThat(AmbiguousScalarDetector.warnings(bytes(HEAD + "stringData: {p: 7654321_0}"), "db.yaml"))
                 .singleElement()
                 .asString()
                 .startsWith("db.yaml, line 4: a word is a number")
@@ -128,7 +129,7 @@ class SecretRefusalTest {
     private static void assertRefusedWithoutValue(byte[] input) {
         List<Problem> problems = ApplicationReader.read(input).problems();
         assertThat(problems).isNotEmpty();
-        DeadLetter letter = DeadLetters.of("specs", 0, 0, null, input, problems);
+        DeadLetter letter = DeadLetterFactory.of("specs", 0, 0, null, input, problems);
         assertThat(letter.problems()).noneMatch(sentence -> sentence.contains(VALUE));
         assertThat(letter.value()).isEmpty();
     }

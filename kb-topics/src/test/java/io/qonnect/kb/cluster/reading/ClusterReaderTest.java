@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.ElasticCapacity;
-import io.qonnect.kb.cluster.NodeLimits;
+import io.qonnect.kb.cluster.NodeAutoscalingLimits;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.reader.Problem;
 import io.qonnect.kb.record.Json;
-import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.record.UnreadableRecordException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,7 @@ class ClusterReaderTest {
             """;
 
     @Test
-    void readsARegistrationAndKeepsWhatItDoesNotKnow() throws UnreadableRecord {
+    void readsARegistrationAndKeepsWhatItDoesNotKnow() throws UnreadableRecordException {
         ClusterRegistration edge = ClusterReader.read("edge-1", bytes(EDGE)).orElseThrow();
         assertThat(edge.tier()).isEqualTo(Tier.edge);
         assertThat(edge.cordoned()).isTrue();
@@ -79,12 +79,12 @@ class ClusterReaderTest {
     }
 
     @Test
-    void readsHowFarTheNodesMayGrow() throws UnreadableRecord {
+    void readsHowFarTheNodesMayGrow() throws UnreadableRecordException {
         String text =
                 "{name: gke, tier: cloud, elastic: {maxCpu: 64, maxMemory: 256Gi, nodeCpu: 7910m, ofANewerVersion: 1}}";
         ClusterRegistration gke = ClusterReader.read("gke", bytes(text)).orElseThrow();
-        assertThat(gke.elastic()).isEqualTo(new NodeLimits("64", "256Gi", "7910m", null));
-        assertThat(NodeLimitsReader.maxCapacity(gke))
+        assertThat(gke.elastic()).isEqualTo(new NodeAutoscalingLimits("64", "256Gi", "7910m", null));
+        assertThat(NodeAutoscalingLimitsReader.maxCapacity(gke))
                 .contains(new ElasticCapacity(64_000, 256L << 30, 7_910, 256L << 30));
         assertThat(Json.read(Json.bytes(gke), ClusterRegistration.class)).isEqualTo(gke);
         assertThat(ClusterReader.read("gke", Json.bytes(gke)).orElseThrow()).isEqualTo(gke);

@@ -9,7 +9,7 @@ import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.record.Json;
-import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.record.UnreadableRecordException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class MoreFactsTest {
 
     @Test
-    void keepsDollarsOutOfTheFactsOfARegistration() throws UnreadableRecord {
+    void keepsDollarsOutOfTheFactsOfARegistration() throws UnreadableRecordException {
         ClusterRegistration read = ClusterReader.read(
                         "a",
                         "{name: a, tier: edge, facts: {cost.node: $0.10/h, power.node: \"1,5 kW\"}}"
@@ -40,7 +40,7 @@ class MoreFactsTest {
     }
 
     @Test
-    void keepsNegativeValuesAndDollarsOutOfTheFactsOfAProfile() throws UnreadableRecord {
+    void keepsNegativeValuesAndDollarsOutOfTheFactsOfAProfile() throws UnreadableRecordException {
         ClusterProfile profile = PaperTestbed.profiles()
                 .get(0)
                 .withFacts(Map.of(

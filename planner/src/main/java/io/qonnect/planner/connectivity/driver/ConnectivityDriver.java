@@ -13,21 +13,22 @@ public interface ConnectivityDriver {
     String NEEDS_ONE_NETWORK = "a headless Service needs both clusters in one network";
 
     /** Returns the network path from one cluster to another; empty = their declared networks provide none. */
-    Optional<Way> way(ClusterNetwork from, ClusterNetwork to);
+    Optional<NetworkPath> pathBetween(ClusterNetwork from, ClusterNetwork to);
 
     /**
      * Returns the objects that a cluster needs so that others can call its copy of a Service.
      *
-     * @param here the cluster of the copy
+     * @param localNetwork the cluster of the copy
      * @param ways the network paths that the callers use
      * @param wanted whether this copy should receive calls now; if not, it is being prepared or replaced
      */
-    List<ObjectNode> providerObjects(ProvidedService service, ClusterNetwork here, Set<Way> ways, boolean wanted);
+    List<ObjectNode> providerObjects(
+            ProvidedService service, ClusterNetwork localNetwork, Set<NetworkPath> ways, boolean wanted);
 
     /**
      * Returns the objects that give the caller's Service its endpoints.
      *
-     * @param links one link or more, all for the same Service. A link's path may be {@link Way#LOCAL}
+     * @param links one link or more, all for the same Service. A link's path may be {@link NetworkPath#LOCAL}
      */
     List<ObjectNode> callerObjects(List<ServiceLink> links);
 
@@ -35,8 +36,8 @@ public interface ConnectivityDriver {
      * Returns why a headless Service cannot be called over a path that works for other Services; empty = the path
      * works. Callers of a headless Service get only addresses from DNS, so the path must not change the port numbers.
      */
-    default Optional<String> whyNotHeadless(ClusterNetwork from, ClusterNetwork to, Way way) {
-        return way.isExposed() ? Optional.of(NEEDS_ONE_NETWORK) : Optional.empty();
+    default Optional<String> whyNotHeadless(ClusterNetwork from, ClusterNetwork to, NetworkPath networkPath) {
+        return networkPath.isExposed() ? Optional.of(NEEDS_ONE_NETWORK) : Optional.empty();
     }
 
     /**
@@ -45,7 +46,7 @@ public interface ConnectivityDriver {
      * @param besideCopy whether a copy runs in that cluster, whose Service this one replaces temporarily
      */
     default ObjectNode standIn(ProvidedService service, boolean besideCopy) {
-        return StandInServices.standIn(service, besideCopy);
+        return StandInServiceRenderer.standIn(service, besideCopy);
     }
 
     /**

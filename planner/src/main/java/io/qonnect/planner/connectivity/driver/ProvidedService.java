@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.application.ComponentSpec;
-import io.qonnect.kb.link.LinkKind;
+import io.qonnect.kb.link.LinkObjectKind;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.record.Sha256;
 import java.nio.charset.StandardCharsets;
@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 /**
  * A Service of a component that other components can call.
  *
- * @param manifest the Service as the wish has it
+ * @param manifest the Service as the application spec has it
  */
 public record ProvidedService(ComponentSpec component, JsonNode manifest) {
     private static final String SUFFIX = "-qonnect";
@@ -50,17 +50,18 @@ public record ProvidedService(ComponentSpec component, JsonNode manifest) {
     /** Returns the name of the objects that QONNECT adds for this Service: a DNS label. */
     public String linkName() {
         String name = name();
-        int room = MAX_NAME - SUFFIX.length();
-        return (name.length() <= room ? name : name.substring(0, room - HASH_LENGTH) + hash(name)) + SUFFIX;
+        int maxPrefixLength = MAX_NAME - SUFFIX.length();
+        return (name.length() <= maxPrefixLength ? name : name.substring(0, maxPrefixLength - HASH_LENGTH) + hash(name))
+                + SUFFIX;
     }
 
-    /** Returns eight hex digits that depend only on the text. */
+    /** Returns a stable hash of the text: eight hex digits. */
     public static String hash(String text) {
         return Sha256.hex(text.getBytes(StandardCharsets.UTF_8)).substring(0, HASH_LENGTH);
     }
 
     /** Returns an object for this Service with nothing but its kind, name and label. */
-    public ObjectNode object(LinkKind kind, String name) {
+    public ObjectNode object(LinkObjectKind kind, String name) {
         ObjectNode object = JsonNodeFactory.instance.objectNode();
         object.put("apiVersion", kind.apiVersion()).put("kind", kind.kind());
         object.putObject("metadata")

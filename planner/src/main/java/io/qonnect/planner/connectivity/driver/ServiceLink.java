@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param to cluster of the copy that receives the calls
  * @param endpoints the ready endpoints of that copy on the network path
  */
-public record ServiceLink(ProvidedService service, Way way, ClusterNetwork to, List<Endpoint> endpoints) {
+public record ServiceLink(ProvidedService service, NetworkPath way, ClusterNetwork to, List<Endpoint> endpoints) {
     public ServiceLink {
         endpoints = List.copyOf(endpoints);
     }
@@ -29,7 +29,7 @@ public record ServiceLink(ProvidedService service, Way way, ClusterNetwork to, L
             return Optional.of("Service " + service.name() + " has no ready pod in " + to.cluster());
         }
         return Optional.of(
-                way == Way.LOAD_BALANCER
+                way == NetworkPath.LOAD_BALANCER
                         ? "the load balancer of " + export + " has no address"
                         : export + " has no address that other clusters can use");
     }

@@ -4,16 +4,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.link.Endpoint;
 import io.qonnect.kb.link.ExportedPort;
-import io.qonnect.kb.link.LinkKind;
 import io.qonnect.kb.link.LinkLabels;
+import io.qonnect.kb.link.LinkObjectKind;
 import io.qonnect.kb.link.Links;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
 import io.qonnect.planner.connectivity.driver.ConnectivityDriver;
+import io.qonnect.planner.connectivity.driver.ExportedServiceRenderer;
 import io.qonnect.planner.connectivity.driver.IpAddressCheck;
-import io.qonnect.planner.connectivity.driver.LinkExports;
+import io.qonnect.planner.connectivity.driver.NetworkPath;
 import io.qonnect.planner.connectivity.driver.ProvidedService;
 import io.qonnect.planner.connectivity.driver.ServiceLink;
-import io.qonnect.planner.connectivity.driver.Way;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -35,19 +35,19 @@ public final class IstioDriver implements ConnectivityDriver {
     private static final String TOPOLOGY = "topology.istio.io/";
 
     @Override
-    public Optional<Way> way(ClusterNetwork from, ClusterNetwork to) {
+    public Optional<NetworkPath> pathBetween(ClusterNetwork from, ClusterNetwork to) {
         if (from.connectivity().sharesNetworkWith(to.connectivity())) {
-            return Optional.of(Way.PODS);
+            return Optional.of(NetworkPath.PODS);
         }
         return to.gateway() != null && to.connectivity().network() != null
-                ? Optional.of(Way.GATEWAY)
+                ? Optional.of(NetworkPath.GATEWAY)
                 : Optional.empty();
     }
 
     @Override
     public List<ObjectNode> providerObjects(
-            ProvidedService service, ClusterNetwork here, Set<Way> ways, boolean wanted) {
-        ObjectNode export = LinkExports.service(service, here, ways);
+            ProvidedService service, ClusterNetwork localNetwork, Set<NetworkPath> ways, boolean wanted) {
+        ObjectNode export = ExportedServiceRenderer.service(service, localNetwork, ways);
         export.withObject("/metadata/labels").put(Links.WITH_IDENTITIES, "true");
         return List.of(export);
     }
@@ -55,9 +55,9 @@ public final class IstioDriver implements ConnectivityDriver {
     @Override
     public List<ObjectNode> callerObjects(List<ServiceLink> links) {
         Set<ObjectNode> objects =
-                new LinkedHashSet<>(DestinationRules.of(links.get(0).service()));
+                new LinkedHashSet<>(DestinationRuleRenderer.of(links.get(0).service()));
         for (ServiceLink link : links) {
-            if (link.way() == Way.GATEWAY) {
+            if (link.way() == NetworkPath.GATEWAY) {
                 objects.add(gateway(link));
             }
             link.endpoints().forEach(endpoint -> objects.add(entry(link, endpoint)));
@@ -66,7 +66,7 @@ public final class IstioDriver implements ConnectivityDriver {
     }
 
     @Override
-    public Optional<String> whyNotHeadless(ClusterNetwork from, ClusterNetwork to, Way way) {
+    public Optional<String> whyNotHeadless(ClusterNetwork from, ClusterNetwork to, NetworkPath networkPath) {
         return Optional.of("Istio selects no WorkloadEntries for a headless Service; call a Service with a ClusterIP");
     }
 
@@ -77,7 +77,7 @@ public final class IstioDriver implements ConnectivityDriver {
     private static ObjectNode entry(ServiceLink link, Endpoint endpoint) {
         ProvidedService service = link.service();
         String name = service.linkName() + "-" + ProvidedService.hash(link.to().cluster() + "/" + endpoint.address());
-        ObjectNode entry = service.object(LinkKind.WORKLOAD_ENTRY, name);
+        ObjectNode entry = service.object(LinkObjectKind.WORKLOAD_ENTRY, name);
         ObjectNode spec = entry.putObject("spec").put("address", endpoint.address());
         ObjectNode labels = spec.putObject("labels");
         endpoint.labels().forEach((key, value) -> {
@@ -101,7 +101,7 @@ public final class IstioDriver implements ConnectivityDriver {
             labels.put("security.istio.io/tlsMode", "istio");
             spec.put("serviceAccount", endpoint.identity());
         }
-        if (link.way() == Way.GATEWAY) {
+        if (link.way() == NetworkPath.GATEWAY) {
             spec.put("network", link.to().connectivity().network());
         }
         return entry;
@@ -115,7 +115,7 @@ public final class IstioDriver implements ConnectivityDriver {
         String network = Objects.requireNonNull(link.to().connectivity().network());
         String address = Objects.requireNonNull(link.to().gateway());
         ObjectNode gateway =
-                link.service().object(LinkKind.GATEWAY, link.service().linkName() + "-" + network);
+                link.service().object(LinkObjectKind.GATEWAY, link.service().linkName() + "-" + network);
         gateway.withObject("/metadata/labels").put("topology.istio.io/network", network);
         ObjectNode spec = gateway.putObject("spec").put("gatewayClassName", "istio-remote");
         spec.putArray("addresses")

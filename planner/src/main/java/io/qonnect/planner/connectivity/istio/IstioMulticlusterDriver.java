@@ -3,10 +3,10 @@ package io.qonnect.planner.connectivity.istio;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
 import io.qonnect.planner.connectivity.driver.ConnectivityDriver;
-import io.qonnect.planner.connectivity.driver.LinkExports;
+import io.qonnect.planner.connectivity.driver.ExportedServiceRenderer;
+import io.qonnect.planner.connectivity.driver.NetworkPath;
 import io.qonnect.planner.connectivity.driver.ProvidedService;
 import io.qonnect.planner.connectivity.driver.ServiceLink;
-import io.qonnect.planner.connectivity.driver.Way;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,19 +17,19 @@ import java.util.Set;
  */
 public final class IstioMulticlusterDriver implements ConnectivityDriver {
     @Override
-    public Optional<Way> way(ClusterNetwork from, ClusterNetwork to) {
-        return Optional.of(Way.MESH);
+    public Optional<NetworkPath> pathBetween(ClusterNetwork from, ClusterNetwork to) {
+        return Optional.of(NetworkPath.MESH);
     }
 
     @Override
     public List<ObjectNode> providerObjects(
-            ProvidedService service, ClusterNetwork here, Set<Way> ways, boolean wanted) {
-        return wanted ? LinkExports.serviceExport(service) : List.of();
+            ProvidedService service, ClusterNetwork localNetwork, Set<NetworkPath> ways, boolean wanted) {
+        return wanted ? ExportedServiceRenderer.serviceExport(service) : List.of();
     }
 
     @Override
     public List<ObjectNode> callerObjects(List<ServiceLink> links) {
-        return DestinationRules.of(links.get(0).service());
+        return DestinationRuleRenderer.of(links.get(0).service());
     }
 
     /**
@@ -37,11 +37,11 @@ public final class IstioMulticlusterDriver implements ConnectivityDriver {
      * gateway.
      */
     @Override
-    public Optional<String> whyNotHeadless(ClusterNetwork from, ClusterNetwork to, Way way) {
-        boolean apart = from.connectivity().network() != null
+    public Optional<String> whyNotHeadless(ClusterNetwork from, ClusterNetwork to, NetworkPath networkPath) {
+        boolean differentNetworks = from.connectivity().network() != null
                 && to.connectivity().network() != null
                 && !from.connectivity().sharesNetworkWith(to.connectivity());
-        return apart ? Optional.of(NEEDS_ONE_NETWORK) : Optional.empty();
+        return differentNetworks ? Optional.of(NEEDS_ONE_NETWORK) : Optional.empty();
     }
 
     @Override

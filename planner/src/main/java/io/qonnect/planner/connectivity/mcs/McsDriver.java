@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
 import io.qonnect.planner.connectivity.driver.ConnectivityDriver;
-import io.qonnect.planner.connectivity.driver.LinkExports;
+import io.qonnect.planner.connectivity.driver.ExportedServiceRenderer;
+import io.qonnect.planner.connectivity.driver.NetworkPath;
 import io.qonnect.planner.connectivity.driver.ProvidedService;
 import io.qonnect.planner.connectivity.driver.ServiceLink;
-import io.qonnect.planner.connectivity.driver.StandInServices;
-import io.qonnect.planner.connectivity.driver.Way;
+import io.qonnect.planner.connectivity.driver.StandInServiceRenderer;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,14 +20,14 @@ import java.util.Set;
  */
 public final class McsDriver implements ConnectivityDriver {
     @Override
-    public Optional<Way> way(ClusterNetwork from, ClusterNetwork to) {
-        return Optional.of(Way.CLUSTER_SET);
+    public Optional<NetworkPath> pathBetween(ClusterNetwork from, ClusterNetwork to) {
+        return Optional.of(NetworkPath.CLUSTER_SET);
     }
 
     @Override
     public List<ObjectNode> providerObjects(
-            ProvidedService service, ClusterNetwork here, Set<Way> ways, boolean wanted) {
-        return wanted ? LinkExports.serviceExport(service) : List.of();
+            ProvidedService service, ClusterNetwork localNetwork, Set<NetworkPath> ways, boolean wanted) {
+        return wanted ? ExportedServiceRenderer.serviceExport(service) : List.of();
     }
 
     @Override
@@ -37,7 +37,7 @@ public final class McsDriver implements ConnectivityDriver {
 
     @Override
     public ObjectNode standIn(ProvidedService service, boolean besideCopy) {
-        ObjectNode alias = StandInServices.standIn(service, false);
+        ObjectNode alias = StandInServiceRenderer.standIn(service, false);
         if (!service.isAlias()) {
             alias.withObject("/spec")
                     .retain("ports")

@@ -6,15 +6,15 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.link.Endpoint;
 import io.qonnect.kb.link.ExportedPort;
-import io.qonnect.kb.link.LinkKind;
 import io.qonnect.kb.link.LinkLabels;
+import io.qonnect.kb.link.LinkObjectKind;
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
 import io.qonnect.planner.connectivity.driver.ConnectivityDriver;
-import io.qonnect.planner.connectivity.driver.LinkExports;
+import io.qonnect.planner.connectivity.driver.ExportedServiceRenderer;
+import io.qonnect.planner.connectivity.driver.NetworkPath;
 import io.qonnect.planner.connectivity.driver.ProvidedService;
 import io.qonnect.planner.connectivity.driver.ServiceLink;
-import io.qonnect.planner.connectivity.driver.Way;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -31,14 +31,14 @@ public final class ServiceDriver implements ConnectivityDriver {
     private static final int SLICE_SIZE = 1000;
 
     @Override
-    public Optional<Way> way(ClusterNetwork from, ClusterNetwork to) {
-        return Way.plain(from, to);
+    public Optional<NetworkPath> pathBetween(ClusterNetwork from, ClusterNetwork to) {
+        return NetworkPath.plain(from, to);
     }
 
     @Override
     public List<ObjectNode> providerObjects(
-            ProvidedService service, ClusterNetwork here, Set<Way> ways, boolean wanted) {
-        ObjectNode export = LinkExports.service(service, here, ways);
+            ProvidedService service, ClusterNetwork localNetwork, Set<NetworkPath> ways, boolean wanted) {
+        ObjectNode export = ExportedServiceRenderer.service(service, localNetwork, ways);
         Map<String, ExportedPort> ports = new TreeMap<>();
         service.spec().path("ports").forEach(port -> ports.put(port.path("name").asText(), ExportedPort.of(port)));
         ExportedPort.write(ports, export);
@@ -58,7 +58,9 @@ public final class ServiceDriver implements ConnectivityDriver {
         for (ServiceLink link : links) {
             for (Endpoint endpoint : link.endpoints()) {
                 Group group = new Group(
-                        Endpoint.family(endpoint.address()), ports(service, endpoint), link.way() == Way.LOAD_BALANCER);
+                        Endpoint.family(endpoint.address()),
+                        ports(service, endpoint),
+                        link.way() == NetworkPath.LOAD_BALANCER);
                 groups.computeIfAbsent(group, key -> new LinkedHashSet<>()).add(endpoint);
             }
         }
@@ -92,7 +94,7 @@ public final class ServiceDriver implements ConnectivityDriver {
     private static ObjectNode slice(ProvidedService service, int number, Group group, List<Endpoint> endpoints) {
         // the address type of a slice is immutable, so the name includes it
         String name = service.linkName() + "-" + group.family().toLowerCase(Locale.ROOT) + "-" + number;
-        ObjectNode slice = service.object(LinkKind.ENDPOINT_SLICE, name).put("addressType", group.family());
+        ObjectNode slice = service.object(LinkObjectKind.ENDPOINT_SLICE, name).put("addressType", group.family());
         ObjectNode labels = slice.withObject("/metadata/labels")
                 .put(LinkLabels.SERVICE_NAME, service.name())
                 .put(LinkLabels.MANAGED_BY, "qonnect.io");

@@ -5,20 +5,20 @@ import io.qonnect.kb.application.ServiceLevel;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.Trial;
-import io.qonnect.kb.decision.Trial.Phase;
-import io.qonnect.planner.copies.data.ClaimRule;
+import io.qonnect.kb.decision.TrialMove;
+import io.qonnect.kb.decision.TrialMove.Phase;
+import io.qonnect.planner.copies.data.VolumePinningRule;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
-import io.qonnect.planner.copies.draft.DepartureRequest;
 import io.qonnect.planner.copies.draft.MoveReason;
 import io.qonnect.planner.copies.draft.PlanningInput;
+import io.qonnect.planner.copies.draft.ServiceLevelMoveRequest;
 import io.qonnect.planner.copies.jobs.RunningJobRule;
 import io.qonnect.planner.selection.SelectionResult;
+import io.qonnect.planner.servicelevel.ServiceLevelWindowResult;
 import io.qonnect.planner.servicelevel.ServiceReadings;
-import io.qonnect.planner.servicelevel.TrialMessages;
-import io.qonnect.planner.servicelevel.WindowResult;
+import io.qonnect.planner.servicelevel.TrialMoveMessageFormatter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -31,28 +31,28 @@ import org.jspecify.annotations.Nullable;
  * Moves a component that misses its service level for a whole window to the next best cluster, once, as a trial. After
  * a whole window in the new cluster, the component stays if its readings are clearly better, and returns otherwise.
  *
- * <p>This rule only requests the moves and later records their outcome. {@link PlaceRule} runs in between and makes the
- * moves, within all limits of the wish.
+ * <p>This rule only requests the moves and later records their outcome. {@link ClusterChoiceRule} runs in between and
+ * makes the moves, within all limits of the application spec.
  */
 public final class ServiceLevelRule {
-    /** How long a slow cluster is excluded from offers. */
+    /** How long a component avoids a cluster in which it missed its service level. */
     private static final long AVOID_NANOS = Duration.ofDays(1).toNanos();
 
-    /** How many windows a trial waits for readings that cover one whole window. */
-    private static final int PATIENCE_WINDOWS = 4;
+    /** How many measurement windows to wait after a trial move for readings that cover one whole window. */
+    private static final int TIMEOUT_WINDOWS = 4;
 
     private final DecisionDraft draft;
     private final PlanningInput input;
     private final String name;
     private final ServiceLevel level;
-    private final TrialMessages sentences;
+    private final TrialMoveMessageFormatter messages;
 
     private ServiceLevelRule(DecisionDraft draft, String name, ServiceLevel level) {
         this.draft = draft;
         this.input = draft.input;
         this.name = name;
         this.level = level;
-        this.sentences = new TrialMessages(name, level);
+        this.messages = new TrialMoveMessageFormatter(name, level);
     }
 
     /** Judges the readings of all components, and asks for the moves that are due. */
@@ -65,13 +65,13 @@ public final class ServiceLevelRule {
         for (ComponentSpec component : draft.input.spec().components()) {
             ServiceLevel level = component.serviceLevel();
             if (level != null) {
-                new ServiceLevelRule(draft, component.name(), level).judge(current);
+                new ServiceLevelRule(draft, component.name(), level).evaluate(current);
             }
         }
     }
 
-    private void judge(Decision current) {
-        Trial trial = carriedOver(current.trials().get(name));
+    private void evaluate(Decision current) {
+        TrialMove trial = carriedOver(current.trials().get(name));
         if (trial != null) {
             draft.trials.put(name, trial);
         }
@@ -80,24 +80,26 @@ public final class ServiceLevelRule {
         if (settled == null || copy == null || !copy.is(CopyState.Serving) || !draft.confirmed(copy)) {
             return;
         }
-        WindowResult seen = input.readings().of(settled, input.facts().nanos());
+        ServiceLevelWindowResult seen =
+                input.readings().of(settled, input.facts().nanos());
         if (trial != null && trial.phase() == Phase.Trying) {
-            conclude(trial, settled, copy, seen);
+            finishTrial(trial, settled, copy, seen);
         } else if ((trial == null || trial.phase().isArmed()) && !seen.missed().isEmpty()) {
             start(trial, copy, seen.missed());
         } else if (trial != null
                 && trial.phase() != Phase.Over
                 && seen.meets(level, trial.missed().keySet())) {
-            record(draft, name, trial.then(Phase.Over, sentences.met(copy.cluster, seen.medians())));
+            record(draft, name, trial.then(Phase.Over, messages.met(copy.cluster, seen.medians())));
         }
     }
 
     /**
      * Returns the service-level trial of the last decision, updated for this planning step; null = nothing is left to
-     * remember. A new wish or a failed move resets the trial, so that the component may try another cluster. The list
-     * of slow clusters survives that reset, or every new version would be placed in a slow cluster again.
+     * remember. A new application version or a failed move resets the trial, so that the component may try another
+     * cluster. The list of slow clusters survives that reset, or every new version would be placed in a slow cluster
+     * again.
      */
-    private @Nullable Trial carriedOver(@Nullable Trial recorded) {
+    private @Nullable TrialMove carriedOver(@Nullable TrialMove recorded) {
         if (recorded == null) {
             return null;
         }
@@ -113,12 +115,12 @@ public final class ServiceLevelRule {
                     name + " is back in " + recorded.from() + " before its trial has ended");
         }
         Map<String, Instant> slow = new TreeMap<>(recorded.slow());
-        slow.keySet().removeIf(this::isForgiven);
-        Trial trial = (input.newGeneration() || moveFailed ? recorded.forgotten() : recorded).withSlow(slow);
+        slow.keySet().removeIf(this::hasAvoidanceExpired);
+        TrialMove trial = (input.newGeneration() || moveFailed ? recorded.cleared() : recorded).withSlow(slow);
         return trial.steps().isEmpty() && slow.isEmpty() ? null : trial;
     }
 
-    private boolean isForgiven(String cluster) {
+    private boolean hasAvoidanceExpired(String cluster) {
         boolean over = hasPassed(input.clocks().slowSince(name, cluster) + AVOID_NANOS);
         if (over) {
             draft.addCause(DecisionCause.ServiceLevel, "offers may lead " + name + " to " + cluster + " again");
@@ -134,52 +136,54 @@ public final class ServiceLevelRule {
         return input.facts().nanos() >= nanos;
     }
 
-    private void start(@Nullable Trial earlier, CopyDraft copy, Map<String, Double> missed) {
+    private void start(@Nullable TrialMove earlier, CopyDraft copy, Map<String, Double> missed) {
         String from = copy.cluster;
-        Trial begun = new Trial(Phase.Over, from, missed, List.of(), earlier == null ? Map.of() : earlier.slow());
+        TrialMove newTrial =
+                new TrialMove(Phase.Over, from, missed, List.of(), earlier == null ? Map.of() : earlier.slow());
         String obstacle = obstacle(copy);
         // reuse the earlier CannotMove record with its readings, so that new readings do not cause a new decision while
         // the component cannot move
-        Trial stays = earlier != null
+        TrialMove stays = earlier != null
                         && earlier.phase() == Phase.CannotMove
                         && earlier.from().equals(from)
                 ? earlier
-                : begun.then(
+                : newTrial.then(
                         Phase.CannotMove,
-                        sentences.cannotMove(
+                        messages.cannotMove(
                                 from, missed, obstacle == null ? "no other cluster can take it now" : obstacle));
-        depart(
+        requestMove(
                 copy,
-                new DepartureRequest(
+                new ServiceLevelMoveRequest(
                         from,
                         name + " missed its service level in " + from,
                         null,
-                        to -> to == null ? stays : begun.then(Phase.Trying, sentences.leaves(from, missed, to))));
+                        to -> to == null ? stays : newTrial.then(Phase.Trying, messages.leaves(from, missed, to))));
     }
 
-    private void conclude(Trial trial, Copy settled, CopyDraft copy, WindowResult seen) {
-        String here = copy.cluster;
+    private void finishTrial(TrialMove trial, Copy settled, CopyDraft copy, ServiceLevelWindowResult seen) {
+        String currentCluster = copy.cluster;
         Map<String, Double> now = seen.medians();
         if (!seen.covers(trial.missed().keySet())) {
-            long patience =
-                    Duration.ofSeconds(PATIENCE_WINDOWS * level.windowSeconds()).toNanos();
-            if (hasPassed(input.clocks().since(settled) + input.limits().progressDeadline() + patience)) {
-                stay(trial.then(Phase.Unmeasured, sentences.unmeasured(trial, here)));
+            long timeoutNanos =
+                    Duration.ofSeconds(TIMEOUT_WINDOWS * level.windowSeconds()).toNanos();
+            if (hasPassed(input.clocks().since(settled) + input.limits().progressDeadline() + timeoutNanos)) {
+                stay(trial.then(Phase.Unmeasured, messages.unmeasured(trial, currentCluster)));
             }
         } else if (seen.improvesOn(level, trial.missed())) {
-            stay(trial.then(Phase.Improved, sentences.improved(trial, here, now)));
+            stay(trial.then(Phase.Improved, messages.improved(trial, currentCluster, now)));
         } else {
-            depart(
+            requestMove(
                     copy,
-                    new DepartureRequest(
-                            here,
-                            name + " is no better in " + here + " than in " + trial.from(),
+                    new ServiceLevelMoveRequest(
+                            currentCluster,
+                            name + " is no better in " + currentCluster + " than in " + trial.from(),
                             trial.from(),
-                            to -> trial.then(Phase.NoBetter, sentences.noBetter(trial, here, now, to != null))));
+                            to -> trial.then(
+                                    Phase.NoBetter, messages.noImprovement(trial, currentCluster, now, to != null))));
         }
     }
 
-    private void stay(Trial trial) {
+    private void stay(TrialMove trial) {
         Map<String, Instant> slow = new TreeMap<>(trial.slow());
         slow.put(trial.from(), input.wallClock());
         record(draft, name, trial.withSlow(slow));
@@ -189,17 +193,17 @@ public final class ServiceLevelRule {
      * Requests a move for the missed service level. No move is requested if the component cannot move, or must leave
      * its cluster anyway for a more important reason.
      */
-    private void depart(CopyDraft copy, DepartureRequest departure) {
+    private void requestMove(CopyDraft copy, ServiceLevelMoveRequest departure) {
         if (obstacle(copy) != null) {
             record(draft, name, departure.outcome().apply(null));
-        } else if (input.facts().leaving(copy.cluster) == null && !draft.relapses.containsKey(name)) {
+        } else if (input.facts().leaving(copy.cluster) == null && !draft.servingFailures.containsKey(name)) {
             draft.departures.put(name, departure);
         }
     }
 
     /** Returns why the component cannot move to any cluster; null = nothing prevents a move. */
     private @Nullable String obstacle(CopyDraft copy) {
-        if (ClaimRule.isTied(draft, name)) {
+        if (VolumePinningRule.isTied(draft, name)) {
             return "its data is there, in its claims";
         }
         String job = RunningJobRule.awaited(draft, copy);
@@ -216,9 +220,9 @@ public final class ServiceLevelRule {
      * @param pick the cluster selection for the move; null = the component got no cluster
      */
     static boolean withdraws(DecisionDraft draft, String component, @Nullable SelectionResult pick) {
-        DepartureRequest departure = draft.departures.get(component);
+        ServiceLevelMoveRequest departure = draft.departures.get(component);
         String destination = pick != null && pick.kind() == SelectionResult.Kind.Leave ? pick.cluster() : null;
-        if (departure == null || (destination != null && draft.hasTurn(MoveReason.Offer, destination))) {
+        if (departure == null || (destination != null && draft.hasMovePermit(MoveReason.Offer, destination))) {
             return false;
         }
         draft.departures.remove(component);
@@ -240,7 +244,7 @@ public final class ServiceLevelRule {
         });
     }
 
-    private static void record(DecisionDraft draft, String component, Trial trial) {
+    private static void record(DecisionDraft draft, String component, TrialMove trial) {
         if (!trial.equals(draft.trials.put(component, trial))) {
             draft.addCause(
                     DecisionCause.ServiceLevel, trial.steps().get(trial.steps().size() - 1));

@@ -6,12 +6,12 @@ import io.qonnect.kb.decision.ComponentSize;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.CronJobHandover;
-import io.qonnect.kb.decision.KeptClaims;
 import io.qonnect.kb.decision.ProviderBinding;
+import io.qonnect.kb.decision.RetainedVolumeClaims;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.BuiltImage;
 import io.qonnect.kb.report.ReportPosition;
-import io.qonnect.planner.copies.data.ClaimRule;
+import io.qonnect.planner.copies.data.VolumePinningRule;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -42,13 +42,13 @@ public final class CopyDraft {
     public @Nullable Integer graceSeconds;
 
     /**
-     * Position of the cluster's newest report when the copy got its stamp; null = the copy is not exclusive. See
-     * {@link Copy#heard()}.
+     * Position of the cluster's newest report when the copy got its latest command; null = the copy is not exclusive.
+     * See {@link Copy#heard()}.
      */
     public @Nullable ReportPosition position;
 
     /**
-     * Whether external-dns must ignore this copy of an entry, because another copy holds the DNS name. See
+     * Whether external-dns must ignore this copy of an entry point, because another copy holds the DNS name. See
      * {@link Copy#unannounced()}.
      */
     public boolean unannounced;
@@ -76,7 +76,10 @@ public final class CopyDraft {
      */
     private boolean stray;
 
-    /** Whether the copy has volume claims, according to the wish of its generation. See {@link Copy#claims()}. */
+    /**
+     * Whether the copy has volume claims, according to the application spec of its generation. See
+     * {@link Copy#claims()}.
+     */
     private boolean claims;
 
     CopyDraft(Copy copy) {
@@ -118,13 +121,13 @@ public final class CopyDraft {
         this.generation = generation;
         replicas = spec.replicas();
         request = spec.totalRequest();
-        claims = ClaimRule.hasClaims(spec);
+        claims = VolumePinningRule.hasClaims(spec);
         bindings = List.of();
         this.reason = reason;
     }
 
-    /** Creates a Retired copy for claims left on a cluster, so that they are deleted now. */
-    public CopyDraft(KeptClaims kept, long generation, String why) {
+    /** Creates a Retired copy for volume claims left on a cluster, so that they are deleted now. */
+    public CopyDraft(RetainedVolumeClaims kept, long generation, String why) {
         before = null;
         component = kept.component();
         cluster = kept.cluster();
@@ -139,10 +142,10 @@ public final class CopyDraft {
     /**
      * Creates a Retired copy for a stray copy, which runs although no decision placed it.
      *
-     * @param unwished whether no wish names the component; the copy's data is then kept, because somebody may have
-     *     restored the data on purpose
+     * @param notInSpec whether no application spec names the component; the copy's data is then kept, because somebody
+     *     may have restored the data on purpose
      */
-    public CopyDraft(StrayCopy found, long generation, String why, boolean unwished) {
+    public CopyDraft(StrayCopy found, long generation, String why, boolean notInSpec) {
         before = null;
         component = found.component();
         cluster = found.cluster();
@@ -151,27 +154,27 @@ public final class CopyDraft {
         request = Resources.ZERO;
         bindings = List.of();
         reason = why;
-        stray = unwished;
+        stray = notInSpec;
     }
 
-    public void become(CopyState next, String why) {
+    public void transitionTo(CopyState next, String why) {
         state = next;
         reason = why;
     }
 
-    /** Retires the copy because no wish names its component any more. */
-    public void retireForGood(String why) {
-        become(CopyState.Retired, why);
+    /** Retires the copy because no application spec names its component any more. */
+    public void retirePermanently(String why) {
+        transitionTo(CopyState.Retired, why);
         forGood = true;
     }
 
-    /** Restarts the copy with a new stamp, even if nothing else about it changes. */
+    /** Restarts the copy with a new decision stamp, even if nothing else about it changes. */
     public void restart(String why) {
-        become(CopyState.Preparing, why);
+        transitionTo(CopyState.Preparing, why);
         restarted = true;
     }
 
-    /** Gives the copy a new stamp, because its command changes although its generation does not. */
+    /** Gives the copy a new decision stamp, because its command changes although its generation does not. */
     public void restamp() {
         restarted = true;
     }
@@ -196,15 +199,18 @@ public final class CopyDraft {
         lastRuns.compute(cronJob, (name, earlier) -> lastRun);
     }
 
-    /** Updates the copy to the newest wish. */
+    /** Updates the copy to the newest application version. */
     public void updateTo(ComponentSpec spec, long newest) {
         generation = newest;
         replicas = spec.replicas();
         request = spec.totalRequest();
-        claims = ClaimRule.hasClaims(spec);
+        claims = VolumePinningRule.hasClaims(spec);
     }
 
-    /** Whether the copy has volume claims, according to the wish of its generation. See {@link Copy#claims()}. */
+    /**
+     * Whether the copy has volume claims, according to the application spec of its generation. See
+     * {@link Copy#claims()}.
+     */
     public boolean claims() {
         return claims;
     }
@@ -213,7 +219,7 @@ public final class CopyDraft {
         return state == wanted;
     }
 
-    /** Whether the copy gets a new stamp, because its command changes or it restarts. */
+    /** Whether the copy gets a new decision stamp, because its command changes or it restarts. */
     public boolean changed() {
         return before == null
                 || changesMoreThanSchedules()
@@ -231,7 +237,7 @@ public final class CopyDraft {
     }
 
     /** Returns the replicas and resources that the copy is to have. */
-    ComponentSize extent() {
+    ComponentSize desiredSize() {
         return new ComponentSize(replicas, request);
     }
 
@@ -241,7 +247,7 @@ public final class CopyDraft {
      */
     Copy finish(Stamp stamp, boolean wasAvailable, ComponentSize has) {
         boolean fresh = changed();
-        ComponentSize previousSize = !state.runs() || has.equals(extent()) ? null : has;
+        ComponentSize previousSize = !state.runs() || has.equals(desiredSize()) ? null : has;
         return Copy.builder(component, cluster, state, (before == null || fresh) ? stamp : before.stamp())
                 .generation(generation)
                 .size(replicas, request)
@@ -250,7 +256,7 @@ public final class CopyDraft {
                 .reason(reason)
                 .exclusive(graceSeconds, position)
                 .forGood(forGood && state == CopyState.Retired)
-                .had((before == null || fresh) ? previousSize : before.had())
+                .previousSize((before == null || fresh) ? previousSize : before.had())
                 .claims(claims)
                 .stray(stray && state == CopyState.Retired)
                 .schedules((before == null || fresh) ? schedules() : before.schedules())
@@ -259,7 +265,7 @@ public final class CopyDraft {
                 .build();
     }
 
-    /** Returns the CronJob state for a copy that gets a new stamp; null = nothing to record. */
+    /** Returns the CronJob state for a copy that gets a new decision stamp; null = nothing to record. */
     private @Nullable CronJobHandover schedules() {
         Stamp amends = null;
         if (before != null && !changesMoreThanSchedules()) {

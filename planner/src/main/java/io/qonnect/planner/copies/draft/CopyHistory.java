@@ -5,11 +5,11 @@ import io.qonnect.kb.report.CopyCondition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * History of a copy at its current stamp, derived from the reports read so far. Times are monotonic nanoseconds of this
- * process.
+ * History of a copy for its latest command, derived from the reports read so far. Times are monotonic nanoseconds of
+ * this process.
  *
- * @param since when the first report with the current stamp was read, or the first report after the copy stopped being
- *     Available; start timeouts count from this time
+ * @param since when the first report with the current decision stamp was read, or the first report after the copy
+ *     stopped being Available; start timeouts count from this time
  * @param behind number of copies that the cluster was starting or stopping at the time {@code since}, and that may have
  *     delayed this copy
  * @param breaks how often the copy stopped being Available
@@ -25,13 +25,13 @@ public record CopyHistory(
         long paused,
         @Nullable Long pausedSince) {
 
-    /** Starts the history with the first report of a stamp. */
-    public static CopyHistory begun(ComponentReport report, long nanos, int behind) {
+    /** Starts the history with the first report on a new command. */
+    public static CopyHistory fromFirstReport(ComponentReport report, long nanos, int behind) {
         return new CopyHistory(
                 nanos, behind, 0, isAvailable(report) ? nanos : null, 0, isPaused(report) ? nanos : null);
     }
 
-    /** Returns the history after another report with the same stamp. */
+    /** Returns the history after another report with the same decision stamp. */
     public CopyHistory with(ComponentReport report, long nanos, int behindNow) {
         if (availableSince != null && !isAvailable(report)) {
             return new CopyHistory(nanos, behindNow, breaks + 1, null, 0, isPaused(report) ? nanos : null);

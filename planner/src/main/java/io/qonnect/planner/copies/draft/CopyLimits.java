@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * Timeouts and limits in the life of a copy, in nanoseconds.
  *
- * @param startDeadline how long a copy may take to become Available if its wish sets no deadline
+ * @param startDeadline how long a copy may take to become Available if its application spec sets no deadline
  * @param progressDeadline how long other problems may last before the planner acts, such as a serving copy that is not
  *     Available, or a copy that no decision placed
  * @param steadyFor how long a copy must be Available without interruption before it replaces a working copy

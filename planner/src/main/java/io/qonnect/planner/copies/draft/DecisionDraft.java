@@ -6,16 +6,16 @@ import io.qonnect.kb.decision.ComponentSize;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.KeptClaims;
-import io.qonnect.kb.decision.Pending;
-import io.qonnect.kb.decision.Trial;
+import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.RetainedVolumeClaims;
+import io.qonnect.kb.decision.TrialMove;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.planner.connectivity.CallGraph;
-import io.qonnect.planner.copies.data.HandoverProgress;
-import io.qonnect.planner.copies.failure.ConsumerFailure;
-import io.qonnect.planner.copies.failure.MissingKindFailure;
-import io.qonnect.planner.selection.CurrentPlace;
+import io.qonnect.planner.copies.data.ObjectHandoverCheck;
+import io.qonnect.planner.copies.failure.CallerFailureHandler;
+import io.qonnect.planner.copies.failure.MissingKindFailureHandler;
+import io.qonnect.planner.selection.CurrentPlacement;
 import io.qonnect.planner.selection.RemainingCapacity;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -33,18 +33,18 @@ import org.jspecify.annotations.Nullable;
 public final class DecisionDraft {
     public final PlanningInput input;
     public final Map<String, ClusterChoice> choices = new TreeMap<>();
-    public final Map<String, Pending> pending = new TreeMap<>();
+    public final Map<String, PendingComponent> pending = new TreeMap<>();
 
     /** Failure reasons in this generation, keyed by component and then by cluster. */
     public final Map<String, Map<String, String>> failures = new TreeMap<>();
 
     /** Components that broke on the cluster where they serve, with the reason. */
-    public final Map<String, String> relapses = new TreeMap<>();
+    public final Map<String, String> servingFailures = new TreeMap<>();
 
-    /** Clusters that Score is asked to omit, by component. */
+    /** Clusters that cannot take a component, by component. The Score stage is asked to list others instead. */
     public final Map<String, Set<String>> full = new TreeMap<>();
 
-    /** Clusters that hold the data of components with claims, by component. */
+    /** Clusters that hold the data of components with volume claims, by component. */
     public final Map<String, String> homes = new TreeMap<>();
 
     /**
@@ -57,46 +57,46 @@ public final class DecisionDraft {
      * Components that were placed from scratch in this step, so that their whole request is already deducted from the
      * capacity.
      */
-    public final Set<String> placedAnew = new TreeSet<>();
+    public final Set<String> newlyPlaced = new TreeSet<>();
 
     /**
-     * Components that keep their placement and their home cluster, because the newest wish would give one component
-     * claims from several clusters.
+     * Components that keep their placement and the recorded location of their data, because the newest application
+     * version would give one component volume claims from several clusters.
      */
     public final Set<String> heldUpByData = new TreeSet<>();
 
     /** Trials of other clusters for components that missed their service levels, by component. */
-    public final Map<String, Trial> trials = new TreeMap<>();
+    public final Map<String, TrialMove> trials = new TreeMap<>();
 
     /** Moves that are requested in this step because of missed service levels, by component. */
-    public final Map<String, DepartureRequest> departures = new TreeMap<>();
+    public final Map<String, ServiceLevelMoveRequest> departures = new TreeMap<>();
 
-    public final ObjectLedger objects;
+    public final ObjectOwnershipTracker objects;
 
     /** Copies of this step that take over the pods of a copy that was Available. */
-    private final Set<CopyDraft> availableHeirs = new HashSet<>();
+    private final Set<CopyDraft> availableSuccessors = new HashSet<>();
 
     private final Map<String, Map<String, CopyDraft>> copies = new TreeMap<>();
-    private final Map<String, KeptClaims> kept = new TreeMap<>();
-    private final Map<String, Pending> leftAlone = new TreeMap<>();
+    private final Map<String, RetainedVolumeClaims> kept = new TreeMap<>();
+    private final Map<String, PendingComponent> leftAlone = new TreeMap<>();
     private final Set<String> atFault = new TreeSet<>();
     private final Map<DecisionCause, String> causes = new EnumMap<>(DecisionCause.class);
     private final TreeSet<String> waitsFor = new TreeSet<>();
     private final TreeSet<String> silences = new TreeSet<>();
     private final TreeSet<String> mayStay = new TreeSet<>();
-    private final Set<Turn> turns = new TreeSet<>();
+    private final Set<MoveQueueKey> permits = new TreeSet<>();
     private @Nullable CallGraph calls;
     private long wake = Long.MAX_VALUE;
 
     /** Capacity of the clusters, minus what this step has assigned already. */
-    public final RemainingCapacity room;
+    public final RemainingCapacity remainingCapacity;
 
     public DecisionDraft(PlanningInput input) {
         this.input = input;
-        objects = new ObjectLedger(input);
+        objects = new ObjectOwnershipTracker(input);
         boolean exclusive = !input.wish().deleted() && input.spec().isExclusive();
-        room = new RemainingCapacity(
-                new ApplicationClusters(input.application(), exclusive, input.facts()), this::oldCopy);
+        remainingCapacity = new RemainingCapacity(
+                new ApplicationClusterAvailability(input.application(), exclusive, input.facts()), this::oldCopy);
         Decision current = input.current();
         if (current != null) {
             current.copies().forEach(c -> put(new CopyDraft(c)));
@@ -107,7 +107,7 @@ public final class DecisionDraft {
             current.pending().forEach(p -> pending.put(p.component(), p));
             if (!input.newGeneration() && !input.resumed()) {
                 pending.forEach((component, p) -> {
-                    if (p.has(Pending.REPEATEDLY_FAILED)) {
+                    if (p.has(PendingComponent.REPEATEDLY_FAILED)) {
                         leftAlone.put(component, p);
                     }
                 });
@@ -124,7 +124,7 @@ public final class DecisionDraft {
      */
     private void clearProviderFailures() {
         failures.forEach((component, places) -> {
-            if (places.values().removeIf(failure -> ConsumerFailure.isOver(this, failure))) {
+            if (places.values().removeIf(failure -> CallerFailureHandler.isOver(this, failure))) {
                 leftAlone.remove(component);
             }
         });
@@ -135,17 +135,17 @@ public final class DecisionDraft {
      * Returns the placement of a copy that is Stranded or being replaced, if its pods still occupy nodes; null = there
      * is no such copy. A new version in that cluster needs capacity only for what it requests beyond the old copy.
      */
-    private @Nullable CurrentPlace oldCopy(String cluster, String component) {
+    private @Nullable CurrentPlacement oldCopy(String cluster, String component) {
         CopyDraft copy = copy(component, cluster);
         if (copy == null || (isTarget(copy) && !copy.is(CopyState.Stranded)) || !hasPods(copy)) {
             return null;
         }
-        return placeOf(copy);
+        return placementOf(copy);
     }
 
-    private CurrentPlace placeOf(CopyDraft copy) {
-        ComponentSize holds = heldExtent(copy);
-        return new CurrentPlace(copy.cluster, holds.request(), holds.replicas(), false, true, null);
+    private CurrentPlacement placementOf(CopyDraft copy) {
+        ComponentSize holds = allocatedSize(copy);
+        return new CurrentPlacement(copy.cluster, holds.request(), holds.replicas(), false, true, null);
     }
 
     /**
@@ -153,11 +153,11 @@ public final class DecisionDraft {
      * has that capacity.
      */
     public boolean grow(CopyDraft copy, ComponentSpec component) {
-        CurrentPlace place = placeOf(copy);
-        if (room.growthRejection(place, component) != null) {
+        CurrentPlacement place = placementOf(copy);
+        if (remainingCapacity.growthRejection(place, component) != null) {
             return false;
         }
-        room.grow(copy.cluster, place.request(), component);
+        remainingCapacity.grow(copy.cluster, place.request(), component);
         return true;
     }
 
@@ -170,24 +170,24 @@ public final class DecisionDraft {
         return copy.is(CopyState.Serving)
                 || copy.is(CopyState.Draining)
                 || (copy.is(CopyState.Stranded) && !input.spec().isExclusive())
-                || (copy.is(CopyState.Preparing) && HandoverProgress.isIndispensable(this, copy));
+                || (copy.is(CopyState.Preparing) && ObjectHandoverCheck.isIndispensable(this, copy));
     }
 
     private void addFailures(Map<String, Map<String, String>> known) {
         known.forEach((component, places) -> places.forEach((cluster, reason) -> {
-            if (!MissingKindFailure.isOver(this, cluster, reason)) {
+            if (!MissingKindFailureHandler.isOver(this, cluster, reason)) {
                 addFailure(component, cluster, reason);
             }
         }));
     }
 
-    /** Adds a copy, which takes over any claims that its component left on that cluster. */
+    /** Adds a copy, which takes over any volume claims that its component left on that cluster. */
     public void put(CopyDraft copy) {
         kept.remove(place(copy.component, copy.cluster));
         copies.computeIfAbsent(copy.component, c -> new TreeMap<>()).put(copy.cluster, copy);
     }
 
-    /** Returns the call graph of the newest wish. */
+    /** Returns the call graph of the newest application version. */
     public CallGraph calls() {
         if (calls == null) {
             calls = new CallGraph(input.spec());
@@ -202,17 +202,17 @@ public final class DecisionDraft {
         }
     }
 
-    /** Records claims that stay on a cluster without a copy. */
-    public void keep(KeptClaims claims) {
+    /** Records volume claims that stay on a cluster without a copy. */
+    public void keep(RetainedVolumeClaims claims) {
         kept.put(place(claims.component(), claims.cluster()), claims);
     }
 
-    /** Returns claims left on clusters, ordered by component, then cluster. */
-    public List<KeptClaims> kept() {
+    /** Returns volume claims left on clusters, ordered by component, then cluster. */
+    public List<RetainedVolumeClaims> kept() {
         return List.copyOf(kept.values());
     }
 
-    public void forgetKept(Predicate<KeptClaims> gone) {
+    public void forgetKept(Predicate<RetainedVolumeClaims> gone) {
         kept.values().removeIf(gone);
     }
 
@@ -249,14 +249,14 @@ public final class DecisionDraft {
     }
 
     /** Sets the cluster chosen for a component, and the reasons. Completed work on the same cluster stays completed. */
-    public void choosePlace(String component, String cluster, double total, List<String> why) {
+    public void chooseCluster(String component, String cluster, double total, List<String> why) {
         ClusterChoice before = choices.get(component);
-        KeptClaims left = kept.get(place(component, cluster));
-        List<String> said = new ArrayList<>(why);
+        RetainedVolumeClaims left = kept.get(place(component, cluster));
+        List<String> reasons = new ArrayList<>(why);
         if (left != null) {
-            said.add("It finds the data there that it left, in its claims: " + left.claims());
+            reasons.add("It finds the data there that it left, in its claims: " + left.claims());
         }
-        ClusterChoice next = new ClusterChoice(component, cluster, target(component), total, said);
+        ClusterChoice next = new ClusterChoice(component, cluster, target(component), total, reasons);
         choices.put(
                 component, before != null && before.cluster().equals(cluster) ? next.withDone(before.done()) : next);
     }
@@ -276,10 +276,10 @@ public final class DecisionDraft {
     }
 
     public boolean hasHeartbeats(CopyDraft copy) {
-        return input.facts().state(copy.cluster).heard();
+        return input.facts().state(copy.cluster).receivesHeartbeats();
     }
 
-    /** Whether the copy is reported Available at its stamp, and gets no new stamp in this step. */
+    /** Whether the copy is reported Available for its latest command, and gets no new command in this step. */
     public boolean confirmed(CopyDraft copy) {
         return copy.before != null && !copy.changed() && input.available(copy.before);
     }
@@ -307,8 +307,8 @@ public final class DecisionDraft {
     }
 
     /**
-     * Whether the copy is reported Available at its stamp, or has at least some ready pods at that stamp, as during a
-     * roll-out.
+     * Whether the copy is reported Available for its latest command, or has at least some ready pods for that command,
+     * as during a roll-out.
      */
     public boolean hasReadyPods(CopyDraft copy) {
         ObservedCopy observed =
@@ -323,8 +323,8 @@ public final class DecisionDraft {
 
     /**
      * Whether the cluster reports the copy as not Available, or has not reported on the copy's latest command. A
-     * missing report counts as unhealthy because the command may never be sent: once a newer wish exists, the lead
-     * cannot render commands for the older wish.
+     * missing report counts as unhealthy because the command may never be sent: once a newer application version
+     * exists, the lead cannot render commands for the older version.
      */
     public boolean isUnhealthy(CopyDraft copy) {
         ObservedCopy observed = copy.before == null ? null : input.seen(copy.before);
@@ -349,14 +349,14 @@ public final class DecisionDraft {
      * manifest. The next leader learns this state from the decision log.
      */
     public boolean exhausted(String component) {
-        return MissingKindFailure.countOtherFailures(failuresOf(component))
+        return MissingKindFailureHandler.countOtherFailures(failuresOf(component))
                         >= input.limits().attempts()
                 || leftAlone.containsKey(component)
                 || atFault.contains(component);
     }
 
     /** Returns the Pending record of a component that an earlier step gave up; null = none. */
-    public @Nullable Pending leftAlone(String component) {
+    public @Nullable PendingComponent abandonedPending(String component) {
         return leftAlone.get(component);
     }
 
@@ -387,8 +387,8 @@ public final class DecisionDraft {
     }
 
     /**
-     * Allows a component that fits nowhere else to stay in its present cluster, so that its newest wish takes effect in
-     * that cluster.
+     * Allows a component that fits nowhere else to stay in its present cluster, so that its newest application version
+     * takes effect in that cluster.
      */
     public void allowStay(String component) {
         mayStay.add(component);
@@ -402,17 +402,17 @@ public final class DecisionDraft {
      * Whether the application may start a move to the destination now, for the given reason. If not, requests another
      * planning step for when fewer copies are starting in the destination.
      */
-    public boolean hasTurn(MoveReason reason, String destination) {
-        Turn turn = new Turn(reason, destination);
-        boolean may = input.facts().mayMove(input.application(), turn);
+    public boolean hasMovePermit(MoveReason reason, String destination) {
+        MoveQueueKey permit = new MoveQueueKey(reason, destination);
+        boolean may = input.facts().mayMove(input.application(), permit);
         if (!may) {
-            turns.add(turn);
+            permits.add(permit);
         }
         return may;
     }
 
-    public Set<Turn> waitsForTurns() {
-        return turns;
+    public Set<MoveQueueKey> waitsForMovePermits() {
+        return permits;
     }
 
     /** Requests another planning step no later than the given monotonic time. */
@@ -424,18 +424,18 @@ public final class DecisionDraft {
         return wake;
     }
 
-    /** Marks a new copy (the heir) as previously Available if it takes over the pods of a donor that was Available. */
-    public void inheritAvailability(CopyDraft heir, CopyDraft donor) {
+    /** Marks a new copy as previously Available if it takes over the pods of an Available copy, {@code donor}. */
+    public void inheritAvailability(CopyDraft successor, CopyDraft donor) {
         if (donor.before != null && (input.lastAvailable(donor.before) || donor.before.wasAvailable())) {
-            availableHeirs.add(heir);
+            availableSuccessors.add(successor);
         }
     }
 
-    /** Whether the copy was Available before it got its latest stamp, which may be assigned in this step. */
+    /** Whether the copy was Available before it got its latest decision stamp, which may be assigned in this step. */
     public boolean wasAvailable(CopyDraft copy) {
         Copy before = copy.before;
         if (before == null) {
-            return availableHeirs.contains(copy);
+            return availableSuccessors.contains(copy);
         }
         return copy.changed()
                 ? input.lastAvailable(before) || (before.wasAvailable() && input.failing(before) == null)
@@ -445,12 +445,12 @@ public final class DecisionDraft {
     /**
      * Returns the replicas and resources that the cluster actually runs for a copy. For example, after a decision
      * scales a copy from 5 replicas to 2, the result has 5 replicas until the cluster reports on that command. The
-     * report may never come, because the command is not sent if a newer wish arrives first.
+     * report may never come, because the command is not sent if a newer application version arrives first.
      */
-    private ComponentSize runningExtent(CopyDraft copy) {
+    private ComponentSize runningSize(CopyDraft copy) {
         Copy before = copy.before;
         if (before == null || !before.state().runs()) {
-            return copy.extent();
+            return copy.desiredSize();
         }
         ComponentSize previousSize = before.had();
         return previousSize == null || input.seen(before) != null ? before.extent() : previousSize;
@@ -460,13 +460,13 @@ public final class DecisionDraft {
      * Returns the replicas and resources that a copy may use without a capacity check: the larger of what is reserved
      * and what is running.
      */
-    public ComponentSize heldExtent(CopyDraft copy) {
-        return copy.extent().most(runningExtent(copy));
+    public ComponentSize allocatedSize(CopyDraft copy) {
+        return copy.desiredSize().maxWith(runningSize(copy));
     }
 
     public List<Copy> finish(Stamp stamp) {
         return all().stream()
-                .map(c -> c.finish(stamp, wasAvailable(c), runningExtent(c)))
+                .map(c -> c.finish(stamp, wasAvailable(c), runningSize(c)))
                 .toList();
     }
 }

@@ -1,7 +1,7 @@
 package io.qonnect.planner.copies.draft;
 
 import io.qonnect.kb.name.Stamp;
-import io.qonnect.kb.report.BatchWork;
+import io.qonnect.kb.report.BatchJobStatus;
 import io.qonnect.kb.report.BuiltImage;
 import io.qonnect.kb.report.CopyCondition;
 import java.util.List;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The last report of a copy.
  *
- * @param stamp stamp of the report, which all other fields refer to
+ * @param stamp decision stamp of the report, which all other fields refer to
  * @param condition reported condition
  * @param present whether the report describes the present state: it comes from the agent that now sends the cluster's
  *     heartbeats, and all reports buffered during a loss of the cluster were read
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param ready number of ready pods
  * @param wanted number of pods that the workloads want; 0 = none, or unknown
  * @param completed whether the copy completed its work, as Jobs do
- * @param kept claims that stay on the cluster although the copy is gone, for display; null = none
+ * @param kept volume claims that stay on the cluster although the copy is gone, for display; null = none
  * @param work CronJobs and unfinished Jobs of the copy
  * @param entries addresses at which users reach the copy, by object; an empty list = none yet
  * @param images images that an operator has built for the copy
@@ -36,7 +36,7 @@ public record ObservedCopy(
         int wanted,
         boolean completed,
         @Nullable String kept,
-        BatchWork work,
+        BatchJobStatus work,
         Map<String, List<String>> entries,
         List<BuiltImage> images,
         CopyHistory history) {}

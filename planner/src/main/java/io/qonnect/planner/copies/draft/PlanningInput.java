@@ -8,7 +8,7 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.score.ScoreSheet;
-import io.qonnect.planner.copies.failure.MissingKindFailure;
+import io.qonnect.planner.copies.failure.MissingKindFailureHandler;
 import io.qonnect.planner.liveness.ClusterState;
 import io.qonnect.planner.servicelevel.ServiceReadings;
 import java.time.Instant;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The input of one planning step for one application.
  *
- * @param wish the newest accepted wish
+ * @param wish the newest accepted version
  * @param current the newest decision; null = none
  * @param sheet the newest score sheet; null = none yet
  * @param failures clusters on which this generation failed, with the reason, by component
@@ -40,10 +40,10 @@ public record PlanningInput(
         Map<String, Set<String>> full,
         Set<StrayCopy> strays,
         boolean resumed,
-        StateTimes clocks,
+        StateTimestamps clocks,
         ServiceReadings readings,
         Instant wallClock,
-        ClusterFacts facts,
+        PlanningContext facts,
         CopyLimits limits) {
     /**
      * Maximum factor by which the deadline is extended for a copy that may only be queued behind other copies. Starting
@@ -72,35 +72,38 @@ public record PlanningInput(
         return spec;
     }
 
-    /** Returns the sheet of the newest wish; null = it has not arrived, and no cluster can be chosen. */
+    /**
+     * Returns the score sheet of the newest application version; null = it has not arrived, and no cluster can be
+     * chosen.
+     */
     public @Nullable ScoreSheet usableSheet() {
         return sheet != null && !wish.deleted() && sheet.generation() == wish.generation() ? sheet : null;
     }
 
-    /** Whether the newest wish has no decision yet. */
+    /** Whether the newest application version has no decision yet. */
     public boolean newGeneration() {
         return current == null || current.generation() < wish.generation();
     }
 
-    /** Whether the newest wish cannot be decided yet. */
+    /** Whether the newest application version cannot be decided yet, because its clusters have not been scored. */
     public boolean waitsForSheet() {
         return newGeneration() && !wish.deleted() && usableSheet() == null;
     }
 
-    /** Returns the report of a copy if it is at or above the copy's stamp; null otherwise. */
+    /** Returns the report of a copy if it is for the copy's latest command or a newer one; null otherwise. */
     public @Nullable ObservedCopy seen(Copy copy) {
         ObservedCopy observed = facts.observed(copy.cluster(), application().component(copy.component()));
         return observed == null || observed.stamp().isBelow(copy.stamp()) ? null : observed;
     }
 
-    /** Whether the copy is reported Available at its stamp, by a cluster that sends heartbeats. */
+    /** Whether the copy is reported Available for its latest command, by a cluster that sends heartbeats. */
     public boolean available(Copy copy) {
-        return lastAvailable(copy) && facts.state(copy.cluster()).heard();
+        return lastAvailable(copy) && facts.state(copy.cluster()).receivesHeartbeats();
     }
 
     /**
-     * Whether the last report of the copy at its stamp says Available, even if the cluster has been silent since that
-     * report.
+     * Whether the last report of the copy for its latest command says Available, even if the cluster has been silent
+     * since that report.
      */
     public boolean lastAvailable(Copy copy) {
         ObservedCopy seen = seen(copy);
@@ -121,7 +124,7 @@ public record PlanningInput(
     }
 
     /**
-     * Returns why a copy is no longer Available at its stamp; null = the copy is Available, or has never been
+     * Returns why a copy is no longer Available for its latest command; null = the copy is Available, or has never been
      * Available.
      */
     public @Nullable String broken(Copy copy) {
@@ -135,7 +138,7 @@ public record PlanningInput(
         return "no longer Available in " + copy.cluster() + (seen.text() == null ? "" : ": " + seen.text());
     }
 
-    /** Whether the copy is reported gone at its stamp. */
+    /** Whether the copy is reported gone for its latest command. */
     public boolean gone(Copy copy) {
         ObservedCopy seen = seen(copy);
         return seen != null && seen.condition() == CopyCondition.Gone;
@@ -146,8 +149,8 @@ public record PlanningInput(
         ObservedCopy seen = seen(copy);
         CopyCondition condition = seen == null ? CopyCondition.Progressing : seen.condition();
         boolean ended = condition == CopyCondition.Failed || condition == CopyCondition.Blocked;
-        if (seen != null && ended && MissingKindFailure.REASON.equals(seen.reason())) {
-            return MissingKindFailure.text(copy.cluster(), String.valueOf(seen.text()));
+        if (seen != null && ended && MissingKindFailureHandler.REASON.equals(seen.reason())) {
+            return MissingKindFailureHandler.text(copy.cluster(), String.valueOf(seen.text()));
         }
         // the start deadline decides how long a start may take, not the Deployment's own deadline
         if (seen != null && ended && !NO_PROGRESS.equals(seen.reason())) {
@@ -177,8 +180,9 @@ public record PlanningInput(
         int before = Math.max(seen.history().behind(), facts.busy(copy.cluster())) / STARTS_PER_DEADLINE;
         long queue = Math.min(MAX_DEADLINES - 1, before) * limits.progressDeadline();
         long start = Math.min(
-                StartDeadline.of(component, limits.startDeadline()), StartDeadline.ofRefused(copy, seen, limits));
-        return later(later(waitsSince(copy, seen) + queue, start), StartDeadline.pauses(seen));
+                StartDeadlineCalculator.of(component, limits.startDeadline()),
+                StartDeadlineCalculator.ofRefused(copy, seen, limits));
+        return later(later(waitsSince(copy, seen) + queue, start), StartDeadlineCalculator.pauses(seen));
     }
 
     private static long later(long time, long nanos) {

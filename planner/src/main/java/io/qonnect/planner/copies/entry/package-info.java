@@ -1,4 +1,4 @@
-/** Rules for the entries through which users reach an application. */
+/** Rules for the entry points through which users reach an application. */
 @NullMarked
 package io.qonnect.planner.copies.entry;
 

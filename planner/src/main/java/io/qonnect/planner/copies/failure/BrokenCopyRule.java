@@ -5,7 +5,7 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.ProviderBinding;
 import io.qonnect.kb.report.CopyCondition;
-import io.qonnect.planner.copies.data.ClaimRule;
+import io.qonnect.planner.copies.data.VolumePinningRule;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.draft.ObservedCopy;
@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * placed again, preferably in its previous cluster, else in the next best cluster.
  *
  * <p>A broken copy stays in three cases. The copy has some ready pods, so it still answers. Or its cluster only
- * rejected the newest wish, so the old pods may still run. Or one of its providers is or recently was unhealthy, so the
- * provider is the likely cause.
+ * rejected the newest application version, so the old pods may still run. Or one of its providers is or recently was
+ * unhealthy, so the provider is the likely cause.
  */
 public final class BrokenCopyRule {
     private BrokenCopyRule() {}
@@ -34,7 +34,7 @@ public final class BrokenCopyRule {
             }
             String why = persistentFailure(draft, before);
             if (why != null && providersAreHealthy(draft, copy, before)) {
-                draft.relapses.put(copy.component, why);
+                draft.servingFailures.put(copy.component, why);
             }
         }
     }
@@ -50,9 +50,9 @@ public final class BrokenCopyRule {
                 && draft.isTarget(copy)
                 && draft.hasHeartbeats(copy)
                 && !draft.isDone(copy.component)
-                && !ApplicationFault.isAtFault(draft, copy)
+                && !ApplicationFaultDetector.isAtFault(draft, copy)
                 && !draft.exhausted(copy.component)
-                && !ClaimRule.isTied(draft, copy.component)
+                && !VolumePinningRule.isTied(draft, copy.component)
                 && !draft.serves(copy.component);
     }
 
@@ -71,10 +71,10 @@ public final class BrokenCopyRule {
         }
         String failed = draft.input.failing(copy);
         String crashed = wasRecentlyMoved(draft, copy) ? draft.input.broken(copy) : null;
-        long patience = draft.input.limits().progressDeadline();
+        long progressDeadline = draft.input.limits().progressDeadline();
         long over = crashed != null
-                ? observed.history().since() + patience / 4
-                : failed != null ? observed.history().since() + patience : draft.input.lateAt(copy);
+                ? observed.history().since() + progressDeadline / 4
+                : failed != null ? observed.history().since() + progressDeadline : draft.input.lateAt(copy);
         if (draft.input.facts().nanos() < over) {
             draft.wakeAt(over);
             return null;
@@ -89,12 +89,12 @@ public final class BrokenCopyRule {
     private static boolean wasRecentlyMoved(DecisionDraft draft, Copy copy) {
         ClusterChoice choice = draft.choices.get(copy.component());
         String previous = choice == null ? null : choice.previous();
-        long lately = draft.input.clocks().placedSince(copy.component())
+        long recentUntil = draft.input.clocks().placedSince(copy.component())
                 + draft.input.limits().startDeadline();
         return previous != null
                 && !previous.equals(copy.cluster())
                 && !draft.failuresOf(copy.component()).containsKey(previous)
-                && draft.input.facts().nanos() < lately;
+                && draft.input.facts().nanos() < recentUntil;
     }
 
     /**
@@ -103,7 +103,7 @@ public final class BrokenCopyRule {
      */
     private static boolean providersAreHealthy(DecisionDraft draft, CopyDraft consumer, Copy before) {
         ObservedCopy observed = draft.input.seen(before);
-        long patience = draft.input.limits().progressDeadline();
+        long progressDeadline = draft.input.limits().progressDeadline();
         for (ProviderBinding binding : consumer.bindings) {
             CopyDraft provider = draft.copy(binding.provider(), binding.cluster());
             if (provider == null || dependsOn(draft, provider, consumer, new HashSet<>())) {
@@ -112,11 +112,11 @@ public final class BrokenCopyRule {
             if (!provider.state.runs()) {
                 return false; // the provider was just given up: the consumer gets a new binding, which may repair it
             }
-            Long well = provider.before == null ? null : draft.input.availableSince(provider.before);
-            boolean wasWell = well != null
+            Long availableSince = provider.before == null ? null : draft.input.availableSince(provider.before);
+            boolean wasHealthy = availableSince != null
                     && observed != null
-                    && well <= observed.history().since();
-            if (!wasWell && !draft.hasBeenAvailableFor(provider, patience)) {
+                    && availableSince <= observed.history().since();
+            if (!wasHealthy && !draft.hasBeenAvailableFor(provider, progressDeadline)) {
                 return false;
             }
         }

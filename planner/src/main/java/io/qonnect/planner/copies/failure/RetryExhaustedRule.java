@@ -1,7 +1,7 @@
 package io.qonnect.planner.copies.failure;
 
 import io.qonnect.kb.decision.CopyState;
-import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.selection.SelectionResult;
@@ -24,12 +24,12 @@ public final class RetryExhaustedRule {
     public static boolean staysWhereItServes(DecisionDraft draft, CopyDraft present) {
         return present.is(CopyState.Serving)
                 && draft.exhausted(present.component)
-                && (draft.leftAlone(present.component) != null || !draft.isTarget(present));
+                && (draft.abandonedPending(present.component) != null || !draft.isTarget(present));
     }
 
     /**
-     * Records a component that is given up as Pending. The record is repeated until the component runs the newest wish
-     * on an allowed cluster.
+     * Records a component that is given up as Pending. The record is repeated until the component runs the newest
+     * application version on an allowed cluster.
      */
     public static void explain(DecisionDraft draft, String component, SelectionResult pick) {
         if (!draft.exhausted(component)) {
@@ -56,7 +56,7 @@ public final class RetryExhaustedRule {
 
     /** Repeats the earlier Pending record, because a later leader knows the failures only from the log. */
     private static void repeatEarlier(DecisionDraft draft, String component) {
-        Pending earlier = draft.leftAlone(component);
+        PendingComponent earlier = draft.abandonedPending(component);
         draft.pending.put(component, earlier != null ? earlier : pending(draft, component, null));
     }
 
@@ -66,14 +66,14 @@ public final class RetryExhaustedRule {
      * @param started cluster on which the component was started last, because no copy served; null = nothing was
      *     started
      */
-    private static Pending pending(DecisionDraft draft, String component, @Nullable String started) {
+    private static PendingComponent pending(DecisionDraft draft, String component, @Nullable String started) {
         Map<String, String> failures = draft.failuresOf(component);
-        Pending earlier = draft.leftAlone(component);
-        int before = earlier == null ? 0 : earlier.reasons().getOrDefault(Pending.REPEATEDLY_FAILED, 0);
+        PendingComponent earlier = draft.abandonedPending(component);
+        int before = earlier == null ? 0 : earlier.reasons().getOrDefault(PendingComponent.REPEATEDLY_FAILED, 0);
         int times = Math.max(before, failures.size());
         String text = component + " failed " + (times == 1 ? "" : times + " times ") + "and is left alone"
                 + (started == null ? "" : " in " + started) + " until its wish changes"
                 + (failures.isEmpty() ? "" : ": " + String.join("; ", failures.values()));
-        return new Pending(component, Map.of(Pending.REPEATEDLY_FAILED, times), text);
+        return new PendingComponent(component, Map.of(PendingComponent.REPEATEDLY_FAILED, times), text);
     }
 }

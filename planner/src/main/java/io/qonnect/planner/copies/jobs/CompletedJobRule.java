@@ -3,10 +3,10 @@ package io.qonnect.planner.copies.jobs;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.CopyState;
-import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.JsonHash;
-import io.qonnect.planner.copies.data.ClaimRule;
+import io.qonnect.planner.copies.data.VolumePinningRule;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
@@ -17,8 +17,8 @@ import java.util.Map;
  * Keeps completed Jobs from running again. A component whose Jobs are all complete is neither moved to a better cluster
  * nor bound to new providers. If its cluster is Lost, the component waits for the cluster to return, because the
  * results exist nowhere else. If all copies must leave the cluster, the completed copy is removed without a
- * replacement. A copy with claims is kept, because the claims may hold the results. Only a wish with other manifests
- * starts the component again.
+ * replacement. A copy with volume claims is kept, because the claims may hold the results. Only an application spec
+ * with other manifests starts the component again.
  */
 public final class CompletedJobRule {
     private CompletedJobRule() {}
@@ -43,7 +43,7 @@ public final class CompletedJobRule {
         }
     }
 
-    /** Whether the component is reported complete for the newest wish at its chosen cluster. */
+    /** Whether the component is reported complete for the newest application version at its chosen cluster. */
     private static boolean isComplete(DecisionDraft draft, ComponentSpec component) {
         CopyDraft copy = draft.targetCopy(component.name());
         ObservedCopy observed = copy == null || copy.before == null ? null : draft.input.seen(copy.before);
@@ -62,17 +62,20 @@ public final class CompletedJobRule {
                 draft.forget(copy);
                 draft.addCause(DecisionCause.ClusterLost, copy.cluster + " is gone for good");
             }
-        } else if (leaving != null && draft.isTarget(copy) && copy.state.runs() && ClaimRule.hasClaims(component)) {
+        } else if (leaving != null
+                && draft.isTarget(copy)
+                && copy.state.runs()
+                && VolumePinningRule.hasClaims(component)) {
             draft.allowStay(copy.component);
             draft.pending.put(
                     copy.component,
-                    new Pending(
+                    new PendingComponent(
                             copy.component,
-                            Map.of(Pending.DATA_KEPT, 1),
+                            Map.of(PendingComponent.DATA_KEPT, 1),
                             leaving + "; " + copy.component + " has done its work there, and its claims may hold the"
                                     + " results: it stays until its wish changes or is deleted"));
         } else if (leaving != null && copy.state.runs()) {
-            copy.become(CopyState.Retired, leaving + ", and its work is done");
+            copy.transitionTo(CopyState.Retired, leaving + ", and its work is done");
             draft.addCause(DecisionCause.ClusterDrained, leaving);
         }
     }

@@ -6,7 +6,7 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.report.BatchWork;
+import io.qonnect.kb.report.BatchJobStatus;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
@@ -28,7 +28,9 @@ final class CronJobCopies {
     private final DecisionDraft draft;
     private final ComponentSpec component;
 
-    /** The CronJob's manifest in the newest wish; a missing node = only older copies have the CronJob. */
+    /**
+     * The CronJob's manifest in the newest application version; a missing node = only older copies have the CronJob.
+     */
     private final JsonNode manifest;
 
     private CronJobCopies(DecisionDraft draft, ComponentSpec component, String name) {
@@ -36,7 +38,7 @@ final class CronJobCopies {
         this.component = component;
         this.name = name;
         this.manifest = cronJobs(component)
-                .filter(wished -> name(wished).equals(name))
+                .filter(desired -> name(desired).equals(name))
                 .findFirst()
                 .orElse(MissingNode.getInstance());
     }
@@ -45,8 +47,8 @@ final class CronJobCopies {
     static List<CronJobCopies> of(DecisionDraft draft, ComponentSpec component) {
         Set<String> names = new TreeSet<>();
         cronJobs(component)
-                .filter(wished -> !wished.at("/spec/suspend").asBoolean())
-                .forEach(wished -> names.add(name(wished)));
+                .filter(desired -> !desired.at("/spec/suspend").asBoolean())
+                .forEach(desired -> names.add(name(desired)));
         for (CopyDraft copy : draft.copiesOf(component.name())) {
             names.addAll(copy.suspended());
             RunningJobRule.lastReported(draft, copy).schedules().stream()
@@ -54,18 +56,19 @@ final class CronJobCopies {
                     .forEach(s -> names.add(s.name()));
         }
         return names.stream()
-                .filter(name -> takers(draft, component.name(), name).isEmpty())
+                .filter(name -> recipients(draft, component.name(), name).isEmpty())
                 .map(name -> new CronJobCopies(draft, component, name))
                 .toList();
     }
 
     /**
-     * Returns the other components under which the newest wish lists a CronJob; empty = the given component still lists
-     * the CronJob.
+     * Returns the other components under which the newest application version lists a CronJob; empty = the given
+     * component still lists the CronJob.
      */
-    static List<String> takers(DecisionDraft draft, String component, String name) {
+    static List<String> recipients(DecisionDraft draft, String component, String name) {
         List<String> listing = draft.input.spec().components().stream()
-                .filter(other -> cronJobs(other).anyMatch(wished -> name(wished).equals(name)))
+                .filter(other ->
+                        cronJobs(other).anyMatch(desired -> name(desired).equals(name)))
                 .map(ComponentSpec::name)
                 .toList();
         return listing.contains(component) ? List.of() : listing;
@@ -80,7 +83,7 @@ final class CronJobCopies {
         return manifest.at("/metadata/name").asText();
     }
 
-    /** Whether the newest wish gives the CronJob this concurrency policy. */
+    /** Whether the newest application version gives the CronJob this concurrency policy. */
     boolean hasPolicy(String policy) {
         return manifest.at("/spec/concurrencyPolicy").asText().equals(policy);
     }
@@ -99,21 +102,21 @@ final class CronJobCopies {
         return isUnknownTo(copy.component, copy.cluster, copy.generation);
     }
 
-    /** Whether a running copy gets the CronJob in this step, with the newest wish. */
+    /** Whether a running copy gets the CronJob in this step, with the newest application version. */
     boolean isNewTo(CopyDraft copy) {
         return copy.before != null && isUnknownTo(copy.component, copy.cluster, copy.before.generation());
     }
 
-    private boolean isUnknownTo(String of, String cluster, long generation) {
+    private boolean isUnknownTo(String componentName, String cluster, long generation) {
         Decision current = draft.input.current();
         if (current == null
-                || !of.equals(component.name())
+                || !componentName.equals(component.name())
                 || generation == draft.input.wish().generation()) {
             return false;
         }
-        return draft.objects.knows(of, cluster)
-                && !current.objectsOf(of, cluster).all().contains("CronJob/" + name)
-                && reported(of, cluster) == null;
+        return draft.objects.knows(componentName, cluster)
+                && !current.objectsOf(componentName, cluster).all().contains("CronJob/" + name)
+                && reported(componentName, cluster) == null;
     }
 
     /** Whether the last report of a copy names the CronJob. */
@@ -122,9 +125,9 @@ final class CronJobCopies {
     }
 
     /**
-     * Returns the copies of other components that still have the CronJob, although the wish now lists the CronJob under
-     * this component. A copy in the same cluster as {@code copy} is included only if its CronJob is suspended, because
-     * an active CronJob is taken over in place.
+     * Returns the copies of other components that still have the CronJob, although the application spec now lists the
+     * CronJob under this component. A copy in the same cluster as {@code copy} is included only if its CronJob is
+     * suspended, because an active CronJob is taken over in place.
      */
     List<CopyDraft> formerOwners(CopyDraft copy) {
         return draft.all().stream()
@@ -135,12 +138,13 @@ final class CronJobCopies {
     }
 
     private boolean isFormerOwner(String other, String cluster) {
-        return reported(other, cluster) != null && takers(draft, other, name).contains(component.name());
+        return reported(other, cluster) != null
+                && recipients(draft, other, name).contains(component.name());
     }
 
-    private BatchWork.@Nullable Schedule reported(String of, String cluster) {
+    private BatchJobStatus.@Nullable Schedule reported(String componentName, String cluster) {
         Decision current = draft.input.current();
-        return RunningJobRule.lastReported(draft, current == null ? null : current.copy(of, cluster))
+        return RunningJobRule.lastReported(draft, current == null ? null : current.copy(componentName, cluster))
                 .schedule(name);
     }
 
@@ -152,7 +156,7 @@ final class CronJobCopies {
         if (CronJobRule.isGivenUp(draft, copy) || isUnknownTo(copy) || (before == null && copy.state.runs())) {
             return true;
         }
-        BatchWork.Schedule last = reported(copy.component, copy.cluster);
+        BatchJobStatus.Schedule last = reported(copy.component, copy.cluster);
         if (before != null
                 && before.state() == CopyState.Preparing
                 && before.suspended().contains(name)) {
@@ -177,18 +181,18 @@ final class CronJobCopies {
     @Nullable
     Instant lastRun(CopyDraft successor) {
         Decision current = draft.input.current();
-        List<BatchWork.Schedule> known = new ArrayList<>();
+        List<BatchJobStatus.Schedule> known = new ArrayList<>();
         List<Copy> copies = current == null ? List.of() : current.copies();
         for (Copy copy : copies) {
             boolean own = copy.component().equals(component.name());
-            BatchWork.Schedule said = own || isFormerOwner(copy.component(), copy.cluster())
+            BatchJobStatus.Schedule reportedSchedule = own || isFormerOwner(copy.component(), copy.cluster())
                     ? reported(copy.component(), copy.cluster())
                     : null;
-            if (said != null) {
-                known.add(said);
+            if (reportedSchedule != null) {
+                known.add(reportedSchedule);
             } else if (own
                     && !isUnknownTo(copy.component(), copy.cluster(), copy.generation())
-                    && !hasNeverRunIt(copy)
+                    && !hasNeverRunCronJob(copy)
                     && !copy.cluster().equals(successor.cluster)
                     && copies.stream()
                             .noneMatch(other -> other.cluster().equals(copy.cluster())
@@ -201,11 +205,11 @@ final class CronJobCopies {
         return alone
                 ? null
                 : known.stream()
-                        .map(BatchWork.Schedule::lastRun)
+                        .map(BatchJobStatus.Schedule::lastRun)
                         .filter(Objects::nonNull)
                         .max(Comparator.naturalOrder())
                         .or(() -> known.stream()
-                                .map(BatchWork.Schedule::created)
+                                .map(BatchJobStatus.Schedule::created)
                                 .filter(Objects::nonNull)
                                 .min(Comparator.naturalOrder()))
                         .orElse(null);
@@ -215,7 +219,7 @@ final class CronJobCopies {
      * Whether a copy has never run the CronJob. That is the case if the copy is still starting, or was given up during
      * its start while the CronJob was suspended.
      */
-    private boolean hasNeverRunIt(Copy copy) {
+    private boolean hasNeverRunCronJob(Copy copy) {
         return copy.state() == CopyState.Preparing
                 || (copy.state() == CopyState.Retired
                         && !copy.wasAvailable()
@@ -230,7 +234,9 @@ final class CronJobCopies {
     }
 
     private Instant lastRunIn(CopyDraft copy) {
-        BatchWork.Schedule said = reported(copy.component, copy.cluster);
-        return said == null || said.lastRun() == null ? Instant.MIN : said.lastRun();
+        BatchJobStatus.Schedule reportedSchedule = reported(copy.component, copy.cluster);
+        return reportedSchedule == null || reportedSchedule.lastRun() == null
+                ? Instant.MIN
+                : reportedSchedule.lastRun();
     }
 }

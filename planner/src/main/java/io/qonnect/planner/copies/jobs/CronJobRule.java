@@ -4,9 +4,9 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.CopyState;
-import io.qonnect.kb.report.BatchWork;
-import io.qonnect.planner.copies.data.HandoverProgress;
-import io.qonnect.planner.copies.data.HandoverRule;
+import io.qonnect.kb.report.BatchJobStatus;
+import io.qonnect.planner.copies.data.ObjectHandoverCheck;
+import io.qonnect.planner.copies.data.ObjectHandoverRule;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
@@ -50,7 +50,7 @@ public final class CronJobRule {
                         .min(Comparator.comparing((CopyDraft c) -> !keeps(cronJob, c, graceIsOver))
                                 .thenComparing(c -> !c.is(CopyState.Serving))
                                 .thenComparing(c -> !draft.isTarget(c)))
-                        .ifPresent(keeper -> passTo(keeper, cronJob, copies));
+                        .ifPresent(ownerCopy -> passTo(ownerCopy, cronJob, copies));
             }
         }
     }
@@ -82,18 +82,18 @@ public final class CronJobRule {
         return draft.copiesOf(copy.component).stream().filter(other -> other != copy);
     }
 
-    private void passTo(CopyDraft keeper, CronJobCopies cronJob, List<CopyDraft> copies) {
-        List<CopyDraft> former = cronJob.formerOwners(keeper);
+    private void passTo(CopyDraft ownerCopy, CronJobCopies cronJob, List<CopyDraft> copies) {
+        List<CopyDraft> former = cronJob.formerOwners(ownerCopy);
         List<CopyDraft> waiting = former.stream()
                 .filter(c -> c.state.runs() && !isGivenUp(draft, c))
                 .toList();
         // only a Serving copy takes a CronJob over from another component, because a Preparing copy may still be given
         // up
-        boolean ready = keeper.is(CopyState.Serving);
+        boolean ready = ownerCopy.is(CopyState.Serving);
         Stream<CopyDraft> yielding =
-                ready && HandoverRule.isOfNewestWish(draft, keeper) ? waiting.stream() : Stream.empty();
+                ready && ObjectHandoverRule.isOfNewestWish(draft, ownerCopy) ? waiting.stream() : Stream.empty();
         for (CopyDraft copy : Stream.concat(copies.stream(), yielding).toList()) {
-            if (copy != keeper && cronJob.isActiveIn(copy)) {
+            if (copy != ownerCopy && cronJob.isActiveIn(copy)) {
                 copy.suspend(cronJob.name);
                 if (!isNew(copy)) {
                     draft.addCause(
@@ -101,21 +101,22 @@ public final class CronJobRule {
                 }
             }
         }
-        boolean suspended = keeper.suspended().contains(cronJob.name);
+        boolean suspended = ownerCopy.suspended().contains(cronJob.name);
         boolean gains = former.isEmpty()
-                ? cronJob.isNewTo(keeper) && others(keeper).anyMatch(cronJob::isReportedBy)
-                : keeper.changed() && !cronJob.isReportedBy(keeper);
-        if (!suspended && !((isNew(keeper) || gains) && cronJob.isActiveIn(keeper))) {
+                ? cronJob.isNewTo(ownerCopy) && others(ownerCopy).anyMatch(cronJob::isReportedBy)
+                : ownerCopy.changed() && !cronJob.isReportedBy(ownerCopy);
+        if (!suspended && !((isNew(ownerCopy) || gains) && cronJob.isActiveIn(ownerCopy))) {
             return;
         }
         boolean free = (ready || waiting.isEmpty())
-                && Stream.concat(others(keeper), former.stream())
+                && Stream.concat(others(ownerCopy), former.stream())
                         .allMatch(other -> cronJob.isStoppedIn(other) && !forbids(cronJob, other));
         if (!free) {
-            keeper.suspend(cronJob.name);
+            ownerCopy.suspend(cronJob.name);
         } else if (suspended || !former.isEmpty()) {
-            keeper.resume(cronJob.name, cronJob.lastRun(keeper));
-            draft.addCause(DecisionCause.CopyReported, "CronJob " + cronJob.name + " continues in " + keeper.cluster);
+            ownerCopy.resume(cronJob.name, cronJob.lastRun(ownerCopy));
+            draft.addCause(
+                    DecisionCause.CopyReported, "CronJob " + cronJob.name + " continues in " + ownerCopy.cluster);
         }
     }
 
@@ -128,12 +129,12 @@ public final class CronJobRule {
     }
 
     /** Returns the runs that a copy must finish before it is retired. */
-    private Stream<BatchWork.Run> awaitedRuns(CopyDraft copy) {
+    private Stream<BatchJobStatus.Run> awaitedRuns(CopyDraft copy) {
         return draft.input.facts().forced(copy.cluster) ? Stream.empty() : runs(copy);
     }
 
     /** Returns the unfinished runs of a copy. A run that cannot start counts only until the start deadline. */
-    private Stream<BatchWork.Run> runs(CopyDraft copy) {
+    private Stream<BatchJobStatus.Run> runs(CopyDraft copy) {
         if (isGivenUp(draft, copy)) {
             return Stream.empty();
         }
@@ -164,9 +165,9 @@ public final class CronJobRule {
         for (CronJobCopies cronJob : CronJobCopies.of(draft, component)) {
             // if the cluster does not confirm the suspension, the copy is eventually stopped, which also stops its
             // CronJob
-            boolean passedOn = cronJob.isStoppedIn(copy) && !isAwaitedBySuccessor(cronJob, copy);
+            boolean handedOver = cronJob.isStoppedIn(copy) && !isAwaitedBySuccessor(cronJob, copy);
             if (cronJob.isActiveIn(copy)
-                    || !(passedOn || hasWaited(copy, draft.input.limits().progressDeadline()))) {
+                    || !(handedOver || hasWaited(copy, draft.input.limits().progressDeadline()))) {
                 return true;
             }
             if (cronJob.hasPolicy("Replace") && cronJob.hasNewerRunThan(copy)) {
@@ -176,7 +177,7 @@ public final class CronJobRule {
         return awaitedRuns(copy)
                 .anyMatch(run -> run.manifest() == null
                         ? !replaced.contains(run.cronJob())
-                        : RunningJobRule.isWished(draft, copy, run));
+                        : RunningJobRule.isDesired(draft, copy, run));
     }
 
     /**
@@ -198,13 +199,13 @@ public final class CronJobRule {
      * only suspended CronJobs and can be removed at once. A CronJob that a new version moved between components is the
      * exception, because that CronJob may be active.
      */
-    public boolean isPassingOn(CopyDraft copy) {
+    public boolean isHandingOver(CopyDraft copy) {
         CopyObjects entry = draft.objects.of(copy);
         boolean replaced = draft.target(copy.component) != null
                 && !draft.failuresOf(copy.component).containsKey(copy.cluster);
         return (replaced && entry.inherited().stream().anyMatch(CronJobRule::isCronJob) && hasWork(copy))
-                || draft.objects.passedOn(entry).stream()
-                        .anyMatch(id -> isCronJob(id) && HandoverProgress.isAwaited(draft, entry, id));
+                || draft.objects.objectsToHandOver(entry).stream()
+                        .anyMatch(id -> isCronJob(id) && ObjectHandoverCheck.isAwaited(draft, entry, id));
     }
 
     private static boolean isCronJob(String id) {
@@ -228,13 +229,14 @@ public final class CronJobRule {
     private boolean isLastRunAwaited(CopyDraft copy, String name) {
         return !isGivenUp(draft, copy)
                 && RunningJobRule.lastReported(draft, copy).schedule(name) != null
-                && CronJobCopies.takers(draft, copy.component, name).stream()
+                && CronJobCopies.recipients(draft, copy.component, name).stream()
                         .map(draft::targetCopy)
-                        .anyMatch(taker -> taker != null && taker.suspended().contains(name));
+                        .anyMatch(recipient ->
+                                recipient != null && recipient.suspended().contains(name));
     }
 
     private boolean isSuspending(CopyDraft copy, String name) {
-        BatchWork.Schedule last = RunningJobRule.lastReported(draft, copy).schedule(name);
+        BatchJobStatus.Schedule last = RunningJobRule.lastReported(draft, copy).schedule(name);
         return copy.suspended().contains(name)
                 && last != null
                 && !last.suspended()

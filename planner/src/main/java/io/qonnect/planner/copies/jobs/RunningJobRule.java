@@ -4,12 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
-import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.record.JsonHash;
-import io.qonnect.kb.report.BatchWork;
+import io.qonnect.kb.report.BatchJobStatus;
 import io.qonnect.kb.report.CopyCondition;
-import io.qonnect.planner.copies.choice.PlaceRule;
-import io.qonnect.planner.copies.data.ClaimRule;
+import io.qonnect.planner.copies.choice.ClusterChoiceRule;
+import io.qonnect.planner.copies.data.VolumePinningRule;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
@@ -22,11 +22,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a component in its cluster until its running Job has finished. Meanwhile the component takes no offer, and
- * stays even in a cluster that it should leave.
+ * Keeps a component in its cluster until its running Job has finished. Meanwhile the component does not move for a
+ * better score, and stays even in a cluster that it should leave.
  *
  * <p>The Job is not waited for if the drain is forced, or if the copy is lost or broken. Nor is the Job waited for if
- * the newest wish changes its manifest, because the Job would be replaced anyway.
+ * the newest application version changes its manifest, because the Job would be replaced anyway.
  */
 public final class RunningJobRule {
     /** The object kinds that a component may contain and still count as only running Jobs. */
@@ -37,7 +37,9 @@ public final class RunningJobRule {
 
     /** Returns the name of the running Job that keeps the component in this copy's cluster; null = none. */
     public static @Nullable String awaited(DecisionDraft draft, @Nullable CopyDraft copy) {
-        if (copy == null || draft.input.facts().forced(copy.cluster) || draft.relapses.containsKey(copy.component)) {
+        if (copy == null
+                || draft.input.facts().forced(copy.cluster)
+                || draft.servingFailures.containsKey(copy.component)) {
             return null;
         }
         return running(draft, copy);
@@ -45,14 +47,14 @@ public final class RunningJobRule {
 
     private static @Nullable String running(DecisionDraft draft, CopyDraft copy) {
         return lastReported(draft, copy).runs().stream()
-                .filter(run -> !run.stuck() && isWished(draft, copy, run))
-                .map(BatchWork.Run::name)
+                .filter(run -> !run.stuck() && isDesired(draft, copy, run))
+                .map(BatchJobStatus.Run::name)
                 .findFirst()
                 .orElse(null);
     }
 
-    /** Whether the newest wish lists the running Job with an unchanged manifest. */
-    static boolean isWished(DecisionDraft draft, CopyDraft copy, BatchWork.Run run) {
+    /** Whether the newest application version lists the running Job with an unchanged manifest. */
+    static boolean isDesired(DecisionDraft draft, CopyDraft copy, BatchJobStatus.Run run) {
         return run.manifest() != null
                 && manifests(draft, copy).stream()
                         .anyMatch(manifest -> manifest.path("kind").asText().equals("Job")
@@ -68,19 +70,19 @@ public final class RunningJobRule {
     }
 
     /**
-     * Returns the Jobs and CronJobs in the last report of a copy. The report's stamp does not matter, because a command
-     * with a new stamp ends no Job.
+     * Returns the Jobs and CronJobs in the last report of a copy. The report's decision stamp does not matter, because
+     * a command with a new stamp ends no Job.
      */
-    static BatchWork lastReported(DecisionDraft draft, CopyDraft copy) {
+    static BatchJobStatus lastReported(DecisionDraft draft, CopyDraft copy) {
         return lastReported(draft, copy.before);
     }
 
     /**
-     * Returns the Jobs and CronJobs in the last report of a copy. A Gone report with an older stamp describes a
-     * previous copy in the same cluster, and is ignored. Some lead replicas have already dropped that report, so using
-     * the report would make the result depend on which replica leads.
+     * Returns the Jobs and CronJobs in the last report of a copy. A Gone report with an older decision stamp describes
+     * a previous copy in the same cluster, and is ignored. Some lead replicas have already dropped that report, so
+     * using the report would make the result depend on which replica leads.
      */
-    static BatchWork lastReported(DecisionDraft draft, @Nullable Copy copy) {
+    static BatchJobStatus lastReported(DecisionDraft draft, @Nullable Copy copy) {
         ObservedCopy last = copy == null
                 ? null
                 : draft.input
@@ -90,20 +92,20 @@ public final class RunningJobRule {
                 && last != null
                 && last.condition() == CopyCondition.Gone
                 && last.stamp().isBelow(copy.stamp());
-        return last == null || earlier ? BatchWork.NONE : last.work();
+        return last == null || earlier ? BatchJobStatus.NONE : last.work();
     }
 
     /**
      * Records a pending reason for a component that should leave its cluster but waits for its Job. Nothing is recorded
      * if the component would have to stay after the Job too, because of its data or its repeated failures.
      */
-    public static void explain(DecisionDraft draft, PlaceRule.Open open, SelectionResult pick) {
+    public static void explain(DecisionDraft draft, ClusterChoiceRule.ComponentToPlace open, SelectionResult pick) {
         CopyDraft copy = open.present();
         String job = awaited(draft, copy);
         if (copy == null
                 || job == null
                 || pick.kind() != SelectionResult.Kind.Stuck
-                || ClaimRule.isTied(draft, copy.component)
+                || VolumePinningRule.isTied(draft, copy.component)
                 || draft.exhausted(copy.component)) {
             return;
         }
@@ -111,7 +113,8 @@ public final class RunningJobRule {
         cause = cause == null ? ClusterSelector.exclusionReason(open.scores(), copy.cluster) : cause;
         String message = (cause == null ? "" : cause + "; ") + copy.component + " stays in " + copy.cluster
                 + " until its Job " + job + " has finished";
-        draft.pending.put(copy.component, new Pending(copy.component, Map.of(Pending.JOB_RUNS, 1), message));
+        draft.pending.put(
+                copy.component, new PendingComponent(copy.component, Map.of(PendingComponent.JOB_RUNS, 1), message));
     }
 
     /**
@@ -124,7 +127,7 @@ public final class RunningJobRule {
             boolean leaves = copy.is(CopyState.Serving) && target != null && target != copy && target.state.runs();
             String job = leaves && draft.input.facts().forced(copy.cluster) ? running(draft, copy) : null;
             if (job != null && manifests(draft, copy).stream().allMatch(RunningJobRule::servesNobody)) {
-                copy.become(
+                copy.transitionTo(
                         CopyState.Retired, "the drain of " + copy.cluster + " is forced, which ends its Job " + job);
                 draft.addCause(DecisionCause.ClusterDrained, copy.reason);
             }

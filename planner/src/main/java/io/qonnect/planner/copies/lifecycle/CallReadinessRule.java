@@ -1,6 +1,6 @@
 package io.qonnect.planner.copies.lifecycle;
 
-import io.qonnect.kb.application.ForeignService;
+import io.qonnect.kb.application.CrossAppServiceRef;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.link.Driver;
 import io.qonnect.kb.link.Route;
@@ -9,10 +9,10 @@ import io.qonnect.planner.connectivity.CallGraph;
 import io.qonnect.planner.connectivity.ReachabilityCheck;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
 import io.qonnect.planner.connectivity.driver.ProvidedService;
-import io.qonnect.planner.copies.draft.ClusterFacts;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.draft.ObservedCopy;
+import io.qonnect.planner.copies.draft.PlanningContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a planned move finish only when calls work over the new network paths. A new copy takes over only when its
- * callers can reach it, its own calls arrive, and its entries have addresses. The old copy then serves until every
+ * callers can reach it, its own calls arrive, and its entry points have addresses. The old copy then serves until every
  * caller has switched. The move waits only for paths and addresses that the old copy has, and at most until the start
  * deadline.
  */
@@ -35,13 +35,13 @@ public final class CallReadinessRule {
     private final DecisionDraft draft;
     private final CopyDraft successor;
     private final CallGraph graph;
-    private final ReachabilityCheck ways;
+    private final ReachabilityCheck reachability;
 
     private CallReadinessRule(DecisionDraft draft, CopyDraft successor) {
         this.draft = draft;
         this.successor = successor;
         this.graph = draft.calls();
-        this.ways = ways(draft.input.application());
+        this.reachability = ways(draft.input.application());
     }
 
     private ReachabilityCheck ways(AppKey application) {
@@ -49,8 +49,8 @@ public final class CallReadinessRule {
     }
 
     private ClusterNetwork network(String cluster) {
-        ClusterFacts facts = draft.input.facts();
-        return facts.links().takesLinks(cluster) ? facts.network(cluster) : ClusterNetwork.unknown(cluster);
+        PlanningContext context = draft.input.facts();
+        return context.links().takesLinks(cluster) ? context.network(cluster) : ClusterNetwork.unknown(cluster);
     }
 
     /** Whether a Preparing copy has all the network paths of the copies that it replaces. */
@@ -64,7 +64,7 @@ public final class CallReadinessRule {
     public static Optional<String> missing(DecisionDraft draft, CopyDraft copy) {
         CallReadinessRule rule = new CallReadinessRule(draft, copy);
         return draft.copiesOf(copy.component).stream()
-                .filter(old -> old != copy && TakeoverRule.works(draft, old))
+                .filter(old -> old != copy && CopyPromotionRule.works(draft, old))
                 .flatMap(
                         old -> Stream.of(rule.missingEntries(old), rule.missingCallers(old), rule.missingProviders(old))
                                 .flatMap(reasons -> reasons))
@@ -94,9 +94,9 @@ public final class CallReadinessRule {
     }
 
     /**
-     * Whether the newest wish has pods that can take over the calls of a route. There are none if, for example, the
-     * wish removes the Service or scales its pods to zero. The route then never switches to a new copy, so a move must
-     * not wait for that switch.
+     * Whether the newest application version has pods that can take over the calls of a route. There are none if, for
+     * example, the version removes the Service or scales its pods to zero. The route then never switches to a new copy,
+     * so a move must not wait for that switch.
      */
     static boolean canSwitch(DecisionDraft draft, Route route) {
         CallGraph graph = draft.calls();
@@ -124,13 +124,13 @@ public final class CallReadinessRule {
      * was removed from the federation is not monitored and never becomes Lost, so such a cluster is left out as soon as
      * it is silent.
      */
-    static List<String> guestClusters(DecisionDraft draft) {
-        ClusterFacts facts = draft.input.facts();
-        return facts.links().of(draft.input.application()).entrySet().stream()
+    static List<String> externalCallerClusters(DecisionDraft draft) {
+        PlanningContext context = draft.input.facts();
+        return context.links().of(draft.input.application()).entrySet().stream()
                 .filter(report -> report.getValue().routes().stream().anyMatch(Route::foreign))
                 .map(Map.Entry::getKey)
-                .filter(cluster -> facts.state(cluster).heard()
-                        || (facts.state(cluster).reachable() && facts.leaving(cluster) == null))
+                .filter(cluster -> context.state(cluster).receivesHeartbeats()
+                        || (context.state(cluster).reachable() && context.leaving(cluster) == null))
                 .toList();
     }
 
@@ -139,18 +139,18 @@ public final class CallReadinessRule {
      * have switched.
      */
     public static Optional<String> notSwitched(DecisionDraft draft, CopyDraft successor) {
-        List<CopyDraft> olds = draft.copiesOf(successor.component).stream()
+        List<CopyDraft> oldCopies = draft.copiesOf(successor.component).stream()
                 .filter(old -> old != successor && old.is(CopyState.Serving))
                 .toList();
-        return Stream.concat(staying(draft).map(copy -> copy.cluster), guestClusters(draft).stream())
+        return Stream.concat(nonMovingCopies(draft).map(copy -> copy.cluster), externalCallerClusters(draft).stream())
                 .distinct()
-                .filter(cluster -> draft.input.facts().state(cluster).heard())
-                .flatMap(cluster -> olds.stream().flatMap(old -> needs(draft, cluster, old, successor).stream()))
+                .filter(cluster -> draft.input.facts().state(cluster).receivesHeartbeats())
+                .flatMap(cluster -> oldCopies.stream().flatMap(old -> needs(draft, cluster, old, successor).stream()))
                 .findFirst();
     }
 
     /** Returns the serving copies that are not being replaced. A moving copy is checked as part of its own move. */
-    private static Stream<CopyDraft> staying(DecisionDraft draft) {
+    private static Stream<CopyDraft> nonMovingCopies(DecisionDraft draft) {
         return draft.all().stream()
                 .filter(copy -> copy.is(CopyState.Serving) && draft.isTarget(copy) && draft.reachable(copy))
                 .filter(copy -> !draft.isDone(copy.component));
@@ -158,22 +158,22 @@ public final class CallReadinessRule {
 
     private Optional<String> notSwitched(String from, Route route, CopyDraft old) {
         Optional<ProvidedService> service = graph.service(route.service());
-        Optional<String> why =
-                service.flatMap(one -> ways.whyUnreachable(one, from, successor.cluster, serving(old.component)));
+        Optional<String> why = service.flatMap(
+                one -> reachability.whyUnreachable(one, from, successor.cluster, serving(old.component)));
         if (route.cluster().equals(old.cluster)) {
-            return Optional.of(calls(from, route.service(), why.orElseGet(() -> ways.notApplied(from))));
+            return Optional.of(calls(from, route.service(), why.orElseGet(() -> reachability.notApplied(from))));
         }
-        return service.filter(
-                        one -> route.cluster().equals(successor.cluster) && ways.isReachable(one, from, old.cluster))
-                .flatMap(one -> ways.whyUnreachable(one, from, route, serving(old.component)))
+        return service.filter(one ->
+                        route.cluster().equals(successor.cluster) && reachability.isReachable(one, from, old.cluster))
+                .flatMap(one -> reachability.whyUnreachable(one, from, route, serving(old.component)))
                 .map(reason -> calls(from, route.service(), reason));
     }
 
     private Stream<String> missingEntries(CopyDraft old) {
-        Map<String, List<String>> had = entries(old);
+        Map<String, List<String>> previous = entries(old);
         return entries(successor).entrySet().stream()
                 .filter(entry -> entry.getValue().isEmpty()
-                        && !had.getOrDefault(entry.getKey(), List.of()).isEmpty())
+                        && !previous.getOrDefault(entry.getKey(), List.of()).isEmpty())
                 .map(entry -> entry.getKey().replace('/', ' ') + " has no address in " + successor.cluster);
     }
 
@@ -194,28 +194,28 @@ public final class CallReadinessRule {
                 .filter(service -> provides(draft, successor.component, service))
                 .flatMap(service -> callerClusters(service)
                         .filter(from -> routesTo(from, service, old))
-                        .flatMap(from -> (ways.findsEndpoints(from)
-                                        ? ways.whyNoWay(service, from, successor.cluster)
-                                        : ways.whyUnreachable(service, from, successor.cluster, 1))
+                        .flatMap(from -> (reachability.findsEndpoints(from)
+                                        ? reachability.whyNoPath(service, from, successor.cluster)
+                                        : reachability.whyUnreachable(service, from, successor.cluster, 1))
                                 .map(why -> calls(from, service.name(), why)).stream()));
     }
 
     private Stream<String> callerClusters(ProvidedService service) {
         return Stream.concat(
-                        staying(draft)
+                        nonMovingCopies(draft)
                                 .filter(copy -> graph.calls(copy.component, service))
                                 .map(copy -> copy.cluster),
-                        guestClusters(draft).stream()
-                                .filter(from -> ways.routes(from, service.name()).stream()
+                        externalCallerClusters(draft).stream()
+                                .filter(from -> reachability.routes(from, service.name()).stream()
                                         .anyMatch(Route::foreign)))
                 .distinct();
     }
 
     private boolean routesTo(String from, ProvidedService service, CopyDraft old) {
-        return ways.routes(from, service.name()).stream()
+        return reachability.routes(from, service.name()).stream()
                         .anyMatch(route -> route.component().equals(old.component)
                                 && route.cluster().equals(old.cluster))
-                && ways.isReachable(service, from, old.cluster);
+                && reachability.isReachable(service, from, old.cluster);
     }
 
     /**
@@ -241,28 +241,30 @@ public final class CallReadinessRule {
     }
 
     private Optional<String> missingProvider(CopyDraft old, ProvidedService service) {
-        List<Route> had = ways.routes(old.cluster, service.name()).stream()
-                .filter(route -> ways.isReachable(service, old.cluster, route.cluster()))
+        List<Route> previous = reachability.routes(old.cluster, service.name()).stream()
+                .filter(route -> reachability.isReachable(service, old.cluster, route.cluster()))
                 .toList();
-        if (had.isEmpty()) {
+        if (previous.isEmpty()) {
             return Optional.empty();
         }
-        List<Route> has = ways.routes(successor.cluster, service.name());
+        List<Route> has = reachability.routes(successor.cluster, service.name());
         if (has.isEmpty()) {
-            Optional<String> noWay =
-                    ways.whyNoWay(service, successor.cluster, had.get(0).cluster());
+            Optional<String> noWay = reachability.whyNoPath(
+                    service, successor.cluster, previous.get(0).cluster());
             if (noWay.isEmpty() || reachesAnyCopy(service)) {
-                return Optional.of(ways.notApplied(successor.cluster));
+                return Optional.of(reachability.notApplied(successor.cluster));
             }
-            // wait only for calls that are known to be made: a wish without `connectivity` allows every call, but most
-            // are never made
+            // wait only for calls that are known to be made: an application spec without `connectivity` allows every
+            // call, but most are never made
             return noWay.filter(why -> graph.isKnownToCall(successor.component, service));
         }
         return has.stream()
                 .filter(route -> has.size() == 1
-                        || had.stream().anyMatch(one -> one.component().equals(route.component())))
+                        || previous.stream().anyMatch(one -> one.component().equals(route.component())))
                 .flatMap(route ->
-                        ways.whyUnreachable(service, successor.cluster, route, serving(route.component())).stream())
+                        reachability
+                                .whyUnreachable(service, successor.cluster, route, serving(route.component()))
+                                .stream())
                 .findFirst();
     }
 
@@ -270,23 +272,27 @@ public final class CallReadinessRule {
         return graph.providers(service).stream()
                 .flatMap(component -> draft.copiesOf(component).stream())
                 .anyMatch(copy -> copy.state.runs()
-                        && ways.whyNoWay(service, successor.cluster, copy.cluster)
+                        && reachability
+                                .whyNoPath(service, successor.cluster, copy.cluster)
                                 .isEmpty());
     }
 
-    private Optional<String> missingForeign(CopyDraft old, ForeignService service) {
-        ReachabilityCheck theirs = ways(service.application());
-        boolean had = theirs.routes(old.cluster, service.service()).stream().anyMatch(route -> !route.empty());
-        boolean has =
-                theirs.routes(successor.cluster, service.service()).stream().anyMatch(route -> !route.empty())
-                        && theirs.endpoints(successor.cluster, service.service())
-                                .closed()
-                                .isEmpty();
-        if (!had || has) {
+    private Optional<String> missingForeign(CopyDraft old, CrossAppServiceRef service) {
+        ReachabilityCheck providerReachability = ways(service.application());
+        boolean previous = providerReachability.routes(old.cluster, service.service()).stream()
+                .anyMatch(route -> !route.empty());
+        boolean has = providerReachability.routes(successor.cluster, service.service()).stream()
+                        .anyMatch(route -> !route.empty())
+                && providerReachability
+                        .endpoints(successor.cluster, service.service())
+                        .closed()
+                        .isEmpty();
+        if (!previous || has) {
             return Optional.empty();
         }
         draft.wakeAt(draft.input.facts().nanos() + LOOK_AGAIN_NANOS);
-        return Optional.of(theirs.problem(successor.cluster)
+        return Optional.of(providerReachability
+                .problem(successor.cluster)
                 .orElse("that cluster has no endpoints of the application " + service.application()));
     }
 

@@ -3,18 +3,18 @@ package io.qonnect.planner.copies.lifecycle;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
-import io.qonnect.planner.copies.data.ClaimRule;
-import io.qonnect.planner.copies.data.HandoverProgress;
+import io.qonnect.planner.copies.data.ObjectHandoverCheck;
+import io.qonnect.planner.copies.data.VolumePinningRule;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
-import io.qonnect.planner.copies.draft.InitialReplicas;
+import io.qonnect.planner.copies.draft.InitialReplicaCalculator;
 import io.qonnect.planner.copies.jobs.CronJobRule;
 
 /**
  * Starts a copy on the cluster chosen for each component, or reuses a Draining or Retired copy there. Preparing copies
- * on other clusters are retired, unless no other copy answers requests. While the newest wish fits nowhere, a serving
- * copy keeps its current command.
+ * on other clusters are retired, unless no other copy answers requests. While the newest application version fits
+ * nowhere, a serving copy keeps its current command.
  */
 public final class CopyStartRule {
     private CopyStartRule() {}
@@ -26,11 +26,11 @@ public final class CopyStartRule {
                 if (!copy.is(CopyState.Preparing) || copy.cluster.equals(target)) {
                     continue;
                 }
-                if (TakeoverRule.mustKeepRunning(draft, copy)) {
-                    TakeoverRule.promoteToServing(draft, copy);
-                } else if (!HandoverProgress.isIndispensable(draft, copy)
-                        && !new CronJobRule(draft).isPassingOn(copy)) {
-                    copy.become(CopyState.Retired, retirementReason(draft, copy));
+                if (CopyPromotionRule.mustKeepRunning(draft, copy)) {
+                    CopyPromotionRule.promoteToServing(draft, copy);
+                } else if (!ObjectHandoverCheck.isIndispensable(draft, copy)
+                        && !new CronJobRule(draft).isHandingOver(copy)) {
+                    copy.transitionTo(CopyState.Retired, retirementReason(draft, copy));
                     draft.addCause(cause(draft, copy), copy.reason);
                 }
             }
@@ -41,9 +41,9 @@ public final class CopyStartRule {
     }
 
     /**
-     * Returns the decision cause for retiring a copy: Deadline if the copy failed, else WishChanged if the wish is new.
-     * Otherwise returns the generic CopyReported, because the rule that chose another cluster has already recorded the
-     * specific cause.
+     * Returns the decision cause for retiring a copy: Deadline if the copy failed, else WishChanged if the application
+     * spec is new. Otherwise returns the generic CopyReported, because the rule that chose another cluster has already
+     * recorded the specific cause.
      */
     private static DecisionCause cause(DecisionDraft draft, CopyDraft copy) {
         if (draft.failuresOf(copy.component).containsKey(copy.cluster)) {
@@ -61,13 +61,13 @@ public final class CopyStartRule {
         long newest = draft.input.wish().generation();
         boolean renderable = draft.input.usableSheet() != null;
         CopyDraft copy = draft.copy(component.name(), target);
-        boolean rests = draft.isDone(component.name()) || ClaimRule.waits(draft, component.name());
-        if (rests && (copy == null || copy.is(CopyState.Retired))) {
+        boolean needsNoStart = draft.isDone(component.name()) || VolumePinningRule.waits(draft, component.name());
+        if (needsNoStart && (copy == null || copy.is(CopyState.Retired))) {
             return;
         }
         if (copy == null) {
             if (renderable) {
-                int replicas = InitialReplicas.replicas(draft, component);
+                int replicas = InitialReplicaCalculator.replicas(draft, component);
                 draft.put(new CopyDraft(component, replicas, target, newest, "chosen; not yet Available"));
             }
             return;
@@ -75,7 +75,10 @@ public final class CopyStartRule {
         renew(draft, component, copy);
     }
 
-    /** Updates the copy on the chosen cluster to the newest wish. A Draining or Retired copy is put back into use. */
+    /**
+     * Updates the copy on the chosen cluster to the newest application version. A Draining or Retired copy is put back
+     * into use.
+     */
     public static void renew(DecisionDraft draft, ComponentSpec component, CopyDraft copy) {
         String target = copy.cluster;
         long newest = draft.input.wish().generation();
@@ -84,25 +87,25 @@ public final class CopyStartRule {
         if (copy.is(CopyState.Retired) && before != null && before.state() == CopyState.Serving) {
             // an earlier rule retired the copy in this same planning step, so no stop command was sent and the copy
             // still runs
-            copy.become(CopyState.Serving, "it is wanted again in " + target);
+            copy.transitionTo(CopyState.Serving, "it is wanted again in " + target);
         }
         switch (copy.state) {
-            case Draining -> copy.become(CopyState.Serving, "it is wanted again in " + target);
+            case Draining -> copy.transitionTo(CopyState.Serving, "it is wanted again in " + target);
             case Retired -> {
                 if (renderable && draft.input.facts().state(target).reachable()) {
-                    copy.become(CopyState.Preparing, "it is wanted again in " + target);
+                    copy.transitionTo(CopyState.Preparing, "it is wanted again in " + target);
                     copy.updateTo(component, newest);
                 }
             }
             case Stranded -> {
-                // the cluster returned and the copy is unhealthy: the newest wish may repair it
-                boolean mends = copy.generation < newest && !draft.isDone(copy.component);
+                // the cluster returned and the copy is unhealthy: the newest application version may repair it
+                boolean newerSpecMayFix = copy.generation < newest && !draft.isDone(copy.component);
                 if (renderable
-                        && mends
+                        && newerSpecMayFix
                         && draft.hasHeartbeats(copy)
                         && draft.isUnhealthy(copy)
                         && grows(draft, component, copy)) {
-                    copy.become(CopyState.Preparing, target + " returned; the newest wish is tried there");
+                    copy.transitionTo(CopyState.Preparing, target + " returned; the newest wish is tried there");
                     copy.updateTo(component, newest);
                 }
             }
@@ -113,8 +116,8 @@ public final class CopyStartRule {
         boolean bump = renderable && !kept;
         if (bump && copy.generation < newest && (copy.is(CopyState.Preparing) || copy.is(CopyState.Serving))) {
             copy.updateTo(component, newest);
-            // record the new wish as the cause only if there is no other cause, such as the failure that made this copy
-            // take over
+            // record the new application version as the cause only if there is no other cause, such as the failure that
+            // made this copy take over
             if (draft.causes().isEmpty()) {
                 draft.addCause(DecisionCause.WishChanged, "the wish of generation " + newest + " is newer");
             }
@@ -126,6 +129,6 @@ public final class CopyStartRule {
      * capacity.
      */
     private static boolean grows(DecisionDraft draft, ComponentSpec component, CopyDraft copy) {
-        return draft.placedAnew.contains(component.name()) || draft.grow(copy, component);
+        return draft.newlyPlaced.contains(component.name()) || draft.grow(copy, component);
     }
 }

@@ -1,7 +1,7 @@
 package io.qonnect.planner.copies.lifecycle;
 
 import io.qonnect.kb.decision.CopyState;
-import io.qonnect.planner.copies.data.ClaimRule;
+import io.qonnect.planner.copies.data.VolumePinningRule;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
@@ -12,16 +12,16 @@ import java.util.List;
 /**
  * Rolls a move back by letting a Draining copy serve again. This happens when no other copy of the component serves. It
  * also happens when the successor was given up and none of the remaining Serving copies is Available. This rule runs
- * before {@link BindingRule}, so that the same decision binds the consumers to the restored copy.
+ * before {@link ProviderBindingRule}, so that the same decision binds the consumers to the restored copy.
  */
 public final class MoveRollbackRule {
     private MoveRollbackRule() {}
 
     public static void apply(DecisionDraft draft) {
-        draft.input.spec().components().forEach(component -> turnBack(draft, component.name()));
+        draft.input.spec().components().forEach(component -> rollBack(draft, component.name()));
     }
 
-    private static void turnBack(DecisionDraft draft, String component) {
+    private static void rollBack(DecisionDraft draft, String component) {
         Collection<CopyDraft> copies = draft.copiesOf(component);
         List<CopyDraft> serving =
                 copies.stream().filter(c -> c.is(CopyState.Serving)).toList();
@@ -32,11 +32,11 @@ public final class MoveRollbackRule {
             return;
         }
         copies.stream()
-                .filter(c -> c.is(CopyState.Draining) && draft.reachable(c) && ClaimRule.hasData(draft, c))
+                .filter(c -> c.is(CopyState.Draining) && draft.reachable(c) && VolumePinningRule.hasData(draft, c))
                 .filter(c -> serving.isEmpty() || isAvailable(draft, c))
                 .min(Comparator.comparing(c -> !isAvailable(draft, c)))
                 .ifPresent(copy -> {
-                    copy.become(CopyState.Serving, "its successor no longer serves");
+                    copy.transitionTo(CopyState.Serving, "its successor no longer serves");
                     draft.addCause(DecisionCause.ClusterLost, "the successor of " + component + " no longer serves");
                 });
     }

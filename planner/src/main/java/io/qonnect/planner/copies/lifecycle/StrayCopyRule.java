@@ -2,11 +2,11 @@ package io.qonnect.planner.copies.lifecycle;
 
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.report.CopyCondition;
-import io.qonnect.planner.copies.draft.ClusterFacts;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.draft.ObservedCopy;
+import io.qonnect.planner.copies.draft.PlanningContext;
 import io.qonnect.planner.copies.draft.PlanningInput;
 import io.qonnect.planner.copies.draft.StrayCopy;
 import org.jspecify.annotations.Nullable;
@@ -47,39 +47,39 @@ public final class StrayCopyRule {
         if (observed == null || draft.copy(component, stray.cluster()) != null || !runs(stray, observed)) {
             return;
         }
-        boolean wished =
+        boolean desired =
                 !input.wish().deleted() && input.spec().component(component).isPresent();
-        boolean spare = !wished || draft.serves(component);
-        if ((wished && isSecond(component, observed)) || (spare && hasLasted(observed))) {
+        boolean spare = !desired || draft.serves(component);
+        if ((desired && isDuplicateExclusiveCopy(component, observed)) || (spare && isPastDeadline(observed))) {
             String why = stray.cluster() + " still runs it, although no decision places it there";
-            draft.put(new CopyDraft(stray, input.wish().generation(), why, !wished));
+            draft.put(new CopyDraft(stray, input.wish().generation(), why, !desired));
             draft.addCause(DecisionCause.CopyReported, component + ": " + why);
         }
     }
 
     /** Whether the stray copy is known to be running now, with a stamp older than the newest decision. */
     private boolean runs(StrayCopy stray, ObservedCopy observed) {
-        ClusterFacts facts = input.facts();
+        PlanningContext context = input.facts();
         @Nullable Decision current = input.current();
-        return facts.isCaughtUp(stray.cluster())
+        return context.isCaughtUp(stray.cluster())
                 && observed.present()
                 && observed.condition() != CopyCondition.Gone
-                && facts.state(stray.cluster()).heard()
-                && !facts.forgotten(stray.cluster())
+                && context.state(stray.cluster()).receivesHeartbeats()
+                && !context.forgotten(stray.cluster())
                 && (current == null || observed.stamp().isBelow(current.stamp()));
     }
 
     /**
-     * Whether a stray copy is a second copy of an exclusive component. A stray with the stamp of a known copy is not a
-     * second copy, but the known copy reported under another cluster name.
+     * Whether a stray copy is a second copy of an exclusive component. A stray with the decision stamp of a known copy
+     * is not a second copy, but the known copy reported under another cluster name.
      */
-    private boolean isSecond(String component, ObservedCopy observed) {
+    private boolean isDuplicateExclusiveCopy(String component, ObservedCopy observed) {
         return input.spec().isExclusive()
                 && draft.copiesOf(component).stream()
                         .noneMatch(c -> c.before != null && c.before.stamp().equals(observed.stamp()));
     }
 
-    private boolean hasLasted(ObservedCopy observed) {
+    private boolean isPastDeadline(ObservedCopy observed) {
         long over = observed.history().since() + input.limits().progressDeadline();
         if (input.facts().nanos() < over) {
             draft.wakeAt(over);

@@ -38,7 +38,7 @@ final class AssessProcessor extends ContextualProcessor<byte[], byte[], byte[], 
     private final LongSupplier nanoClock;
     private final Supplier<CompletableFuture<RegisteredClusters>> clusters;
     private final ReadingsFeed.Opener opener;
-    private final SourceGauges gauges = new SourceGauges();
+    private final SilentSourceGauges gauges = new SilentSourceGauges();
     private ReadingsFeed readings;
     private EffectRunner serviceLevels;
     private AssessCore core;
@@ -77,13 +77,13 @@ final class AssessProcessor extends ContextualProcessor<byte[], byte[], byte[], 
         core = new AssessCore(settings);
         runner = new EffectRunner(context, outputs, source);
         runner.restoreAll((key, value) -> core.restore(key, value, nanoClock.getAsLong()));
-        // each runner numbers its records independently, so each needs a source name of its own
+        // each EffectRunner numbers its records independently, so each needs a source name of its own
         serviceLevels = new EffectRunner(context, AssessTopology.SERVICE_LEVELS, source + "-service-levels");
         runner.runTimed(() -> core.readings(List.of(), wallTime()));
         readings = opener.from(core.nextReading());
         context.schedule(GAUGE_INTERVAL, PunctuationType.WALL_CLOCK_TIME, at -> gauges.update(core.silentSources()));
         members = clusters.get();
-        StartupTask.soon(context, this::republishProfiles);
+        StartupTask.scheduleOnce(context, this::republishProfiles);
         context.schedule(tick, PunctuationType.WALL_CLOCK_TIME, at -> tick());
         context.schedule(REPUBLISH_INTERVAL, PunctuationType.WALL_CLOCK_TIME, at -> republishProfiles());
     }
@@ -105,11 +105,11 @@ final class AssessProcessor extends ContextualProcessor<byte[], byte[], byte[], 
     }
 
     private void tick() {
-        CompletableFuture<RegisteredClusters> asked = members;
-        if (asked != null && asked.isDone()) {
-            members = asked.isCompletedExceptionally() ? clusters.get() : null;
+        CompletableFuture<RegisteredClusters> pendingRead = members;
+        if (pendingRead != null && pendingRead.isDone()) {
+            members = pendingRead.isCompletedExceptionally() ? clusters.get() : null;
             if (members == null) {
-                runner.runTimed(() -> core.members(asked.join(), nanoClock.getAsLong()));
+                runner.runTimed(() -> core.members(pendingRead.join(), nanoClock.getAsLong()));
             }
         }
         runner.runTimed(() -> core.readings(readings.take(), wallTime()));

@@ -3,7 +3,7 @@ package io.qonnect.streams.assess.kafka;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.streams.assess.AssessSettings;
 import io.qonnect.streams.assess.RegisteredClusters;
-import io.qonnect.streams.kafka.DeadLetterTopic;
+import io.qonnect.streams.kafka.DeadLetterTopicExtractor;
 import io.qonnect.streams.kafka.StateStoreFactory;
 import io.qonnect.streams.kafka.TopologyNodeNames;
 import java.time.Duration;
@@ -15,7 +15,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.streams.Topology;
 
-/** Builds the topology of Assess: reads {@code clusters} and all report topics, writes {@code cluster-profiles}. */
+/**
+ * Builds the topology of the Assess stage: reads {@code clusters} and all report topics, writes
+ * {@code cluster-profiles}.
+ */
 public final class AssessTopology {
     private static final TopologyNodeNames OUTPUTS = new TopologyNodeNames(
             "assess-state", "assess-profiles", "io.qonnect.cluster-profile.v1", "assess-events", "assess-dead-letters");
@@ -33,9 +36,9 @@ public final class AssessTopology {
      * report topic to appear would then crash the stream thread.
      */
     static Pattern inputs(Set<String> leftOut) {
-        String not = leftOut.stream().map(Pattern::quote).collect(Collectors.joining("|", "(?!(?:", ")$)"));
+        String excludedPattern = leftOut.stream().map(Pattern::quote).collect(Collectors.joining("|", "(?!(?:", ")$)"));
         String inputs = "(?:" + Pattern.quote(Topics.CLUSTERS) + "|" + Topics.REPORTS.pattern() + ")";
-        return Pattern.compile(leftOut.isEmpty() ? inputs : not + inputs);
+        return Pattern.compile(leftOut.isEmpty() ? inputs : excludedPattern + inputs);
     }
 
     private AssessTopology() {}
@@ -65,6 +68,6 @@ public final class AssessTopology {
                 .addSink(OUTPUTS.publish(), Topics.CLUSTER_PROFILES, new BroadcastPartitioner(), "assess")
                 .addSink(SERVICE_LEVELS.publish(), Topics.SERVICE_LEVELS, "assess")
                 .addSink(OUTPUTS.events(), Topics.EVENTS, "assess")
-                .addSink(OUTPUTS.deadLetters(), new DeadLetterTopic(), "assess");
+                .addSink(OUTPUTS.deadLetters(), new DeadLetterTopicExtractor(), "assess");
     }
 }

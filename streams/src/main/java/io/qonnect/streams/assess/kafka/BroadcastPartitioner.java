@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.streams.processor.StreamPartitioner;
 
-/** Sends a record to every partition, so that every task of Score knows every profile. */
+/** Sends a record to every partition, so that every task of the Score stage knows every cluster profile. */
 final class BroadcastPartitioner implements StreamPartitioner<byte[], byte[]> {
     @Override
     public Optional<Set<Integer>> partitions(String topic, byte[] key, byte[] value, int count) {

@@ -17,7 +17,7 @@ public interface ReadingsFeed extends AutoCloseable {
     }
 
     /** Returns the records that have arrived since the last call, without waiting. */
-    List<ReadingValidator.Checked> take();
+    List<ReadingValidator.CheckedReading> take();
 
     @Override
     default void close() {}

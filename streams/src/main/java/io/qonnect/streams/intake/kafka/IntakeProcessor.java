@@ -18,26 +18,26 @@ import org.apache.kafka.streams.processor.api.Record;
 import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
 
-/** Runs {@link IntakeCore}. A single task reads the inbox. */
+/** Runs {@link IntakeCore}. A single task reads the topic {@code specs}. */
 @NullUnmarked // fields are set by init, which Kafka Streams calls first
 final class IntakeProcessor extends ContextualProcessor<byte[], byte[], byte[], byte[]> {
     private static final Duration REPUBLISH_INTERVAL = Duration.ofMinutes(10);
 
     /**
-     * Number of wishes republished per tick. The number is small, because republishing is not urgent and every consumer
-     * has to read the records.
+     * Number of application versions republished per tick. The number is small, because republishing is not urgent and
+     * every consumer has to read the records.
      */
     private static final int REPUBLISH_BATCH = 10;
 
     private final TopologyNodeNames outputs;
     private final String source;
     private final Supplier<CompletableFuture<Long>> inboxEnd;
-    private final PollTimeoutPolicy pace;
+    private final PollTimeoutPolicy pollTimeoutPolicy;
     private IntakeCore core;
-    private InboxEndCheck inbox;
+    private SpecsTopicTruncationCheck inbox;
     private EffectRunner runner;
 
-    /** State key, without its prefix, of the last republished wish; null = republishing is done. */
+    /** State key, without its prefix, of the last republished application version; null = republishing is done. */
     private @Nullable String republishCursor;
 
     /**
@@ -49,8 +49,8 @@ final class IntakeProcessor extends ContextualProcessor<byte[], byte[], byte[], 
             TopologyNodeNames outputs,
             String source,
             Supplier<CompletableFuture<Long>> inboxEnd,
-            PollTimeoutPolicy pace) {
-        this.pace = pace;
+            PollTimeoutPolicy pollTimeoutPolicy) {
+        this.pollTimeoutPolicy = pollTimeoutPolicy;
         this.outputs = outputs;
         this.source = source;
         this.inboxEnd = inboxEnd;
@@ -60,12 +60,12 @@ final class IntakeProcessor extends ContextualProcessor<byte[], byte[], byte[], 
     public void init(ProcessorContext<byte[], byte[]> context) {
         super.init(context);
         core = new IntakeCore();
-        inbox = new InboxEndCheck(core, inboxEnd);
+        inbox = new SpecsTopicTruncationCheck(core, inboxEnd);
         runner = new EffectRunner(context, outputs, source);
         runner.restoreAll(core::restore);
-        StartupTask.soon(context, this::begin);
+        StartupTask.scheduleOnce(context, this::begin);
         context.schedule(REPUBLISH_INTERVAL, PunctuationType.WALL_CLOCK_TIME, at -> beginUnlessRunning());
-        context.schedule(pace.tick(), PunctuationType.WALL_CLOCK_TIME, at -> republishNext());
+        context.schedule(pollTimeoutPolicy.tick(), PunctuationType.WALL_CLOCK_TIME, at -> republishNext());
     }
 
     @Override
@@ -85,8 +85,8 @@ final class IntakeProcessor extends ContextualProcessor<byte[], byte[], byte[], 
     }
 
     /**
-     * Starts to republish all wishes, unless the previous run is still in progress. Restarting an unfinished run each
-     * time would mean that the last wishes are never republished.
+     * Starts to republish all application versions, unless the previous run is still in progress. Restarting an
+     * unfinished run each time would mean that the last versions are never republished.
      */
     private void beginUnlessRunning() {
         if (republishCursor == null) {
@@ -99,7 +99,7 @@ final class IntakeProcessor extends ContextualProcessor<byte[], byte[], byte[], 
         if (republishCursor != null) {
             republishCursor = runner.republishStored(
                     IntakeCore.WISH, republishCursor, REPUBLISH_BATCH, IntakeCore::applicationOf);
-            pace.markWorkPending();
+            pollTimeoutPolicy.markWorkPending();
         }
     }
 }

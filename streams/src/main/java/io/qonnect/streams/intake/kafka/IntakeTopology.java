@@ -1,7 +1,7 @@
 package io.qonnect.streams.intake.kafka;
 
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.streams.kafka.DeadLetterTopic;
+import io.qonnect.streams.kafka.DeadLetterTopicExtractor;
 import io.qonnect.streams.kafka.PollTimeoutPolicy;
 import io.qonnect.streams.kafka.StateStoreFactory;
 import io.qonnect.streams.kafka.TopologyNodeNames;
@@ -10,7 +10,10 @@ import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.streams.Topology;
 
-/** Adds Intake to a topology: reads {@code specs}, writes {@code applications}, {@code versions}, {@code tenants} and dead letters. */
+/**
+ * Adds the Intake stage to a topology: reads {@code specs}, writes {@code applications}, {@code versions},
+ * {@code tenants} and dead letters.
+ */
 public final class IntakeTopology {
     private static final TopologyNodeNames OUTPUTS = new TopologyNodeNames(
             "intake-state", "intake-applications", "io.qonnect.wish.v1", "intake-events", "intake-dead-letters");
@@ -24,18 +27,24 @@ public final class IntakeTopology {
      * @param inboxEnd queries the end offset of {@code specs}
      */
     public static void addTo(
-            Topology topology, String source, Supplier<CompletableFuture<Long>> inboxEnd, PollTimeoutPolicy pace) {
+            Topology topology,
+            String source,
+            Supplier<CompletableFuture<Long>> inboxEnd,
+            PollTimeoutPolicy pollTimeoutPolicy) {
         topology.addSource(IntakeTopology::appendedAt, "intake-specs", Topics.SPECS)
-                .addProcessor("intake", () -> new IntakeProcessor(OUTPUTS, source, inboxEnd, pace), "intake-specs")
+                .addProcessor(
+                        "intake",
+                        () -> new IntakeProcessor(OUTPUTS, source, inboxEnd, pollTimeoutPolicy),
+                        "intake-specs")
                 .addStateStore(StateStoreFactory.store(OUTPUTS.store()), "intake")
                 .addSink(OUTPUTS.publish(), Topics.APPLICATIONS, "intake")
                 .addSink(TopologyNodeNames.VERSIONS, Topics.VERSIONS, "intake")
                 .addSink(TopologyNodeNames.TENANTS, Topics.TENANTS, "intake")
                 .addSink(OUTPUTS.events(), Topics.EVENTS, "intake")
-                .addSink(OUTPUTS.deadLetters(), new DeadLetterTopic(), "intake");
+                .addSink(OUTPUTS.deadLetters(), new DeadLetterTopicExtractor(), "intake");
     }
 
-    /** Returns when Kafka appended a record, so that a wish has the same time whenever it is read. */
+    /** Returns when Kafka appended a record, so that an application version has the same time whenever it is read. */
     private static long appendedAt(ConsumerRecord<Object, Object> record, long partitionTime) {
         return record.timestamp() >= 0 ? record.timestamp() : System.currentTimeMillis();
     }

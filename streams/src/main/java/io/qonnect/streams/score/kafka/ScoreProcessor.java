@@ -7,7 +7,7 @@ import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.placement.Placement;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.RecordHeaders;
-import io.qonnect.kb.record.UnreadableRecord;
+import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.score.RescoreRequest;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.streams.core.Effect;
@@ -37,25 +37,25 @@ final class ScoreProcessor extends ContextualProcessor<byte[], byte[], byte[], b
     private static final Duration REPUBLISH_INTERVAL = Duration.ofMinutes(10);
 
     /**
-     * Length of a time slice. The slice is short, because about a dozen tasks share one or two threads, and new wishes
-     * must not be delayed.
+     * Length of a time slice. The slice is short, because about a dozen tasks share one or two threads, and new
+     * application versions must not be delayed.
      */
     private static final Duration SLICE = Duration.ofMillis(4);
 
     private final TopologyNodeNames outputs;
     private final String source;
-    private final PollTimeoutPolicy pace;
+    private final PollTimeoutPolicy pollTimeoutPolicy;
     private final Duration tick;
     private ScoreCore core;
     private EffectRunner runner;
-    private HistoryWriter history;
+    private UsageEstimatorRunner history;
     private long lastSlice;
 
-    ScoreProcessor(TopologyNodeNames outputs, String source, PollTimeoutPolicy pace) {
+    ScoreProcessor(TopologyNodeNames outputs, String source, PollTimeoutPolicy pollTimeoutPolicy) {
         this.outputs = outputs;
         this.source = source;
-        this.pace = pace;
-        this.tick = pace.tick();
+        this.pollTimeoutPolicy = pollTimeoutPolicy;
+        this.tick = pollTimeoutPolicy.tick();
     }
 
     @Override
@@ -65,9 +65,9 @@ final class ScoreProcessor extends ContextualProcessor<byte[], byte[], byte[], b
         lastSlice = System.nanoTime() - tick.toNanos();
         runner = new EffectRunner(context, outputs, source);
         runner.restoreAll(core::restore);
-        history = new HistoryWriter(context, source, core);
+        history = new UsageEstimatorRunner(context, source, core);
         core.queueRepublish(true);
-        StartupTask.soon(context, this::sliceIfWaiting);
+        StartupTask.scheduleOnce(context, this::sliceIfWaiting);
         context.schedule(tick, PunctuationType.WALL_CLOCK_TIME, at -> sliceIfWaiting());
         context.schedule(REPUBLISH_INTERVAL, PunctuationType.WALL_CLOCK_TIME, at -> core.queueRepublish(false));
     }
@@ -85,12 +85,12 @@ final class ScoreProcessor extends ContextualProcessor<byte[], byte[], byte[], b
         if (core.isMarked() && System.nanoTime() - lastSlice > tick.toNanos() / 2) {
             slice();
         }
-        keepPace();
+        updatePollTimeout();
     }
 
-    private void keepPace() {
+    private void updatePollTimeout() {
         if (core.hasPendingWork()) {
-            pace.markWorkPending();
+            pollTimeoutPolicy.markWorkPending();
         }
     }
 
@@ -98,13 +98,13 @@ final class ScoreProcessor extends ContextualProcessor<byte[], byte[], byte[], b
         try {
             byte[] value = record.value();
             return value == null ? handleTombstone(record) : read(record, value);
-        } catch (UnreadableRecord e) {
+        } catch (UnreadableRecordException e) {
             String message = "The record in " + record.place() + " is passed over: " + e.getMessage();
-            return List.of(new Effect.Tell(Severity.Warning, EventReasons.RECORD_UNREADABLE, null, null, message));
+            return List.of(new Effect.EmitEvent(Severity.Warning, EventReasons.RECORD_UNREADABLE, null, null, message));
         }
     }
 
-    private List<Effect> read(IncomingRecord record, byte[] value) throws UnreadableRecord {
+    private List<Effect> read(IncomingRecord record, byte[] value) throws UnreadableRecordException {
         return switch (record.topic()) {
             case Topics.APPLICATIONS -> wish(Json.read(value, Wish.class));
             case Topics.CLUSTER_PROFILES -> core.profile(ProfileReader.read(value), record.offset());
@@ -126,7 +126,7 @@ final class ScoreProcessor extends ContextualProcessor<byte[], byte[], byte[], b
         return effects;
     }
 
-    private List<Effect> handleTombstone(IncomingRecord record) throws UnreadableRecord {
+    private List<Effect> handleTombstone(IncomingRecord record) throws UnreadableRecordException {
         @Nullable String key = record.keyText();
         if (key != null && record.topic().equals(Topics.CLUSTER_PROFILES)) {
             return core.profileGone(key, record.offset());
@@ -140,7 +140,7 @@ final class ScoreProcessor extends ContextualProcessor<byte[], byte[], byte[], b
             history.changed(component.application(), null);
             return effects;
         } catch (IllegalArgumentException e) {
-            throw new UnreadableRecord(String.valueOf(e.getMessage()), e);
+            throw new UnreadableRecordException(String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -153,18 +153,19 @@ final class ScoreProcessor extends ContextualProcessor<byte[], byte[], byte[], b
         if (core.hasPendingWork()) {
             slice();
         }
-        keepPace();
+        updatePollTimeout();
     }
 
     /**
-     * Scores marked applications for up to {@link #SLICE}. When no application is marked, at most one unchanged sheet
-     * is republished per slice, because republishing is not urgent and every consumer has to read the sheet.
+     * Scores applications whose inputs changed for up to {@link #SLICE}. When there are none, at most one unchanged
+     * score sheet is republished per slice, because republishing is not urgent and every consumer has to read the
+     * sheet.
      */
     private void slice() {
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         do {
             runner.runTimed(() -> core.next().orElse(List.of()));
             lastSlice = System.nanoTime();
-        } while (core.isMarked() && lastSlice - begun < SLICE.toNanos());
+        } while (core.isMarked() && lastSlice - startNanos < SLICE.toNanos());
     }
 }

@@ -6,7 +6,10 @@ import io.qonnect.streams.kafka.StateStoreFactory;
 import io.qonnect.streams.kafka.TopologyNodeNames;
 import org.apache.kafka.streams.Topology;
 
-/** Adds Score to a topology: four co-partitioned sources, one store, and {@code score-sheets} and {@code history} as outputs. */
+/**
+ * Adds the Score stage to a topology: four co-partitioned sources, one store, and {@code score-sheets} and
+ * {@code history} as outputs.
+ */
 public final class ScoreTopology {
     private static final TopologyNodeNames OUTPUTS = new TopologyNodeNames(
             "score-state", "score-sheets", "io.qonnect.score-sheet.v1", "score-events", "score-dead-letters");
@@ -16,14 +19,14 @@ public final class ScoreTopology {
 
     private ScoreTopology() {}
 
-    public static void addTo(Topology topology, String source, PollTimeoutPolicy pace) {
+    public static void addTo(Topology topology, String source, PollTimeoutPolicy pollTimeoutPolicy) {
         topology.addSource("score-applications", Topics.APPLICATIONS)
                 .addSource("score-profiles", Topics.CLUSTER_PROFILES)
                 .addSource("score-placements", Topics.PLACEMENTS)
                 .addSource("score-rescore", Topics.RESCORE)
                 .addProcessor(
                         "score",
-                        () -> new ScoreProcessor(OUTPUTS, source, pace),
+                        () -> new ScoreProcessor(OUTPUTS, source, pollTimeoutPolicy),
                         "score-applications",
                         "score-profiles",
                         "score-placements",

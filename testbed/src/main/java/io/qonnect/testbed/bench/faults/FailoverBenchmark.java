@@ -2,14 +2,14 @@ package io.qonnect.testbed.bench.faults;
 
 import static java.util.Objects.requireNonNull;
 
-import io.qonnect.testbed.bench.BenchmarkReports;
+import io.qonnect.testbed.bench.BenchmarkReportFactory;
 import io.qonnect.testbed.bench.BenchmarkTarget;
 import io.qonnect.testbed.bench.IdleMachineWaiter;
 import io.qonnect.testbed.bench.MeasurementConditions;
 import io.qonnect.testbed.bench.load.SmallAppWorkload;
 import io.qonnect.testbed.bench.load.SpecSender;
-import io.qonnect.testbed.bench.observe.MeasurementTimeout;
-import io.qonnect.testbed.bench.observe.MemberWatcher;
+import io.qonnect.testbed.bench.observe.MeasurementTimeoutException;
+import io.qonnect.testbed.bench.observe.MemberClusterWatcher;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import io.qonnect.testbed.kubernetes.ClusterView;
 import java.time.Duration;
@@ -30,14 +30,14 @@ public final class FailoverBenchmark {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final BenchmarkTarget target;
-    private final Faults faults;
+    private final BenchmarkFaultInjector faults;
     private final Consumer<String> progressLog;
     private final SmallAppWorkload apps = SmallAppWorkload.fresh(1);
     private final List<String> objects = IntStream.range(0, APPS)
             .mapToObj(i -> apps.deployments(9 * i).get(0))
             .toList();
 
-    public FailoverBenchmark(BenchmarkTarget target, Faults faults, Consumer<String> progressLog) {
+    public FailoverBenchmark(BenchmarkTarget target, BenchmarkFaultInjector faults, Consumer<String> progressLog) {
         this.target = target;
         this.faults = faults;
         this.progressLog = progressLog;
@@ -46,9 +46,9 @@ public final class FailoverBenchmark {
     /** Runs the measurement and returns the report. */
     public Map<String, Object> run(int runs) throws InterruptedException {
         List<Long> nanos = new ArrayList<>();
-        IdleMachineWaiter quiet = new IdleMachineWaiter(progressLog);
+        IdleMachineWaiter idleWaiter = new IdleMachineWaiter(progressLog);
         try (MeasurementConditions conditions = MeasurementConditions.of(target, progressLog);
-                MemberWatcher members = new MemberWatcher(target.kubeconfigs(), observed -> {});
+                MemberClusterWatcher members = new MemberClusterWatcher(target.kubeconfigs(), observed -> {});
                 SpecSender specs = new SpecSender(target.bootstrapServers())) {
             members.awaitListed(Duration.ofSeconds(30));
             for (int i = 0; i < APPS; i++) {
@@ -56,7 +56,7 @@ public final class FailoverBenchmark {
             }
             for (int run = 0; run < runs; run++) {
                 require(members.await(TIMEOUT, () -> settled(members)), "the applications are not settled");
-                quiet.await();
+                idleWaiter.await();
                 nanos.add(measureLoss(members, run));
             }
             for (int i = 0; i < APPS; i++) {
@@ -68,41 +68,42 @@ public final class FailoverBenchmark {
                             () -> objects.stream()
                                     .allMatch(o -> members.clusters(o).isEmpty())),
                     "some applications are still there");
-            Map<String, Object> report = BenchmarkReports.ofRuns(
+            Map<String, Object> report = BenchmarkReportFactory.ofRuns(
                     "failover",
                     "from just before SIGKILL of API server, controllers and agent to the last of " + APPS
                             + " Deployments seen in another cluster",
                     nanos,
                     conditions);
-            report.put("coresInUseBefore", quiet.shares());
+            report.put("coresInUseBefore", idleWaiter.shares());
             return report;
         }
     }
 
     /** Returns whether every object exists in exactly one cluster and is available there. */
-    private boolean settled(MemberWatcher members) {
+    private boolean settled(MemberClusterWatcher members) {
         return members.queryHistory(h -> objects.stream().allMatch(o -> {
             Set<String> clusters = h.clusters(o);
             return clusters.size() == 1 && h.availableIn(o).equals(clusters);
         }));
     }
 
-    private long measureLoss(MemberWatcher members, int run) throws InterruptedException {
+    private long measureLoss(MemberClusterWatcher members, int run) throws InterruptedException {
         String victim = fullest(members);
-        List<String> onIt = objects.stream()
+        List<String> objectsOnCluster = objects.stream()
                 .filter(o -> members.clusters(o).contains(victim))
                 .toList();
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         faults.killCluster(victim);
-        members.lost(victim, begun);
+        members.lost(victim, startNanos);
         require(
                 members.await(
                         TIMEOUT,
-                        () -> onIt.stream()
+                        () -> objectsOnCluster.stream()
                                 .allMatch(o -> members.clusters(o).stream().anyMatch(c -> !c.equals(victim)))),
                 "not everything was re-created");
-        long took = System.nanoTime() - begun;
-        progressLog.accept("run " + (run + 1) + ": " + took / 1_000_000 + " ms for " + onIt.size() + " of " + victim);
+        long took = System.nanoTime() - startNanos;
+        progressLog.accept(
+                "run " + (run + 1) + ": " + took / 1_000_000 + " ms for " + objectsOnCluster.size() + " of " + victim);
         faults.restartCluster(victim);
         awaitCleanedUp(members, victim);
         return took;
@@ -111,7 +112,7 @@ public final class FailoverBenchmark {
     /**
      * Waits until the API server of a restarted cluster shows the same objects as the watches, which may lag behind.
      */
-    private void awaitCleanedUp(MemberWatcher members, String cluster) throws InterruptedException {
+    private void awaitCleanedUp(MemberClusterWatcher members, String cluster) throws InterruptedException {
         ClusterView view = ClusterView.of(requireNonNull(target.kubeconfigs().get(cluster)));
         long end = System.nanoTime() + TIMEOUT.toNanos();
         boolean same = false;
@@ -137,18 +138,18 @@ public final class FailoverBenchmark {
                 .isPresent();
     }
 
-    private String fullest(MemberWatcher members) {
+    private String fullest(MemberClusterWatcher members) {
         Map<String, Integer> counts = new TreeMap<>();
         objects.forEach(o -> members.clusters(o).forEach(c -> counts.merge(c, 1, Integer::sum)));
         return counts.entrySet().stream()
                 .max(Map.Entry.comparingByValue())
                 .map(Map.Entry::getKey)
-                .orElseThrow(() -> new MeasurementTimeout("nothing is placed"));
+                .orElseThrow(() -> new MeasurementTimeoutException("nothing is placed"));
     }
 
     private static void require(boolean holds, String otherwise) {
         if (!holds) {
-            throw new MeasurementTimeout(otherwise + " within " + TIMEOUT.toMinutes() + " min");
+            throw new MeasurementTimeoutException(otherwise + " within " + TIMEOUT.toMinutes() + " min");
         }
     }
 }

@@ -2,14 +2,14 @@ package io.qonnect.testbed.bench.faults;
 
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.testbed.bench.BenchmarkReports;
+import io.qonnect.testbed.bench.BenchmarkReportFactory;
 import io.qonnect.testbed.bench.BenchmarkTarget;
 import io.qonnect.testbed.bench.EffectiveDecisionReader;
 import io.qonnect.testbed.bench.MeasurementConditions;
 import io.qonnect.testbed.bench.Ticker;
 import io.qonnect.testbed.bench.load.SmallAppWorkload;
 import io.qonnect.testbed.bench.load.SpecSender;
-import io.qonnect.testbed.bench.observe.MeasurementTimeout;
+import io.qonnect.testbed.bench.observe.MeasurementTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,21 +17,21 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Ends the lead's process and measures the time until the next lead makes its first effective decision. The barrier
- * that opens the new term does not count. Specs are changed continuously, so that there is always something to decide.
+ * Ends the leader's process and measures the time until a placement decision of the next leader takes effect. Specs are
+ * changed continuously, so that there is always something to decide.
  */
 public final class LeadLossBenchmark {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int EVERY_MILLIS = 20;
 
     private final BenchmarkTarget target;
-    private final Faults faults;
+    private final BenchmarkFaultInjector faults;
     private final Consumer<String> progressLog;
     private String lead = "";
     private long decidedAt;
     private long decidedEpoch = -1;
 
-    public LeadLossBenchmark(BenchmarkTarget target, Faults faults, Consumer<String> progressLog) {
+    public LeadLossBenchmark(BenchmarkTarget target, BenchmarkFaultInjector faults, Consumer<String> progressLog) {
         this.target = target;
         this.faults = faults;
         this.progressLog = progressLog;
@@ -49,14 +49,14 @@ public final class LeadLossBenchmark {
         try (MeasurementConditions conditions = MeasurementConditions.of(target, progressLog);
                 EffectiveDecisionReader decisions = new EffectiveDecisionReader(target.bootstrapServers());
                 SpecSender specs = new SpecSender(target.bootstrapServers());
-                Ticker ticker = new Ticker(EVERY_MILLIS, turn -> specs.put(key, apps.spec(0, turn)))) {
+                Ticker ticker = new Ticker(EVERY_MILLIS, iteration -> specs.put(key, apps.spec(0, iteration)))) {
             for (int run = 0; run < runs; run++) {
                 long epoch = awaitDecision(decisions, ticker, -1);
                 nanos.add(measureLoss(decisions, ticker, epoch, clean));
                 progressLog.accept("run " + (run + 1) + ": " + nanos.get(run) / 1_000_000 + " ms, " + lead + " leads");
             }
             specs.put(key, null);
-            return BenchmarkReports.ofRuns(
+            return BenchmarkReportFactory.ofRuns(
                     clean ? "leadloss-clean" : "leadloss",
                     "from just before the signal to the arrival of the next term's first effective decision that is no"
                             + " barrier",
@@ -68,7 +68,7 @@ public final class LeadLossBenchmark {
     private long measureLoss(EffectiveDecisionReader decisions, Ticker ticker, long epoch, boolean clean)
             throws InterruptedException {
         String victim = lead;
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         Thread end = new Thread(() -> {
             if (clean) {
                 faults.stop(victim);
@@ -78,20 +78,20 @@ public final class LeadLossBenchmark {
         });
         end.start();
         awaitDecision(decisions, ticker, epoch);
-        long took = decidedAt - begun;
+        long took = decidedAt - startNanos;
         end.join();
         faults.restart(victim);
         return took;
     }
 
-    /** Waits for an effective decision whose epoch is above the given epoch; returns the epoch of that decision. */
+    /** Waits until a decision with a leader epoch above the given one takes effect; returns its epoch. */
     private long awaitDecision(EffectiveDecisionReader decisions, Ticker ticker, long above) {
         long end = System.nanoTime() + TIMEOUT.toNanos();
         decidedEpoch = -1;
         while (decidedEpoch <= above) {
             ticker.check();
             if (System.nanoTime() - end > 0) {
-                throw new MeasurementTimeout("no decision of an epoch above " + above + " within 60 s");
+                throw new MeasurementTimeoutException("no decision of an epoch above " + above + " within 60 s");
             }
             decisions.poll(Duration.ofMillis(50), (decision, at) -> take(decision, at, above));
         }

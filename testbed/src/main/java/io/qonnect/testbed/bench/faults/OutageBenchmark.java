@@ -1,15 +1,15 @@
 package io.qonnect.testbed.bench.faults;
 
-import io.qonnect.testbed.bench.ApplicationLoad;
-import io.qonnect.testbed.bench.BenchmarkReports;
+import io.qonnect.testbed.bench.ApplicationLoadGenerator;
+import io.qonnect.testbed.bench.BenchmarkReportFactory;
 import io.qonnect.testbed.bench.BenchmarkTarget;
 import io.qonnect.testbed.bench.MeasurementConditions;
 import io.qonnect.testbed.bench.load.SmallAppWorkload;
-import io.qonnect.testbed.bench.observe.MeasurementTimeout;
-import io.qonnect.testbed.bench.proc.CpuUse;
+import io.qonnect.testbed.bench.observe.MeasurementTimeoutException;
+import io.qonnect.testbed.bench.proc.CpuTimeSnapshot;
 import io.qonnect.testbed.bench.proc.ProcessCategory;
 import io.qonnect.testbed.bench.proc.TcpConnectionCounter;
-import io.qonnect.testbed.process.ParallelSteps;
+import io.qonnect.testbed.process.ParallelTaskRunner;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,10 +27,10 @@ public final class OutageBenchmark {
     private static final int IDLE_SECONDS = 10;
 
     private final BenchmarkTarget target;
-    private final Faults faults;
+    private final BenchmarkFaultInjector faults;
     private final Consumer<String> progressLog;
 
-    public OutageBenchmark(BenchmarkTarget target, Faults faults, Consumer<String> progressLog) {
+    public OutageBenchmark(BenchmarkTarget target, BenchmarkFaultInjector faults, Consumer<String> progressLog) {
         this.target = target;
         this.faults = faults;
         this.progressLog = progressLog;
@@ -38,7 +38,7 @@ public final class OutageBenchmark {
 
     /** Runs the measurement and returns the report. */
     public Map<String, Object> run(int seconds) throws InterruptedException {
-        Map<String, Object> report = BenchmarkReports.begin(
+        Map<String, Object> report = BenchmarkReportFactory.begin(
                 "outage",
                 "while Kafka, etcd and all API servers are down: CPU time of each of our processes, in percent of one core, and"
                         + " TCP connections that the whole machine begins to open; then the time from the first sign of life"
@@ -56,15 +56,15 @@ public final class OutageBenchmark {
             report.put("down", measure(seconds));
             progressLog.accept("everything starts again");
             // a server of a cluster becomes ready only together with the others
-            ParallelSteps.run(
+            ParallelTaskRunner.run(
                     servers.stream()
                             .<Runnable>map(server -> () -> faults.restart(server))
                             .toList(),
                     servers.size());
             target.kubeconfigs().keySet().forEach(faults::restartMember);
-            long back = System.nanoTime();
+            long restoredNanos = System.nanoTime();
             awaitNewApplication(SmallAppWorkload.fresh(1));
-            report.put("appliedAfterSeconds", BenchmarkReports.seconds(back, System.nanoTime()));
+            report.put("appliedAfterSeconds", BenchmarkReportFactory.seconds(restoredNanos, System.nanoTime()));
             conditions.addTo(report);
             return report;
         }
@@ -72,29 +72,29 @@ public final class OutageBenchmark {
 
     /** Publishes an application, waits until it exists, and removes it. */
     private void awaitNewApplication(SmallAppWorkload apps) throws InterruptedException {
-        try (ApplicationLoad load = new ApplicationLoad(target, apps, progressLog)) {
+        try (ApplicationLoadGenerator load = new ApplicationLoadGenerator(target, apps, progressLog)) {
             load.publish(0, 1, 1);
             if (!load.awaitCreated()) {
-                throw new MeasurementTimeout("a new application was not applied in time");
+                throw new MeasurementTimeoutException("a new application was not applied in time");
             }
             load.remove(0, 1);
         }
     }
 
     private Map<String, Object> measure(int seconds) throws InterruptedException {
-        CpuUse before = CpuUse.now(target.pids());
-        OptionalLong begun = TcpConnectionCounter.attemptCount();
+        CpuTimeSnapshot before = CpuTimeSnapshot.now(target.pids());
+        OptionalLong attemptsBefore = TcpConnectionCounter.attemptCount();
         TimeUnit.SECONDS.sleep(seconds);
-        CpuUse after = CpuUse.now(target.pids());
+        CpuTimeSnapshot after = CpuTimeSnapshot.now(target.pids());
         Map<String, Object> seen = new LinkedHashMap<>();
         TcpConnectionCounter.attemptCount()
                 .ifPresent(now -> seen.put(
                         "connectionsPerSecond",
-                        BenchmarkReports.rounded((now - begun.orElse(now)) / (double) seconds)));
+                        BenchmarkReportFactory.rounded((now - attemptsBefore.orElse(now)) / (double) seconds)));
         Map<String, Double> percent = new TreeMap<>();
         target.pids().keySet().stream()
                 .filter(part -> ProcessCategory.of(part) == ProcessCategory.qonnect)
-                .forEach(part -> percent.put(part, BenchmarkReports.rounded(100 * after.share(part, before))));
+                .forEach(part -> percent.put(part, BenchmarkReportFactory.rounded(100 * after.share(part, before))));
         seen.put("cpuPercent", percent);
         return seen;
     }

@@ -3,8 +3,8 @@ package io.qonnect.testbed.bench.faults;
 import static java.util.Objects.requireNonNull;
 
 import io.qonnect.kb.application.ClusterAffinity;
-import io.qonnect.testbed.bench.ApplicationLoad;
-import io.qonnect.testbed.bench.BenchmarkReports;
+import io.qonnect.testbed.bench.ApplicationLoadGenerator;
+import io.qonnect.testbed.bench.BenchmarkReportFactory;
 import io.qonnect.testbed.bench.BenchmarkTarget;
 import io.qonnect.testbed.bench.EffectiveDecisionReader;
 import io.qonnect.testbed.bench.MeasurementConditions;
@@ -13,8 +13,8 @@ import io.qonnect.testbed.bench.load.OpenLoopPublisher;
 import io.qonnect.testbed.bench.load.SmallAppWorkload;
 import io.qonnect.testbed.bench.observe.AgentWriteFingerprints;
 import io.qonnect.testbed.bench.observe.AvailabilityHistory;
-import io.qonnect.testbed.bench.observe.MeasurementTimeout;
-import io.qonnect.testbed.bench.observe.MemberWatcher;
+import io.qonnect.testbed.bench.observe.MeasurementTimeoutException;
+import io.qonnect.testbed.bench.observe.MemberClusterWatcher;
 import io.qonnect.testbed.bench.observe.ObservedObject;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import io.qonnect.testbed.kubernetes.ClusterView;
@@ -43,7 +43,7 @@ public final class RecoveryBenchmark {
     private static final Duration QUIET = Duration.ofSeconds(10);
 
     private final BenchmarkTarget target;
-    private final Faults faults;
+    private final BenchmarkFaultInjector faults;
     private final SmallAppWorkload apps;
     private final int count;
     private final Consumer<String> progressLog;
@@ -57,7 +57,11 @@ public final class RecoveryBenchmark {
      * @param components number of components per application
      */
     public RecoveryBenchmark(
-            BenchmarkTarget target, Faults faults, int count, int components, Consumer<String> progressLog) {
+            BenchmarkTarget target,
+            BenchmarkFaultInjector faults,
+            int count,
+            int components,
+            Consumer<String> progressLog) {
         this.target = target;
         this.faults = faults;
         this.apps = SmallAppWorkload.fresh(components);
@@ -71,12 +75,12 @@ public final class RecoveryBenchmark {
 
     /** Runs the measurement, removes all applications, and returns the report. */
     public Map<String, Object> run() throws InterruptedException {
-        Map<String, Object> report = BenchmarkReports.begin(
+        Map<String, Object> report = BenchmarkReportFactory.begin(
                 "recovery",
                 "from the moment when the last lost process runs again until the last change that the watches tell of each"
                         + " Deployment; 0 for those that nothing happened to any more");
         try (MeasurementConditions conditions = MeasurementConditions.of(target, progressLog);
-                MemberWatcher members = new MemberWatcher(target.kubeconfigs(), this::changed);
+                MemberClusterWatcher members = new MemberClusterWatcher(target.kubeconfigs(), this::changed);
                 EffectiveDecisionReader decisions = new EffectiveDecisionReader(target.bootstrapServers());
                 OpenLoopPublisher loop = new OpenLoopPublisher(target.bootstrapServers(), apps, (i, nanos) -> {})) {
             members.awaitListed(Duration.ofSeconds(30));
@@ -103,7 +107,7 @@ public final class RecoveryBenchmark {
         changedAt.put(observed.object(), observed.atNanos());
     }
 
-    /** Returns the lead named in the newest decision. */
+    /** Returns the name of the lead replica that wrote the newest decision. */
     private static String lead(EffectiveDecisionReader decisions) {
         String[] lead = {""};
         long end = System.nanoTime() + QUIET.toNanos();
@@ -114,11 +118,12 @@ public final class RecoveryBenchmark {
     }
 
     /** Waits until each component is available in exactly one cluster and nothing has changed for {@link #QUIET}. */
-    private void awaitSettled(MemberWatcher members) throws InterruptedException {
+    private void awaitSettled(MemberClusterWatcher members) throws InterruptedException {
         long end = System.nanoTime() + TIMEOUT.toNanos();
         while (!(members.queryHistory(this::isSettled) && quietNanos() > QUIET.toNanos())) {
             if (System.nanoTime() - end > 0) {
-                throw new MeasurementTimeout("the components are not at rest within " + TIMEOUT.toMinutes() + " min");
+                throw new MeasurementTimeoutException(
+                        "the components are not at rest within " + TIMEOUT.toMinutes() + " min");
             }
             TimeUnit.MILLISECONDS.sleep(500); // polling interval
         }
@@ -136,7 +141,7 @@ public final class RecoveryBenchmark {
         });
     }
 
-    private long killAndRestart(MemberWatcher members, String lead) throws InterruptedException {
+    private long killAndRestart(MemberClusterWatcher members, String lead) throws InterruptedException {
         List<String> clusters = fullest(members);
         String streams = faults.streams().get(0);
         progressLog.accept("losing " + clusters + ", " + streams + " and " + lead);
@@ -151,7 +156,7 @@ public final class RecoveryBenchmark {
         return System.nanoTime();
     }
 
-    private List<String> fullest(MemberWatcher members) {
+    private List<String> fullest(MemberClusterWatcher members) {
         Map<String, Integer> counts = new HashMap<>();
         objects.forEach(o -> members.clusters(o).forEach(c -> counts.merge(c, 1, Integer::sum)));
         return counts.entrySet().stream()
@@ -178,15 +183,15 @@ public final class RecoveryBenchmark {
         progressLog.accept("every command once more");
         int commands = 0;
         for (String cluster : target.kubeconfigs().keySet()) {
-            commands += CommandReplay.replay(target.bootstrapServers(), cluster);
+            commands += CommandTopicReplayer.replay(target.bootstrapServers(), cluster);
         }
         for (String cluster : target.kubeconfigs().keySet()) {
             SmallAppWorkload marker =
                     SmallAppWorkload.fresh(1).within(new ClusterAffinity(List.of(cluster), Map.of(), List.of()));
-            try (ApplicationLoad load = new ApplicationLoad(target, marker, line -> {})) {
+            try (ApplicationLoadGenerator load = new ApplicationLoadGenerator(target, marker, line -> {})) {
                 load.publish(0, 1, 1);
                 if (!load.awaitCreated()) {
-                    throw new MeasurementTimeout(cluster + " does not carry out commands any more");
+                    throw new MeasurementTimeoutException(cluster + " does not carry out commands any more");
                 }
                 load.remove(0, 1);
             }

@@ -1,7 +1,7 @@
 package io.qonnect.testbed.bench.faults;
 
-import io.qonnect.testbed.bench.ApplicationLoad;
-import io.qonnect.testbed.bench.BenchmarkReports;
+import io.qonnect.testbed.bench.ApplicationLoadGenerator;
+import io.qonnect.testbed.bench.BenchmarkReportFactory;
 import io.qonnect.testbed.bench.BenchmarkTarget;
 import io.qonnect.testbed.bench.MeasurementConditions;
 import io.qonnect.testbed.bench.Percentiles;
@@ -22,7 +22,7 @@ public final class ServerLossBenchmark {
     private static final int WARM_UP = 300;
 
     private final BenchmarkTarget target;
-    private final Faults faults;
+    private final BenchmarkFaultInjector faults;
     private final Consumer<String> progressLog;
     private final double rate;
     private final int count;
@@ -35,7 +35,11 @@ public final class ServerLossBenchmark {
      * @param seconds how long applications are published in each phase
      */
     public ServerLossBenchmark(
-            BenchmarkTarget target, Faults faults, double rate, int seconds, Consumer<String> progressLog) {
+            BenchmarkTarget target,
+            BenchmarkFaultInjector faults,
+            double rate,
+            int seconds,
+            Consumer<String> progressLog) {
         this.target = target;
         this.faults = faults;
         this.rate = rate;
@@ -45,12 +49,13 @@ public final class ServerLossBenchmark {
 
     /** Runs the measurement and returns the report. Each run kills another server of each kind. */
     public Map<String, Object> run(int runs) throws InterruptedException {
-        Map<String, Object> report = BenchmarkReports.begin(
+        Map<String, Object> report = BenchmarkReportFactory.begin(
                 "serverloss",
                 "for each killed process: the time from publishing an application until its Deployment exists, and the"
                         + " longest time in which no Deployment was created");
         try (MeasurementConditions conditions = MeasurementConditions.of(target, progressLog);
-                ApplicationLoad load = new ApplicationLoad(target, SmallAppWorkload.fresh(1), progressLog)) {
+                ApplicationLoadGenerator load =
+                        new ApplicationLoadGenerator(target, SmallAppWorkload.fresh(1), progressLog)) {
             published = load.warmUp(rate, WARM_UP).published();
             List<Map<String, Object>> phases = new ArrayList<>();
             phases.add(phase(load, "nothing", () -> {}));
@@ -72,7 +77,8 @@ public final class ServerLossBenchmark {
     }
 
     /** Publishes the applications of one phase, and injects the fault after the first fifth of them. */
-    private Map<String, Object> phase(ApplicationLoad load, String killed, Runnable fault) throws InterruptedException {
+    private Map<String, Object> phase(ApplicationLoadGenerator load, String killed, Runnable fault)
+            throws InterruptedException {
         int first = published;
         published += load.publishWhile(
                 first,

@@ -1,19 +1,19 @@
 package io.qonnect.testbed.bench.faults;
 
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.kb.topic.kafka.TopicAdmin;
-import io.qonnect.testbed.bench.BenchmarkReports;
+import io.qonnect.testbed.bench.BenchmarkReportFactory;
 import io.qonnect.testbed.bench.BenchmarkTarget;
 import io.qonnect.testbed.bench.MeasurementConditions;
 import io.qonnect.testbed.bench.Ticker;
 import io.qonnect.testbed.bench.TopicReader;
 import io.qonnect.testbed.bench.load.SmallAppWorkload;
 import io.qonnect.testbed.bench.load.SpecSender;
-import io.qonnect.testbed.bench.observe.MeasurementTimeout;
+import io.qonnect.testbed.bench.observe.MeasurementTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,18 +35,18 @@ public final class StreamsLossBenchmark {
     private static final int EVERY_MILLIS = 100;
 
     private final BenchmarkTarget target;
-    private final Faults faults;
+    private final BenchmarkFaultInjector faults;
     private final Consumer<String> progressLog;
     private final SmallAppWorkload smallApps = SmallAppWorkload.fresh(1);
     private final int partitionCount;
     private volatile long generation;
 
-    public StreamsLossBenchmark(BenchmarkTarget target, Faults faults, Consumer<String> progressLog) {
+    public StreamsLossBenchmark(BenchmarkTarget target, BenchmarkFaultInjector faults, Consumer<String> progressLog) {
         this.target = target;
         this.faults = faults;
         this.progressLog = progressLog;
-        try (Admin admin =
-                Admin.create(KafkaAccess.open(target.bootstrapServers()).client(Map.of()))) {
+        try (Admin admin = Admin.create(
+                KafkaConnectionSettings.open(target.bootstrapServers()).client(Map.of()))) {
             partitionCount = Objects.requireNonNull(new TopicAdmin(admin, TIMEOUT)
                     .partitions(Set.of(Topics.SCORE_SHEETS))
                     .get(Topics.SCORE_SHEETS));
@@ -61,18 +61,18 @@ public final class StreamsLossBenchmark {
                 TopicReader tail =
                         new TopicReader(target.bootstrapServers(), Topics.SCORE_SHEETS, partitionCount, false);
                 SpecSender specs = new SpecSender(target.bootstrapServers());
-                Ticker ticker = new Ticker(EVERY_MILLIS, turn -> {
+                Ticker ticker = new Ticker(EVERY_MILLIS, iteration -> {
                     for (int app : apps) {
-                        generation = specs.put(smallApps.key(app), smallApps.spec(app, turn));
+                        generation = specs.put(smallApps.key(app), smallApps.spec(app, iteration));
                     }
                 })) {
             awaitScored(tail, ticker, 0);
             for (int run = 0; run < runs; run++) {
                 String victim = faults.streams().get(run % faults.streams().size());
                 long after = generation + apps.size();
-                long begun = System.nanoTime();
+                long startNanos = System.nanoTime();
                 faults.kill(victim);
-                nanos.add(awaitScored(tail, ticker, after) - begun);
+                nanos.add(awaitScored(tail, ticker, after) - startNanos);
                 progressLog.accept("run " + (run + 1) + ": " + nanos.get(run) / 1_000_000 + " ms without " + victim);
                 faults.restart(victim);
                 awaitScored(tail, ticker, generation);
@@ -80,7 +80,7 @@ public final class StreamsLossBenchmark {
             for (int app : apps) {
                 specs.put(smallApps.key(app), null);
             }
-            return BenchmarkReports.ofRuns(
+            return BenchmarkReportFactory.ofRuns(
                     "streamsloss",
                     "from just before SIGKILL until every partition has a sheet of a wish published after it",
                     nanos,
@@ -102,8 +102,8 @@ public final class StreamsLossBenchmark {
     }
 
     /**
-     * Waits until every partition has a score sheet whose generation is above the given generation. Returns the time at
-     * which the last of these sheets arrived.
+     * Waits until every partition has cluster scores for a spec generation above the given one. Returns the time at
+     * which the last of them arrived.
      */
     private long awaitScored(TopicReader tail, Ticker ticker, long above) {
         Set<Integer> partitions = new HashSet<>();
@@ -111,7 +111,7 @@ public final class StreamsLossBenchmark {
         while (partitions.size() < partitionCount) {
             ticker.check();
             if (System.nanoTime() - end > 0) {
-                throw new MeasurementTimeout("partitions with a new sheet after 60 s: " + partitions);
+                throw new MeasurementTimeoutException("partitions with a new sheet after 60 s: " + partitions);
             }
             tail.poll(Duration.ofMillis(50), record -> {
                 if (record.value() != null) {

@@ -12,7 +12,7 @@ import io.qonnect.testbed.simulation.model.SimNode;
 import java.time.Instant;
 import java.util.List;
 
-/** An agent whose cluster has one large node, on which every copy is Available at once. */
+/** An agent whose cluster has one large node, on which every component is Available at once. */
 final class ModelledAgent {
     private static final Resources NODE = new Resources(1_000_000, 1L << 42, 1L << 42, 100_000);
 
@@ -20,8 +20,8 @@ final class ModelledAgent {
     private long sequence;
     private Resources requested = Resources.ZERO;
 
-    ModelledAgent(ClusterProfile like) {
-        node = new SimNode(like, NODE);
+    ModelledAgent(ClusterProfile template) {
+        node = new SimNode(template, NODE);
     }
 
     Report heartbeat() {
@@ -32,8 +32,8 @@ final class ModelledAgent {
         return Report.of("model", ++sequence, node.report(requested, now));
     }
 
-    /** Starts or stops a copy, and returns the reports of the copy and of the node. */
-    List<Report> carryOut(ComponentKey component, Copy copy, Instant now) {
+    /** Starts or stops a component in this cluster, and returns status reports for it and for the node. */
+    List<Report> execute(ComponentKey component, Copy copy, Instant now) {
         boolean runs = copy.state().runs();
         int pods = runs ? copy.replicas() : 0;
         requested = runs ? requested.plus(copy.request()) : requested.minus(copy.request());

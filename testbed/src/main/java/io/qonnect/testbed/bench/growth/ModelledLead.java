@@ -5,11 +5,11 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.record.Json;
-import io.qonnect.planner.lead.Effect;
-import io.qonnect.planner.lead.Input;
 import io.qonnect.planner.lead.InputArrival;
 import io.qonnect.planner.lead.LeadCore;
-import io.qonnect.planner.lead.Settings;
+import io.qonnect.planner.lead.LeadCoreSettings;
+import io.qonnect.planner.lead.LeadEffect;
+import io.qonnect.planner.lead.LeadInput;
 import io.qonnect.planner.output.OutgoingRecord;
 import io.qonnect.planner.output.OutputReconciler;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 
 /** A {@link LeadCore} that holds the lease for ever, with its {@link OutputReconciler} and a log in memory. */
 final class ModelledLead {
-    private final LeadCore core = new LeadCore(Settings.defaults("qonnect", "lead-1"));
+    private final LeadCore core = new LeadCore(LeadCoreSettings.defaults("qonnect", "lead-1"));
     private final OutputReconciler output = new OutputReconciler();
     private final Supplier<InputArrival> clock;
 
@@ -28,31 +28,31 @@ final class ModelledLead {
         this.clock = clock;
     }
 
-    /** Starts the term. The lead must have read the reports of the given clusters. */
+    /** Makes this replica the leader. It must have read the reports of the given clusters. */
     void lead(Collection<String> clusters) {
-        handle(new Input.TermGranted(1, "term"));
-        handle(new Input.LeaseRenewed(Long.MAX_VALUE));
-        handle(new Input.SharedCaughtUp());
-        handle(new Input.PartitionCaughtUp(0));
-        clusters.forEach(cluster -> handle(new Input.ReportsCaughtUp(cluster)));
+        handle(new LeadInput.TermGranted(1, "term"));
+        handle(new LeadInput.LeaseRenewed(Long.MAX_VALUE));
+        handle(new LeadInput.SharedCaughtUp());
+        handle(new LeadInput.PartitionCaughtUp(0));
+        clusters.forEach(cluster -> handle(new LeadInput.ReportsCaughtUp(cluster)));
     }
 
     /** Handles an input. Appended decisions are written as JSON and read back at once. */
-    void handle(Input input) {
-        if (input instanceof Input.WishRead read) {
+    void handle(LeadInput input) {
+        if (input instanceof LeadInput.WishRead read) {
             output.wish(read.wish());
         }
-        for (Effect effect : core.handle(clock.get(), input)) {
-            if (effect instanceof Effect.Append append) {
-                readBack(CorePipeline.parse(Json.bytes(append.decision()), Decision.class));
+        for (LeadEffect effect : core.handle(clock.get(), input)) {
+            if (effect instanceof LeadEffect.Append append) {
+                readBack(InMemoryPipeline.parse(Json.bytes(append.decision()), Decision.class));
             }
         }
     }
 
     private void readBack(Decision decision) {
-        long offset = core.fold().nextOffset();
-        handle(new Input.AppendAcked(decision.stamp(), offset));
-        handle(new Input.DecisionRead(offset, decision));
+        long offset = core.decisionLog().nextOffset();
+        handle(new LeadInput.AppendAcked(decision.stamp(), offset));
+        handle(new LeadInput.DecisionRead(offset, decision));
         if (decision.application() != null) {
             output.decision(decision, null);
         }
@@ -60,7 +60,7 @@ final class ModelledLead {
 
     /** Lets the lead decide, and returns the commands and placements that it sends. */
     List<OutgoingRecord> decide() {
-        handle(new Input.Drained());
+        handle(new LeadInput.EndOfBatch());
         List<OutgoingRecord> sent = new ArrayList<>();
         while (output.hasPendingWork()) {
             sent.addAll(output.next(500));
@@ -76,15 +76,15 @@ final class ModelledLead {
         return sent;
     }
 
-    /** Returns a copy of the newest decision; empty = the decision has no such copy. */
+    /** Returns the {@link Copy} of a component in a cluster according to the newest decision; empty = there is none. */
     Optional<Copy> copy(ComponentKey component, String cluster) {
-        return core.fold()
+        return core.decisionLog()
                 .decision(component.application())
                 .map(decision -> decision.copy(component.component(), cluster));
     }
 
     long servingCopies() {
-        return core.fold().decisions().values().stream()
+        return core.decisionLog().decisions().values().stream()
                 .flatMap(decision -> decision.copies().stream())
                 .filter(copy -> copy.state() == CopyState.Serving)
                 .count();

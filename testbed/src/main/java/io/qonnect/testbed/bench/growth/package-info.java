@@ -1,5 +1,6 @@
 /**
- * Measures how the CPU time of Intake, Assess, Score and the lead grows with the number of clusters and applications.
+ * Measures how the CPU time of the Kafka Streams stages and of the lead grows with the number of clusters and
+ * applications.
  */
 @NullMarked
 package io.qonnect.testbed.bench.growth;

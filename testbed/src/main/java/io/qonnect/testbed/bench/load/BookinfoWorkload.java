@@ -3,9 +3,9 @@ package io.qonnect.testbed.bench.load;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.application.RankingAlgorithm;
-import io.qonnect.kb.application.reading.ManifestFiles;
+import io.qonnect.kb.application.reading.ManifestFileInliner;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.reader.StrictReader;
+import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.bench.observe.WatchedObjectKind;
 import java.io.IOException;
@@ -51,8 +51,8 @@ public final class BookinfoWorkload implements Workload {
 
     private static JsonNode read(Path folder, String file) {
         try {
-            var document = StrictReader.inspect(Files.readAllBytes(folder.resolve(file)));
-            JsonNode whole = ManifestFiles.inline(document, name -> content(folder.resolve(name)))
+            var document = StrictDocumentParser.inspect(Files.readAllBytes(folder.resolve(file)));
+            JsonNode whole = ManifestFileInliner.inline(document, name -> content(folder.resolve(name)))
                     .document()
                     .orElseThrow(() -> new IllegalStateException(file + " cannot be read"))
                     .value();

@@ -11,16 +11,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OpenLoopPublisher implements AutoCloseable {
     /** Receives the due time of an application as {@link System#nanoTime()}. */
-    public interface Due {
+    public interface DueTimeListener {
         void due(int i, long nanos);
     }
 
     private final SpecSender specs;
     private final Workload workload;
-    private final Due due;
+    private final DueTimeListener due;
     private final AtomicInteger failures = new AtomicInteger();
 
-    public OpenLoopPublisher(String bootstrap, Workload workload, Due due) {
+    public OpenLoopPublisher(String bootstrap, Workload workload, DueTimeListener due) {
         this.specs = new SpecSender(bootstrap);
         this.workload = workload;
         this.due = due;
@@ -38,11 +38,11 @@ public final class OpenLoopPublisher implements AutoCloseable {
     /**
      * Publishes applications while the condition holds; returns the index that follows the last published application.
      */
-    public int publishWhile(int first, IntPredicate wished, double rate) throws InterruptedException {
+    public int publishWhile(int first, IntPredicate shouldContinue, double rate) throws InterruptedException {
         long period = (long) (1e9 / rate);
         long start = System.nanoTime() + period;
         int i = first;
-        for (; wished.test(i); i++) {
+        for (; shouldContinue.test(i); i++) {
             byte[] value = workload.spec(i);
             long at = start + (i - first) * period;
             while (System.nanoTime() - at < 0) {

@@ -2,7 +2,7 @@ package io.qonnect.testbed.bench.load;
 
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.testbed.bench.observe.MeasurementTimeout;
+import io.qonnect.testbed.bench.observe.MeasurementTimeoutException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +13,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 
 /**
  * Publishes an electricity price for each cluster in turn. The clusters' prices are 15 % apart and fluctuate by 4 %.
- * The fluctuation exceeds the dead band of Assess, but is too small to change which cluster is cheaper.
+ * The fluctuation is large enough to update a cluster's published profile, but too small to change which cluster is
+ * cheaper.
  */
 public final class PriceFeed implements AutoCloseable {
     public static final String METRIC = "energy.price";
@@ -55,7 +56,7 @@ public final class PriceFeed implements AutoCloseable {
             producer.send(new ProducerRecord<>(Topics.READINGS, Json.bytes(reading)))
                     .get();
         } catch (ExecutionException e) {
-            throw new MeasurementTimeout("a reading cannot be published", e);
+            throw new MeasurementTimeoutException("a reading cannot be published", e);
         }
     }
 

@@ -60,10 +60,10 @@ public record SmallAppWorkload(String prefix, int components, ClusterAffinity af
     }
 
     /**
-     * Returns an application's spec. Specs for different values of {@code turn} differ only in a field that affects
+     * Returns an application's spec. Specs for different values of {@code revision} differ only in a field that affects
      * neither placement nor objects.
      */
-    public byte[] spec(int i, int turn) {
+    public byte[] spec(int i, int revision) {
         ObjectNode document = Json.mapper().createObjectNode();
         document.put("apiVersion", "qonnect.io/v1alpha1").put("kind", "Application");
         document.putObject("metadata").put("name", key(i).name()).put("namespace", prefix);
@@ -71,7 +71,7 @@ public record SmallAppWorkload(String prefix, int components, ClusterAffinity af
         var list = spec.putArray("components");
         IntStream.range(0, components).forEach(c -> list.add(component(i, c)));
         spec.putObject("qos").putObject("weights").put(WISHES.get(i / 3 % 3).name(), 1);
-        spec.putObject("rescheduling").put("minImprovementPercent", 5 + turn % 50);
+        spec.putObject("rescheduling").put("minImprovementPercent", 5 + revision % 50);
         return Json.bytes(document);
     }
 

@@ -14,7 +14,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.jspecify.annotations.Nullable;
 
-/** Publishes specs to the inbox topic. Thread safe. */
+/** Publishes application specs to the {@code specs} topic. Thread safe. */
 public final class SpecSender implements AutoCloseable {
     private final KafkaProducer<byte[], byte[]> producer;
 
@@ -23,7 +23,8 @@ public final class SpecSender implements AutoCloseable {
     }
 
     /**
-     * Publishes a spec, or deletes it if the value is null, and waits for the acknowledgement; returns the generation.
+     * Publishes a spec, or deletes it if the value is null, and waits for the acknowledgement; returns the record's
+     * offset, which is the spec's generation.
      */
     public long put(AppKey key, byte @Nullable [] value) throws InterruptedException {
         try {

@@ -13,7 +13,7 @@ import java.util.stream.LongStream;
  * Job after its scheduled time, in minutes since 1970, so a run has the same name in every cluster.
  */
 final class CronJobRunLedger {
-    private final Map<Long, Set<String>> begun = new TreeMap<>();
+    private final Map<Long, Set<String>> startedRuns = new TreeMap<>();
     private final Map<Long, Set<String>> ended = new TreeMap<>();
     private final long first;
     private final long last;
@@ -21,18 +21,18 @@ final class CronJobRunLedger {
     /**
      * Parses the ledger.
      *
-     * @param notes lines such as {@code begun,bill-29971451,POD}; a pod may repeat a line
+     * @param ledgerText lines such as {@code begun,bill-29971451,POD}; a pod may repeat a line
      * @param first the first minute that counts
      * @param last the last minute that counts
      */
-    CronJobRunLedger(String notes, long first, long last) {
+    CronJobRunLedger(String ledgerText, long first, long last) {
         this.first = first;
         this.last = last;
-        notes.lines().map(line -> line.split(",", -1)).forEach(note -> {
-            long minute = Long.parseLong(note[1].substring(note[1].lastIndexOf('-') + 1));
-            (note[0].equals("begun") ? begun : ended)
+        ledgerText.lines().map(line -> line.split(",", -1)).forEach(fields -> {
+            long minute = Long.parseLong(fields[1].substring(fields[1].lastIndexOf('-') + 1));
+            (fields[0].equals("begun") ? startedRuns : ended)
                     .computeIfAbsent(minute, any -> new HashSet<>())
-                    .add(note[2]);
+                    .add(fields[2]);
         });
     }
 
@@ -42,21 +42,21 @@ final class CronJobRunLedger {
 
     /** Returns the minutes for which more than one pod began. */
     List<Long> doubled() {
-        return minutes(minute -> begun.getOrDefault(minute, Set.of()).size() > 1);
+        return minutes(minute -> startedRuns.getOrDefault(minute, Set.of()).size() > 1);
     }
 
     /** Returns the minutes for which no pod began. */
     List<Long> skipped() {
-        return minutes(minute -> !begun.containsKey(minute));
+        return minutes(minute -> !startedRuns.containsKey(minute));
     }
 
     /** Returns the minutes for which a pod began and did not end. */
     List<Long> interrupted() {
-        return minutes(
-                minute -> !ended.getOrDefault(minute, Set.of()).containsAll(begun.getOrDefault(minute, Set.of())));
+        return minutes(minute ->
+                !ended.getOrDefault(minute, Set.of()).containsAll(startedRuns.getOrDefault(minute, Set.of())));
     }
 
-    private List<Long> minutes(LongPredicate which) {
-        return LongStream.rangeClosed(first, last).filter(which).boxed().toList();
+    private List<Long> minutes(LongPredicate filter) {
+        return LongStream.rangeClosed(first, last).filter(filter).boxed().toList();
     }
 }

@@ -1,10 +1,10 @@
 package io.qonnect.testbed.bench.moves;
 
-import io.qonnect.kb.application.Entry;
+import io.qonnect.kb.application.EntryPointSpec;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.testbed.bench.BenchmarkTarget;
 import io.qonnect.testbed.bench.MachineDescription;
-import io.qonnect.testbed.bench.observe.MeasurementTimeout;
+import io.qonnect.testbed.bench.observe.MeasurementTimeoutException;
 import io.qonnect.testbed.process.Folders;
 import io.qonnect.testbed.traffic.RequestResult;
 import io.qonnect.testbed.traffic.TrafficGenerator;
@@ -23,9 +23,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Moves a store application from cluster to cluster while users send requests to its entry. Counts the failed requests,
- * and the runs of the application's CronJob that were duplicated, skipped or interrupted. Each move begins as soon as
- * the CronJob is active in the previous target cluster, while the old copy may still be finishing a run.
+ * Moves a store application from cluster to cluster while users send requests to its Ingress. Counts the failed
+ * requests, and the runs of the application's CronJob that were duplicated, skipped or interrupted. Each move begins as
+ * soon as the CronJob is active in the previous target cluster, while the old copy may still be finishing a run.
  */
 public final class MoveBenchmark {
     private static final Duration MOVE_TIMEOUT = Duration.ofMinutes(10);
@@ -41,11 +41,11 @@ public final class MoveBenchmark {
     private final Consumer<String> progressLog;
 
     /** Settings of the measurement; the rate is in requests per second. */
-    public record Settings(int moves, int rate, Entry.Policy entry) {}
+    public record Settings(int moves, int rate, EntryPointSpec.Policy entry) {}
 
-    /** Fails with instructions if a program that the entry needs is not installed. */
+    /** Fails with instructions if a program for routing users' requests (ingress controller, DNS) is not installed. */
     public static void checkInstalled(Settings settings) {
-        EntryServers.checkInstalled(settings.entry());
+        IngressAndDnsServers.checkInstalled(settings.entry());
     }
 
     public MoveBenchmark(BenchmarkTarget target, Settings settings, Consumer<String> progressLog) {
@@ -56,15 +56,15 @@ public final class MoveBenchmark {
 
     public Map<String, Object> run() throws InterruptedException {
         if (!target.clusterKind().equals("real")) {
-            throw new MeasurementTimeout(
+            throw new MeasurementTimeoutException(
                     "it needs clusters with real nodes, and those that run are " + target.clusterKind());
         }
         AppKey key = AppKey.parse("moves-" + ProcessHandle.current().pid());
         Path folder = temporaryFolder();
         progressLog.accept("publishing " + key.name() + "; the logs of its entry are in " + folder);
         Map<String, Object> report;
-        try (EntryServers servers = new EntryServers(settings.entry(), key.namespace(), folder);
-                StoreApplicationDriver store = new StoreApplicationDriver(target, key, settings.entry())) {
+        try (IngressAndDnsServers servers = new IngressAndDnsServers(settings.entry(), key.namespace(), folder);
+                SampleApplicationDriver store = new SampleApplicationDriver(target, key, settings.entry())) {
             String first = store.clusters().get(0);
             store.publishIn(first);
             await("the store did not start in " + first, () -> store.hasArrivedIn(first));
@@ -81,17 +81,17 @@ public final class MoveBenchmark {
         return report;
     }
 
-    private Map<String, Object> measure(StoreApplicationDriver store, TrafficGenerator users)
+    private Map<String, Object> measure(SampleApplicationDriver store, TrafficGenerator users)
             throws InterruptedException {
         String loadBefore = MachineDescription.load();
         long firstMinute = minute() + 1;
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         users.takeSummary();
         moveAll(store, users);
-        Duration took = Duration.ofNanos(System.nanoTime() - begun);
+        Duration took = Duration.ofNanos(System.nanoTime() - startNanos);
         progressLog.accept("the old copies are gone; waiting for the last run");
         CronJobRunLedger runs = awaitRuns(store, firstMinute, minute());
-        TrafficSummary seen = users.between(begun, System.nanoTime());
+        TrafficSummary seen = users.between(startNanos, System.nanoTime());
 
         Map<String, Object> report = new LinkedHashMap<>();
         report.put("entry", settings.entry());
@@ -120,16 +120,16 @@ public final class MoveBenchmark {
         return report;
     }
 
-    private void moveAll(StoreApplicationDriver store, TrafficGenerator users) throws InterruptedException {
+    private void moveAll(SampleApplicationDriver store, TrafficGenerator users) throws InterruptedException {
         List<String> clusters = store.clusters();
         for (int move = 1; move <= settings.moves(); move++) {
-            long begun = System.nanoTime();
+            long startNanos = System.nanoTime();
             String to = clusters.get(move % clusters.size());
             await("the old copy did not leave " + to, () -> store.hasLeft(to));
             store.publishIn(to);
             await("move " + move + " did not arrive in " + to, () -> store.hasArrivedIn(to));
             progressLog.accept(
-                    "move " + move + " to " + to + ": " + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun)
+                    "move " + move + " to " + to + ": " + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos)
                             + " s, " + users.takeSummary().text());
         }
         await(
@@ -137,15 +137,15 @@ public final class MoveBenchmark {
                 () -> clusters.stream().filter(store::hasLeft).count() == clusters.size() - 1);
     }
 
-    /** Returns the ledger once the runs of the last two minutes have finished, or on timeout. */
-    private static CronJobRunLedger awaitRuns(StoreApplicationDriver store, long first, long last)
+    /** Returns the log of CronJob runs once the runs of the last two minutes have finished, or on timeout. */
+    private static CronJobRunLedger awaitRuns(SampleApplicationDriver store, long first, long last)
             throws InterruptedException {
         long end = System.nanoTime() + LAST_RUN_TIMEOUT.toNanos();
         while (true) {
-            String notes = store.readLedger();
-            CronJobRunLedger newest = new CronJobRunLedger(notes, Math.max(first, last - 1), last);
+            String ledgerText = store.readLedger();
+            CronJobRunLedger newest = new CronJobRunLedger(ledgerText, Math.max(first, last - 1), last);
             if ((newest.skipped().isEmpty() && newest.interrupted().isEmpty()) || System.nanoTime() - end > 0) {
-                return new CronJobRunLedger(notes, first, last);
+                return new CronJobRunLedger(ledgerText, first, last);
             }
             TimeUnit.SECONDS.sleep(2);
         }
@@ -155,7 +155,7 @@ public final class MoveBenchmark {
         long end = System.nanoTime() + MOVE_TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - end > 0) {
-                throw new MeasurementTimeout(otherwise + " within " + MOVE_TIMEOUT.toMinutes() + " minutes");
+                throw new MeasurementTimeoutException(otherwise + " within " + MOVE_TIMEOUT.toMinutes() + " minutes");
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         }

@@ -1,4 +1,6 @@
-/** Moves an application with a CronJob, a store and an entry, and counts disrupted CronJob runs and failed requests. */
+/**
+ * Moves an application with a CronJob, a store and an Ingress, and counts disrupted CronJob runs and failed requests.
+ */
 @NullMarked
 package io.qonnect.testbed.bench.moves;
 

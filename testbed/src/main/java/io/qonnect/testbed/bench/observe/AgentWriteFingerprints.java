@@ -22,8 +22,8 @@ public final class AgentWriteFingerprints {
     }
 
     /**
-     * Returns the fingerprint of an object: its uid, generation, stamp annotation, and the times of the agent's field
-     * changes.
+     * Returns the fingerprint of an object: its uid, generation, decision stamp annotation, and the times of the
+     * agent's field changes.
      */
     public static String of(JsonNode object) {
         StringBuilder text = new StringBuilder(object.at("/metadata/uid").asText());

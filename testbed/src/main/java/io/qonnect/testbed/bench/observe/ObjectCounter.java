@@ -43,13 +43,13 @@ public final class ObjectCounter {
         }
         if (observed.present()) {
             present.add(line(observed));
-            lastExistedNanos = note(existed, observed, lastExistedNanos);
+            lastExistedNanos = recordObservation(existed, observed, lastExistedNanos);
         } else if (present.remove(line(observed))) {
             lastGoneNanos = observed.atNanos();
         }
         if (observed.available()) {
             available.put(line(observed), observed.kind() + " " + observed.object());
-            lastServedNanos = note(served, observed, lastServedNanos);
+            lastServedNanos = recordObservation(served, observed, lastServedNanos);
         } else {
             available.remove(line(observed));
         }
@@ -67,9 +67,10 @@ public final class ObjectCounter {
         return observed.cluster() + " " + observed.kind() + " " + observed.object();
     }
 
-    private static long note(Map<WatchedObjectKind, Set<String>> ever, ObservedObject observed, long last) {
+    private static long recordObservation(
+            Map<WatchedObjectKind, Set<String>> everSeen, ObservedObject observed, long last) {
         boolean first =
-                ever.computeIfAbsent(observed.kind(), k -> new HashSet<>()).add(observed.object());
+                everSeen.computeIfAbsent(observed.kind(), k -> new HashSet<>()).add(observed.object());
         return first ? observed.atNanos() : last;
     }
 
@@ -88,9 +89,9 @@ public final class ObjectCounter {
         return count(served);
     }
 
-    private int count(Map<WatchedObjectKind, Set<String>> ever) {
+    private int count(Map<WatchedObjectKind, Set<String>> everSeen) {
         return expected.keySet().stream()
-                .mapToInt(kind -> ever.getOrDefault(kind, Set.of()).size())
+                .mapToInt(kind -> everSeen.getOrDefault(kind, Set.of()).size())
                 .sum();
     }
 

@@ -1,6 +1,6 @@
 package io.qonnect.testbed.bench.whatif;
 
-import io.qonnect.client.text.Texts;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.name.AppKey;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -52,7 +52,11 @@ final class RandomWorkload {
                      spec: {components: [%s], rescheduling: {cooldown: 0s},
                       qos: {weights: %s, algorithm: %s, constraints: [%s]}}}
                     """.formatted(
-                    key.name(), String.join(", ", components), Texts.json(weights()), pickRandom(ALGORITHMS), limits);
+                            key.name(),
+                            String.join(", ", components),
+                            DisplayFormatter.json(weights()),
+                            pickRandom(ALGORITHMS),
+                            limits);
             all.put(key, ("---\n" + yaml).getBytes(StandardCharsets.UTF_8));
         }
         return all;
@@ -84,7 +88,7 @@ final class RandomWorkload {
         };
     }
 
-    <T> T pickRandom(Collection<T> of) {
-        return List.copyOf(of).get(random.nextInt(of.size()));
+    <T> T pickRandom(Collection<T> choices) {
+        return List.copyOf(choices).get(random.nextInt(choices.size()));
     }
 }

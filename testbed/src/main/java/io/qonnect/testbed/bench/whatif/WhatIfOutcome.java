@@ -11,7 +11,7 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
-import io.qonnect.qos.objective.NodeUsage;
+import io.qonnect.qos.objective.NodeUsageCalculator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,7 +47,7 @@ record WhatIfOutcome(SortedSet<String> lines, EstimatedConsumption use) {
         EstimatedConsumption use = EstimatedConsumption.NONE;
         for (Wish wish : after.wishes().values()) {
             Decision old = Objects.requireNonNull(before.get(wish.application()));
-            Decision next = after.fold().decision(wish.application()).orElseThrow();
+            Decision next = after.decisionState().decision(wish.application()).orElseThrow();
             for (ComponentSpec component : wish.wanted().orElseThrow().components()) {
                 ComponentKey key = wish.application().component(component.name());
                 String from = serving(old, component.name());
@@ -63,7 +63,7 @@ record WhatIfOutcome(SortedSet<String> lines, EstimatedConsumption use) {
                 }
                 use = use.plus(Optional.ofNullable(to == null ? from : to)
                         .map(after.profiles()::get)
-                        .map(profile -> NodeUsage.perHour(component.totalRequest(), profile))
+                        .map(profile -> NodeUsageCalculator.perHour(component.totalRequest(), profile))
                         .orElse(EstimatedConsumption.NONE));
             }
         }

@@ -1,10 +1,10 @@
 package io.qonnect.testbed.command.bench;
 
 import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.command.LaboratoryCommand;
+import io.qonnect.cli.command.TestbedCommand;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.testbed.bench.ApplyLatencyBenchmark;
-import io.qonnect.testbed.bench.ReadingLoadBenchmark;
+import io.qonnect.testbed.bench.PriceUpdateBenchmark;
 import io.qonnect.testbed.bench.faults.FailoverBenchmark;
 import io.qonnect.testbed.bench.faults.LeadLossBenchmark;
 import io.qonnect.testbed.bench.faults.OutageBenchmark;
@@ -20,16 +20,16 @@ import picocli.CommandLine.Option;
 /** Runs measurements on a federation. */
 @Command(
         subcommands = {
-            BurstCommand.class,
-            SpecsCommand.class,
-            AgentCommand.class,
-            JoinLoadCommand.class,
+            ApplicationBurstCommand.class,
+            SpecThroughputCommand.class,
+            AgentFootprintCommand.class,
+            ClusterJoinBenchmarkCommand.class,
             UserImpactCommand.class,
             ServiceCallsCommand.class,
-            MovesCommand.class,
-            GrowthCommand.class,
+            MoveBenchmarkCommand.class,
+            CpuScalingCommand.class,
             ServerLossCommand.class,
-            WhatIfTrialCommand.class
+            WhatIfAccuracyCommand.class
         },
         footer = {
             "",
@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
             "  qonnect bench publish-to-applied --rate 10 --count 500 --report report.json",
             "  qonnect bench failover --runs 10"
         })
-public final class BenchCommand extends LaboratoryCommand.Bench {
+public final class BenchCommand extends TestbedCommand.Bench {
     @Override
     public Integer call() {
         spec.commandLine().usage(spec.commandLine().getErr());
@@ -69,11 +69,11 @@ public final class BenchCommand extends LaboratoryCommand.Bench {
                     "--rate must be above 0 and at most 10000, --count at least 1, --warmup at least 0.");
         }
         ApplyLatencyBenchmark.Settings settings = new ApplyLatencyBenchmark.Settings(rate, count, warmup);
-        return runner.onAny(
+        return runner.runOnAnyFederation(
                 context,
                 "bench",
                 MeasurementRunner.ALL_TIERS,
-                target -> new ApplyLatencyBenchmark(target, settings, runner::say).run());
+                target -> new ApplyLatencyBenchmark(target, settings, runner::printLine).run());
     }
 
     @Command(
@@ -84,8 +84,11 @@ public final class BenchCommand extends LaboratoryCommand.Bench {
             @Option(names = "--runs", paramLabel = "N", defaultValue = "10", description = "How often.") int runs,
             @Mixin MeasurementRunner runner)
             throws InterruptedException {
-        return runner.onOwn(
-                "failover", 9, 1, own -> new FailoverBenchmark(own.target(), own.faults(), runner::say).run(runs));
+        return runner.runOnDedicatedFederation(
+                "failover",
+                9,
+                1,
+                own -> new FailoverBenchmark(own.target(), own.faults(), runner::printLine).run(runs));
     }
 
     @Command(
@@ -97,11 +100,11 @@ public final class BenchCommand extends LaboratoryCommand.Bench {
             @Option(names = "--clean", description = "Ask it to end (SIGTERM) instead of killing it.") boolean clean,
             @Mixin MeasurementRunner runner)
             throws InterruptedException {
-        return runner.onOwn(
+        return runner.runOnDedicatedFederation(
                 "leadloss",
                 1,
                 2,
-                own -> new LeadLossBenchmark(own.target(), own.faults(), runner::say).run(runs, clean));
+                own -> new LeadLossBenchmark(own.target(), own.faults(), runner::printLine).run(runs, clean));
     }
 
     @Command(
@@ -112,11 +115,11 @@ public final class BenchCommand extends LaboratoryCommand.Bench {
             @Option(names = "--runs", paramLabel = "N", defaultValue = "10", description = "How often.") int runs,
             @Mixin MeasurementRunner runner)
             throws InterruptedException {
-        return runner.onOwn(
+        return runner.runOnDedicatedFederation(
                 "streamsloss",
                 1,
                 1,
-                own -> new StreamsLossBenchmark(own.target(), own.faults(), runner::say).run(runs));
+                own -> new StreamsLossBenchmark(own.target(), own.faults(), runner::printLine).run(runs));
     }
 
     @Command(
@@ -131,8 +134,8 @@ public final class BenchCommand extends LaboratoryCommand.Bench {
         if (seconds < 1) {
             throw RequestFailed.usage("--seconds must be at least 1.");
         }
-        return runner.onOwn(
-                "outage", 1, 1, own -> new OutageBenchmark(own.target(), own.faults(), runner::say).run(seconds));
+        return runner.runOnDedicatedFederation(
+                "outage", 1, 1, own -> new OutageBenchmark(own.target(), own.faults(), runner::printLine).run(seconds));
     }
 
     @Command(
@@ -160,11 +163,12 @@ public final class BenchCommand extends LaboratoryCommand.Bench {
         if (applications < 1 || components < 1) {
             throw RequestFailed.usage("--applications and --components must be at least 1.");
         }
-        return runner.onOwn(
+        return runner.runOnDedicatedFederation(
                 "recovery",
                 MeasurementRunner.ALL_TIERS,
                 2,
-                own -> new RecoveryBenchmark(own.target(), own.faults(), applications, components, runner::say).run());
+                own -> new RecoveryBenchmark(own.target(), own.faults(), applications, components, runner::printLine)
+                        .run());
     }
 
     @Command(
@@ -193,13 +197,13 @@ public final class BenchCommand extends LaboratoryCommand.Bench {
         if (applications < 1 || window < 1) {
             throw RequestFailed.usage("--applications and --window must be at least 1.");
         }
-        BookinfoWorkload bookinfos = BurstCommand.bookinfos();
-        return runner.onOwn(
+        BookinfoWorkload bookinfos = ApplicationBurstCommand.bookinfos();
+        return runner.runOnDedicatedFederation(
                 "readings",
                 2 * MeasurementRunner.ALL_TIERS,
                 1,
-                own -> new ReadingLoadBenchmark(
-                                own.target(), bookinfos, applications, Duration.ofSeconds(window), runner::say)
+                own -> new PriceUpdateBenchmark(
+                                own.target(), bookinfos, applications, Duration.ofSeconds(window), runner::printLine)
                         .run());
     }
 }

@@ -3,12 +3,12 @@ package io.qonnect.testbed.command.bench;
 import io.qonnect.cli.Console;
 import io.qonnect.cli.ExitCode;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.text.Texts;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.testbed.bench.BenchmarkTarget;
-import io.qonnect.testbed.bench.observe.MeasurementTimeout;
+import io.qonnect.testbed.bench.observe.MeasurementTimeoutException;
 import io.qonnect.testbed.command.federation.FederationFaultInjector;
 import io.qonnect.testbed.command.federation.FederationFlags;
-import io.qonnect.testbed.command.federation.ReportFile;
+import io.qonnect.testbed.command.federation.ReportFileWriter;
 import io.qonnect.testbed.command.federation.RunningFederationOptions;
 import io.qonnect.testbed.command.federation.TemporaryFederation;
 import java.nio.file.Path;
@@ -49,17 +49,17 @@ final class MeasurementRunner {
     FederationFlags federation = new FederationFlags();
 
     /** A measurement that needs its own federation, for example to inject faults. */
-    interface OnOwn {
-        Map<String, Object> on(Own own) throws InterruptedException;
+    interface DedicatedMeasurement {
+        Map<String, Object> on(DedicatedFederation own) throws InterruptedException;
     }
 
     /** A measurement that works on any federation. */
-    interface OnAny {
+    interface SharedMeasurement {
         Map<String, Object> on(BenchmarkTarget target) throws InterruptedException;
     }
 
     /** The federation that was started for a measurement. */
-    record Own(TemporaryFederation running) {
+    record DedicatedFederation(TemporaryFederation running) {
         BenchmarkTarget target() {
             return FederationFaultInjector.target(running.federation());
         }
@@ -70,10 +70,12 @@ final class MeasurementRunner {
     }
 
     /**
-     * Measures the federation that {@code up} left running, or starts one with at least the given number of members.
+     * Measures the federation that {@code qonnect up} left running, or starts one with at least the given number of
+     * members.
      */
-    int onAny(@Nullable String context, String purpose, int members, OnAny measurement) throws InterruptedException {
-        ReportFile.check(report);
+    int runOnAnyFederation(@Nullable String context, String purpose, int members, SharedMeasurement measurement)
+            throws InterruptedException {
+        ReportFileWriter.check(report);
         Optional<RunningFederation> running = RunningFederation.find(context, System.getenv());
         if (running.isPresent()) {
             checkOptionsMatch(running.get());
@@ -83,15 +85,16 @@ final class MeasurementRunner {
             console().suggestNext("get clusters");
             return code;
         }
-        return onOwn(purpose, members, 1, own -> measurement.on(own.target()));
+        return runOnDedicatedFederation(purpose, members, 1, own -> measurement.on(own.target()));
     }
 
     /** Starts a federation with at least the given numbers of members and leads, and measures it. */
-    int onOwn(String purpose, int members, int leads, OnOwn measurement) throws InterruptedException {
+    int runOnDedicatedFederation(String purpose, int members, int leads, DedicatedMeasurement measurement)
+            throws InterruptedException {
         federation.atLeast(members, leads);
-        ReportFile.check(report);
+        ReportFileWriter.check(report);
         try (TemporaryFederation temporary = TemporaryFederation.start(purpose, federation, console())) {
-            Map<String, Object> measured = measured(() -> measurement.on(new Own(temporary)));
+            Map<String, Object> measured = measured(() -> measurement.on(new DedicatedFederation(temporary)));
             int code = report(measured);
             if (code == ExitCode.OK) {
                 temporary.deleteFolderOnClose();
@@ -108,7 +111,7 @@ final class MeasurementRunner {
     private static Map<String, Object> measured(Measurement measurement) throws InterruptedException {
         try {
             return measurement.run();
-        } catch (MeasurementTimeout failed) {
+        } catch (MeasurementTimeoutException failed) {
             throw RequestFailed.notAccepted("The measurement failed: " + failed.getMessage() + ".");
         }
     }
@@ -120,14 +123,14 @@ final class MeasurementRunner {
     }
 
     private int report(Map<String, Object> measured) {
-        console().raw(Texts.json(measured));
-        ReportFile.write(report, measured);
+        console().raw(DisplayFormatter.json(measured));
+        ReportFileWriter.write(report, measured);
         boolean complete = checkZero(measured, "missing", "Not everything was applied in time");
         boolean gone = checkZero(measured, "leftCount", "Not everything was gone in time");
         boolean same = checkZero(measured, "objectsChangedByReplay", "Commands that were given again changed objects");
         boolean harmless = checkZero(measured, "harmed", "Moves harmed runs or requests");
-        boolean foretold = checkZero(measured, "untrue", "Answers did not come true");
-        return complete && gone && same && harmless && foretold ? ExitCode.OK : ExitCode.NOT_ACCEPTED;
+        boolean predictionsMatched = checkZero(measured, "untrue", "Answers did not come true");
+        return complete && gone && same && harmless && predictionsMatched ? ExitCode.OK : ExitCode.NOT_ACCEPTED;
     }
 
     private boolean checkZero(Map<String, Object> measured, String figure, String otherwise) {
@@ -142,7 +145,7 @@ final class MeasurementRunner {
         return Console.of(spec);
     }
 
-    void say(String line) {
+    void printLine(String line) {
         console().message("  " + line);
     }
 }

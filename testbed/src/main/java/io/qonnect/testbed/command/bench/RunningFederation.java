@@ -1,7 +1,7 @@
 package io.qonnect.testbed.command.bench;
 
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.SuggestedCommands;
+import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.context.FederationContext;
 import io.qonnect.testbed.bench.BenchmarkTarget;
 import java.nio.file.Files;
@@ -12,29 +12,30 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A federation that {@code up} left running.
+ * A federation that {@code qonnect up} left running.
  *
- * @param context the context that {@code up} wrote
+ * @param context the context that {@code qonnect up} wrote
  */
 record RunningFederation(FederationContext context) {
     /**
      * Finds the running federation. The context file alone does not prove that the federation runs, as it survives a
      * crash of the machine.
      *
-     * @param given context name given by the user; null for the default context, which may be absent
+     * @param requestedName context name given by the user; null for the default context, which may be absent
      */
-    static Optional<RunningFederation> find(@Nullable String given, Map<String, String> environment) {
-        String name = FederationContext.name(given, environment);
-        if (given == null
-                && !Files.exists(
-                        FederationContext.home(environment).resolve(name).resolve("context.json"))) {
+    static Optional<RunningFederation> find(@Nullable String requestedName, Map<String, String> environment) {
+        String name = FederationContext.name(requestedName, environment);
+        if (requestedName == null
+                && !Files.exists(FederationContext.stateDirectory(environment)
+                        .resolve(name)
+                        .resolve("context.json"))) {
             return Optional.empty();
         }
         FederationContext context = FederationContext.read(name, environment);
-        if (context.keeper().isPresent()) {
+        if (context.supervisor().isPresent()) {
             return Optional.of(new RunningFederation(context));
         }
-        if (given != null) {
+        if (requestedName != null) {
             throw RequestFailed.notAccepted("The federation \"" + name
                     + "\" does not run any more. Start it again with `" + FederationContext.upCommand(name) + "`.");
         }
@@ -50,7 +51,8 @@ record RunningFederation(FederationContext context) {
                 .forEach(e -> kubeconfigs.put(e.getKey(), Path.of(e.getValue().asText())));
         if (kubeconfigs.size() < members) {
             throw RequestFailed.notAccepted("The federation that runs has " + kubeconfigs.size() + " of the " + members
-                    + " members that this needs at least. End it first: `" + SuggestedCommands.PROGRAM + " down`.");
+                    + " members that this needs at least. End it first: `" + SuggestedCommandFormatter.PROGRAM
+                    + " down`.");
         }
         Map<String, Long> pids = new LinkedHashMap<>();
         context.content()

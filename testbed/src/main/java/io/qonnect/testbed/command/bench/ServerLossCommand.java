@@ -33,10 +33,10 @@ final class ServerLossCommand implements Callable<Integer> {
             throw RequestFailed.usage("--rate must be above 0 and at most 10000, --seconds and --runs at least 1.");
         }
         runner.federation.requireReplicas();
-        return runner.onOwn(
+        return runner.runOnDedicatedFederation(
                 "serverloss",
                 MeasurementRunner.ALL_TIERS,
                 1,
-                own -> new ServerLossBenchmark(own.target(), own.faults(), rate, seconds, runner::say).run(runs));
+                own -> new ServerLossBenchmark(own.target(), own.faults(), rate, seconds, runner::printLine).run(runs));
     }
 }

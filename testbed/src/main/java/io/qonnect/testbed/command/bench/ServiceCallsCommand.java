@@ -2,7 +2,7 @@ package io.qonnect.testbed.command.bench;
 
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.testbed.federation.Federation;
-import io.qonnect.testbed.kafka.KnowledgeBaseSetup;
+import io.qonnect.testbed.kafka.FederationTopicInitializer;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -10,7 +10,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Measures whether calls to a Service name still reach their provider when it moves, on clusters with real nodes. */
+/**
+ * Measures whether calls to a Service name still reach the called component when it moves, on clusters with real nodes.
+ */
 @Command(
         name = "calls",
         description = {
@@ -47,24 +49,25 @@ final class ServiceCallsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        MoveTrials.check(moves, applications, rate);
+        UserImpactBenchmark.check(moves, applications, rate);
         runner.federation.requireRealClusters();
-        return runner.onOwn("calls", 3, 1, own -> measure(own.running().federation()));
+        return runner.runOnDedicatedFederation(
+                "calls", 3, 1, own -> measure(own.running().federation()));
     }
 
     private Map<String, Object> measure(Federation federation) throws InterruptedException {
-        try (MoveTrials trials =
-                new MoveTrials(federation, "examples/connected/application.yaml", applications, rate, runner)) {
+        try (UserImpactBenchmark trials = new UserImpactBenchmark(
+                federation, "examples/connected/application.yaml", applications, rate, runner)) {
             moveAll(trials, "moves in one pod network");
             trials.fault(
                     "the clusters change to node ports",
-                    () -> KnowledgeBaseSetup.prepare(
+                    () -> FederationTopicInitializer.prepare(
                             federation.bootstrapServers(),
                             federation.clusters().stream()
                                     .map(cluster -> cluster.realRegistration(false))
                                     .toList()));
             moveAll(trials, "moves over node ports");
-            MoveTrial first = trials.first();
+            BookinfoMoveDriver first = trials.first();
             trials.fault("a provider's pod is deleted", () -> first.deletePods("ratings"));
             trials.fault("a provider's pod is killed", () -> first.killPods("details"));
             trials.keepOnly(first);
@@ -76,7 +79,7 @@ final class ServiceCallsCommand implements Callable<Integer> {
         }
     }
 
-    private void moveAll(MoveTrials trials, String what) throws InterruptedException {
+    private void moveAll(UserImpactBenchmark trials, String what) throws InterruptedException {
         trials.row(
                 what,
                 trials.move(

@@ -1,16 +1,16 @@
 package io.qonnect.testbed.command.bench;
 
 import io.qonnect.client.kafka.RecordSender;
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.testbed.bench.JoiningClusters;
 import io.qonnect.testbed.command.federation.TemporaryFederation;
 import io.qonnect.testbed.federation.Federation;
 import io.qonnect.testbed.federation.ProductProcess;
 import io.qonnect.testbed.federation.TestbedClusterSpec;
-import io.qonnect.testbed.kafka.KnowledgeBaseSetup;
+import io.qonnect.testbed.kafka.FederationTopicInitializer;
 import io.qonnect.testbed.kubernetes.KubeOptions;
-import io.qonnect.testbed.sim.SimProcess;
+import io.qonnect.testbed.sim.SimClusterProcess;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,9 +22,9 @@ final class SimulatedJoiningClusters implements JoiningClusters, AutoCloseable {
     private final Federation federation;
     private final Map<String, TestbedClusterSpec> clusters = new LinkedHashMap<>();
     private final Map<String, ProductProcess> agents = new ConcurrentHashMap<>();
-    private final SimProcess process;
+    private final SimClusterProcess process;
 
-    private SimulatedJoiningClusters(Federation federation, List<TestbedClusterSpec> more, SimProcess process) {
+    private SimulatedJoiningClusters(Federation federation, List<TestbedClusterSpec> more, SimClusterProcess process) {
         this.federation = federation;
         this.process = process;
         more.forEach(c -> clusters.put(c.name(), c));
@@ -39,7 +39,7 @@ final class SimulatedJoiningClusters implements JoiningClusters, AutoCloseable {
         int present = temporary.federation().clusters().size();
         List<TestbedClusterSpec> more =
                 TestbedClusterSpec.first(present + count).subList(present, present + count);
-        SimProcess process = SimProcess.start(
+        SimClusterProcess process = SimClusterProcess.start(
                 more.stream().map(TestbedClusterSpec::name).toList(),
                 temporary.folder().resolve("newcomers"),
                 KubeOptions.TEST.pods(),
@@ -55,13 +55,13 @@ final class SimulatedJoiningClusters implements JoiningClusters, AutoCloseable {
     @Override
     public void join(String name) {
         TestbedClusterSpec cluster = Objects.requireNonNull(clusters.get(name));
-        KnowledgeBaseSetup.prepare(federation.bootstrapServers(), List.of(cluster.registration()));
+        FederationTopicInitializer.prepare(federation.bootstrapServers(), List.of(cluster.registration()));
         agents.put(name, federation.startAgent(name, process.cluster(name).agentKubeconfig()));
     }
 
     @Override
     public void remove(String name) {
-        try (RecordSender sender = new RecordSender(KafkaAccess.open(federation.bootstrapServers()))) {
+        try (RecordSender sender = new RecordSender(KafkaConnectionSettings.open(federation.bootstrapServers()))) {
             sender.send(Topics.CLUSTERS, "io.qonnect.cluster.v1", name, null);
         }
         Objects.requireNonNull(agents.get(name)).terminate();

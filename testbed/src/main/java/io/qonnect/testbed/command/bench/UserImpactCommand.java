@@ -53,17 +53,18 @@ final class UserImpactCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        MoveTrials.check(moves, applications, rate);
+        UserImpactBenchmark.check(moves, applications, rate);
         if (cutOff < 0) {
             throw RequestFailed.usage("--cut-off must not be negative.");
         }
         runner.federation.requireRealClusters();
-        return runner.onOwn("users", 3, 1, own -> measure(own.running().federation()));
+        return runner.runOnDedicatedFederation(
+                "users", 3, 1, own -> measure(own.running().federation()));
     }
 
     private Map<String, Object> measure(Federation federation) throws InterruptedException {
-        try (MoveTrials trials =
-                new MoveTrials(federation, "examples/bookinfo/application-anywhere.yaml", applications, rate, runner)) {
+        try (UserImpactBenchmark trials = new UserImpactBenchmark(
+                federation, "examples/bookinfo/application-anywhere.yaml", applications, rate, runner)) {
             trials
                     .move(
                             moves,
@@ -71,7 +72,8 @@ final class UserImpactCommand implements Callable<Integer> {
                                     move / 2 + move / 24,
                                     move % 2 == 0 ? NewCopyFailureMode.WORKS : NewCopyFailureMode.failing(move / 2)))
                     .stream()
-                    .collect(Collectors.groupingBy(MoveTrial.Moved::successor, TreeMap::new, Collectors.toList()))
+                    .collect(Collectors.groupingBy(
+                            BookinfoMoveDriver.MoveResult::successor, TreeMap::new, Collectors.toList()))
                     .forEach((successor, all) -> trials.row("moves to a copy that " + successor.text(), all));
             if (cutOff > 0) {
                 faults(federation, trials);
@@ -80,7 +82,7 @@ final class UserImpactCommand implements Callable<Integer> {
         }
     }
 
-    private void faults(Federation federation, MoveTrials trials) {
+    private void faults(Federation federation, UserImpactBenchmark trials) {
         RealCluster cluster = federation.real().cluster("cloud-performance");
         ManagedPodProcess agent = federation.real().pod("agent-" + cluster.name());
         RealNode node =

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class BookinfoUsers implements SimulatedUsers {
     private static final int PER_SECOND = 10;
     private static final int PORT = 9080;
-    private static final int FAILURES_TOLD = 3;
+    private static final int MAX_REPORTED_FAILURES = 3;
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final String dns;
@@ -31,24 +31,27 @@ final class BookinfoUsers implements SimulatedUsers {
     }
 
     @Override
-    public void awaitCalm(Duration atMost) {
+    public void awaitStableTraffic(Duration atMost) {
         if (traffic != null) {
             traffic.awaitNoFailures(atMost);
         }
     }
 
     @Override
-    public Optional<Observations> saw() {
-        return Optional.ofNullable(traffic).map(TrafficGenerator::takeSummary).map(BookinfoUsers::saw);
+    public Optional<Observations> observations() {
+        return Optional.ofNullable(traffic).map(TrafficGenerator::takeSummary).map(BookinfoUsers::observations);
     }
 
-    private static Observations saw(TrafficSummary seen) {
+    private static Observations observations(TrafficSummary seen) {
         return new Observations(
                 seen.asked(),
                 seen.failed().size(),
                 seen.longestSilence().toMillis(),
                 seen.slowest().isEmpty() ? 0 : seen.slowest().get(0).toMillis(),
-                seen.failed().stream().limit(FAILURES_TOLD).map(a -> a.text()).toList());
+                seen.failed().stream()
+                        .limit(MAX_REPORTED_FAILURES)
+                        .map(a -> a.text())
+                        .toList());
     }
 
     @Override

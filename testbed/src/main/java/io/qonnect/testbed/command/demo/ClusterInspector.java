@@ -39,7 +39,8 @@ final class ClusterInspector {
         workloads.deployments().keySet().forEach(c -> where.put(c, new ArrayList<>()));
         views.forEach((cluster, view) -> {
             if (!lost.contains(cluster)) {
-                view.list(ApiResource.DEPLOYMENTS, namespace, null).forEach(d -> note(cluster, d, where, problems));
+                view.list(ApiResource.DEPLOYMENTS, namespace, null)
+                        .forEach(d -> recordDeployment(cluster, d, where, problems));
             }
         });
         Map<String, String> places = new LinkedHashMap<>();
@@ -54,7 +55,8 @@ final class ClusterInspector {
         return new Inspection(places, problems);
     }
 
-    private void note(String cluster, JsonNode deployment, Map<String, List<String>> where, List<String> problems) {
+    private void recordDeployment(
+            String cluster, JsonNode deployment, Map<String, List<String>> where, List<String> problems) {
         String name = namespace + "/" + deployment.at("/metadata/name").asText();
         workloads.deployments().forEach((component, object) -> {
             if (object.equals(name)) {

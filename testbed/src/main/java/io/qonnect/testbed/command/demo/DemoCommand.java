@@ -3,20 +3,20 @@ package io.qonnect.testbed.command.demo;
 import io.qonnect.cli.Console;
 import io.qonnect.cli.ExampleApplication;
 import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.command.LaboratoryCommand;
-import io.qonnect.cli.page.SavingsPage;
+import io.qonnect.cli.command.TestbedCommand;
+import io.qonnect.cli.page.SavingsReportFormatter;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.SuggestedCommands;
-import io.qonnect.client.publish.SpecFile;
-import io.qonnect.client.text.Texts;
+import io.qonnect.client.SuggestedCommandFormatter;
+import io.qonnect.client.publish.ApplicationFileReader;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.Application;
 import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.command.demo.sensors.SensorsScenario;
 import io.qonnect.testbed.command.federation.CamelKFlag;
 import io.qonnect.testbed.command.federation.FederationFaultInjector;
 import io.qonnect.testbed.command.federation.FederationFlags;
-import io.qonnect.testbed.command.federation.NetworkHint;
-import io.qonnect.testbed.command.federation.ReportFile;
+import io.qonnect.testbed.command.federation.PodAccessHint;
+import io.qonnect.testbed.command.federation.ReportFileWriter;
 import io.qonnect.testbed.command.federation.TemporaryFederation;
 import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.federation.Federation;
@@ -33,9 +33,9 @@ import picocli.CommandLine.Option;
 
 /** Runs the demonstration. */
 @Command(footer = {"", "Example:", "  qonnect demo --report report.json"})
-public final class DemoCommand extends LaboratoryCommand.Demo {
+public final class DemoCommand extends TestbedCommand.Demo {
     /** Number of clusters in the standard testbed. With this many, each tier has one cluster for every objective. */
-    private static final int PAPER = 9;
+    private static final int STANDARD_CLUSTER_COUNT = 9;
 
     @Option(names = "--report", paramLabel = "FILE", description = "Write the report as JSON too.")
     @Nullable
@@ -61,9 +61,9 @@ public final class DemoCommand extends LaboratoryCommand.Demo {
     @Override
     public Integer call() throws InterruptedException {
         Console console = console();
-        flags.atLeast(flags.hasRealClusters() ? 3 : PAPER, 2);
+        flags.atLeast(flags.hasRealClusters() ? 3 : STANDARD_CLUSTER_COUNT, 2);
         boolean withCamelK = camelK.isSet(flags);
-        ReportFile.check(report);
+        ReportFileWriter.check(report);
         return withCamelK ? sensors(console) : bookinfo(console);
     }
 
@@ -76,8 +76,8 @@ public final class DemoCommand extends LaboratoryCommand.Demo {
             federation.real().installCamelK(federation.bootstrapServers(), line -> console.message("  " + line));
             Path examples = Distribution.find().home().resolve("examples/sensors");
             try (SensorsScenario scenario =
-                    new SensorsScenario(federation, examples, line -> console.data(DemoOutput.fit(line)))) {
-                ReportFile.write(report, DemoOutput.report(scenario.run(), true, conditions()));
+                    new SensorsScenario(federation, examples, line -> console.data(DemoOutputFormatter.fit(line)))) {
+                ReportFileWriter.write(report, DemoOutputFormatter.report(scenario.run(), true, conditions()));
             }
             console.data("No event was lost.");
             temporary.deleteFolderOnClose();
@@ -91,11 +91,14 @@ public final class DemoCommand extends LaboratoryCommand.Demo {
     private int bookinfo(Console console) throws InterruptedException {
         // with fewer clusters, use the example that allows any tier: a component bound to a tier with only one cluster
         // could not move
-        String example = flags.members() < PAPER ? "examples/bookinfo/application-anywhere.yaml" : "examples/bookinfo";
-        Application application = SpecFile.read(Distribution.find().home().resolve(example))
+        String example = flags.members() < STANDARD_CLUSTER_COUNT
+                ? "examples/bookinfo/application-anywhere.yaml"
+                : "examples/bookinfo";
+        Application application = ApplicationFileReader.read(
+                        Distribution.find().home().resolve(example))
                 .orElseThrow()
                 .application();
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         DemoNarrator narrator = new DemoNarrator(console, verbose);
         console.message(
                 "Starting " + flags.members() + " clusters in cloud, fog and edge, with Kafka, etcd and QONNECT ...");
@@ -113,12 +116,12 @@ public final class DemoCommand extends LaboratoryCommand.Demo {
             serveIfKept(console, temporary);
             List<StepResult> results = narrator.narrate(scenario);
             if (verbose) {
-                console.data(DemoOutput.table(results));
+                console.data(DemoOutputFormatter.table(results));
             }
             scenario.savings()
                     .ifPresent(savings -> console.data(
-                            DemoOutput.fit("What `qonnect report` says of the seconds since the sun rose:\n"
-                                    + SavingsPage.text(savings, verbose, DemoOutput.WIDTH))));
+                            DemoOutputFormatter.fit("What `qonnect report` says of the seconds since the sun rose:\n"
+                                    + SavingsReportFormatter.text(savings, verbose, DemoOutputFormatter.WIDTH))));
             Map<String, Object> conditions = conditions();
             String memory = "";
             if (flags.hasRealClusters()) {
@@ -127,9 +130,9 @@ public final class DemoCommand extends LaboratoryCommand.Demo {
                 memory = "; " + flags.members() + " clusters, their pods, Kafka and etcd have " + megabytes
                         + " MB in memory";
             }
-            console.message(DemoOutput.fit(
-                    "All of it took " + Texts.span(Duration.ofNanos(System.nanoTime() - begun)) + memory + "."));
-            ReportFile.write(report, DemoOutput.report(results, scenario.ok(), conditions));
+            console.message(DemoOutputFormatter.fit("All of it took "
+                    + DisplayFormatter.span(Duration.ofNanos(System.nanoTime() - startNanos)) + memory + "."));
+            ReportFileWriter.write(report, DemoOutputFormatter.report(results, scenario.ok(), conditions));
             if (scenario.ok()) {
                 temporary.deleteFolderOnClose();
             }
@@ -166,10 +169,10 @@ public final class DemoCommand extends LaboratoryCommand.Demo {
         if (keep) {
             temporary.federation().gateway().ifPresent(gateway -> console.message("Console: " + gateway.link()));
             console.message("The federation runs until you interrupt this. In another terminal:");
-            console.message("  " + SuggestedCommands.PROGRAM + " get components --bootstrap-servers "
+            console.message("  " + SuggestedCommandFormatter.PROGRAM + " get components --bootstrap-servers "
                     + temporary.federation().bootstrapServers());
             if (flags.hasRealClusters()) {
-                console.message(NetworkHint.hint(temporary.federation().real().namespace()));
+                console.message(PodAccessHint.hint(temporary.federation().real().namespace()));
             }
             new CountDownLatch(1).await();
         }

@@ -34,17 +34,17 @@ final class DemoNarrator {
     /** Shows the current activity in the status line. Without a terminal, the text is printed only in verbose mode. */
     void status(String text) {
         if (spinner != null) {
-            spinner.update(text, verbose ? DemoOutput.fit(text) : "");
+            spinner.update(text, verbose ? DemoOutputFormatter.fit(text) : "");
         }
     }
 
     void warn(String text) {
-        print(() -> console.message(DemoOutput.fit(text)));
+        print(() -> console.message(DemoOutputFormatter.fit(text)));
     }
 
     void stepEnded(StepResult result) {
         steps++;
-        print(() -> console.data(DemoOutput.step(steps, result, verbose)));
+        print(() -> console.data(DemoOutputFormatter.step(steps, result, verbose)));
     }
 
     private void print(Runnable output) {

@@ -1,14 +1,14 @@
 package io.qonnect.testbed.command.demo;
 
 import io.qonnect.client.history.Savings;
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.testbed.bench.BenchmarkTarget;
-import io.qonnect.testbed.bench.faults.Faults;
+import io.qonnect.testbed.bench.faults.BenchmarkFaultInjector;
 import io.qonnect.testbed.bench.observe.AvailabilityHistory;
-import io.qonnect.testbed.bench.observe.MemberWatcher;
+import io.qonnect.testbed.bench.observe.MemberClusterWatcher;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -43,12 +43,12 @@ final class DemoScenario implements AutoCloseable {
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
 
     private final BenchmarkTarget target;
-    private final Faults faults;
+    private final BenchmarkFaultInjector faults;
     private final Application application;
     private final ComponentDeployments workloads;
-    private final MemberWatcher members;
+    private final MemberClusterWatcher members;
     private final ClusterInspector inspector;
-    private final UserClient client;
+    private final DemoKafkaClient client;
     private final SimulatedUsers users;
     private final Duration timeout;
     private final DemoNarrator narrator;
@@ -99,7 +99,7 @@ final class DemoScenario implements AutoCloseable {
 
     DemoScenario(
             BenchmarkTarget target,
-            Faults faults,
+            BenchmarkFaultInjector faults,
             Application application,
             SimulatedUsers users,
             DemoNarrator narrator) {
@@ -112,8 +112,8 @@ final class DemoScenario implements AutoCloseable {
         this.workloads = new ComponentDeployments(application);
         this.inspector =
                 new ClusterInspector(target.kubeconfigs(), application.key().namespace(), workloads);
-        this.members = new MemberWatcher(target.kubeconfigs(), observed -> {});
-        this.client = new UserClient(KafkaAccess.open(target.bootstrapServers()), application);
+        this.members = new MemberClusterWatcher(target.kubeconfigs(), observed -> {});
+        this.client = new DemoKafkaClient(KafkaConnectionSettings.open(target.bootstrapServers()), application);
     }
 
     /** Runs all steps. */
@@ -173,7 +173,7 @@ final class DemoScenario implements AutoCloseable {
 
     private void killTheLead() throws InterruptedException {
         String lead = client.lead().orElse("");
-        long before = client.now().fold().epoch();
+        long before = client.now().decisionState().epoch();
         // The new objective must make components move. A run with simulated users has so few clusters that the failover
         // has already moved them to the best cluster for energy, so such a run uses cost.
         Objective wish = users == SimulatedUsers.NONE ? Objective.energy : Objective.cost;
@@ -181,9 +181,9 @@ final class DemoScenario implements AutoCloseable {
             faults.kill(lead);
             client.wish(wish);
         });
-        client.await(timeout, view -> view.fold().epoch() > before);
+        client.await(timeout, view -> view.decisionState().epoch() > before);
         String next = client.lead().orElse("");
-        if (client.now().fold().epoch() <= before || next.equals(lead)) {
+        if (client.now().decisionState().epoch() <= before || next.equals(lead)) {
             failLastStep("no other lead took over from " + lead);
         }
         faults.restart(lead);
@@ -203,7 +203,7 @@ final class DemoScenario implements AutoCloseable {
         Optional<String> sunny = application.spec().components().stream()
                 .filter(component -> component.name().equals("reviews"))
                 .flatMap(reviews -> target.kubeconfigs().keySet().stream()
-                        .filter(cluster -> ExpectedPlacement.allows(reviews, cluster)))
+                        .filter(cluster -> DemoPlacementChecker.allows(reviews, cluster)))
                 .filter(cluster -> !places.containsValue(cluster)
                         && !results.get(0).placements().containsValue(cluster))
                 .min(Comparator.naturalOrder());
@@ -218,7 +218,7 @@ final class DemoScenario implements AutoCloseable {
                 Requirements.drawnTo(sunny.get()),
                 () -> {
                     client.publishReading(SimulatedCarbonCurves.sunrise(sunny.get(), dawn));
-                    client.wishLeastCarbon();
+                    client.publishWithCarbonObjective();
                 });
         savings = client.awaitSavings(
                 dawn,
@@ -240,11 +240,11 @@ final class DemoScenario implements AutoCloseable {
         results.set(results.size() - 1, results.get(results.size() - 1).failing(problem));
     }
 
-    private void step(String name, Requirements requirements, Runnable act) throws InterruptedException {
+    private void step(String name, Requirements requirements, Runnable action) throws InterruptedException {
         Map<String, String> before = places;
         narrator.status(name);
-        long begun = System.nanoTime();
-        act.run();
+        long startNanos = System.nanoTime();
+        action.run();
         List<String> problems = settle(requirements);
         long ended = System.nanoTime();
         if (requirements.calm()
@@ -258,24 +258,24 @@ final class DemoScenario implements AutoCloseable {
             client.awaitServing(timeout);
         }
         if (!requirements.planned()) {
-            users.awaitCalm(timeout);
+            users.awaitStableTraffic(timeout);
         }
-        SimulatedUsers.Observations saw = users.saw().orElse(null);
-        double gap = gapMillis(begun, System.nanoTime());
+        SimulatedUsers.Observations observations = users.observations().orElse(null);
+        double gap = gapMillis(startNanos, System.nanoTime());
         if (requirements.noGap()) {
-            problems = addServiceProblems(problems, gap, requirements, saw);
+            problems = addServiceProblems(problems, gap, requirements, observations);
         }
         places = new LinkedHashMap<>(inspector.inspect(lost).places());
         boolean first = before.isEmpty();
         StepResult result = new StepResult(
                 name,
                 problems.isEmpty(),
-                (ended - begun) / 1_000_000,
+                (ended - startNanos) / 1_000_000,
                 first ? null : (Double) gap,
                 before,
                 places,
-                client.why(),
-                saw,
+                client.reasons(),
+                observations,
                 problems);
         results.add(result);
         narrator.stepEnded(result);
@@ -285,12 +285,15 @@ final class DemoScenario implements AutoCloseable {
      * Adds service interruptions to the problems: failed requests if there are users, otherwise gaps in availability.
      */
     private static List<String> addServiceProblems(
-            List<String> problems, double gap, Requirements requirements, SimulatedUsers.@Nullable Observations saw) {
+            List<String> problems,
+            double gap,
+            Requirements requirements,
+            SimulatedUsers.@Nullable Observations observations) {
         List<String> all = new ArrayList<>(problems);
-        if (saw != null && requirements.planned() && saw.failed() > 0) {
-            all.add(saw.failed() + " of " + saw.requests() + " requests failed, first: "
-                    + saw.failures().get(0));
-        } else if (saw == null && gap > 0) {
+        if (observations != null && requirements.planned() && observations.failed() > 0) {
+            all.add(observations.failed() + " of " + observations.requests() + " requests failed, first: "
+                    + observations.failures().get(0));
+        } else if (observations == null && gap > 0) {
             all.add("for " + gap + " ms a component had no available copy");
         }
         return all;
@@ -348,7 +351,7 @@ final class DemoScenario implements AutoCloseable {
         application.spec().components().forEach(component -> {
             String cluster = now.get(component.name());
             if (cluster != null) {
-                ExpectedPlacement.problem(
+                DemoPlacementChecker.problem(
                                 component,
                                 cluster,
                                 requirements.wish(),
@@ -356,7 +359,7 @@ final class DemoScenario implements AutoCloseable {
                                 lost)
                         .ifPresent(problems::add);
                 String sunny = requirements.sunny();
-                if (sunny != null && !cluster.equals(sunny) && ExpectedPlacement.allows(component, sunny)) {
+                if (sunny != null && !cluster.equals(sunny) && DemoPlacementChecker.allows(component, sunny)) {
                     problems.add(component.name() + " is on " + cluster + "; the sun shines on " + sunny);
                 }
             }

@@ -22,12 +22,12 @@ interface SimulatedUsers extends AutoCloseable {
             int requests, int failed, long longestSilenceMillis, long slowestMillis, List<String> failures) {}
 
     /** Returns what users saw since the last call; empty without users. */
-    default Optional<Observations> saw() {
+    default Optional<Observations> observations() {
         return Optional.empty();
     }
 
-    /** Waits until requests have succeeded for a while. Does not reset what {@link #saw} reports. */
-    default void awaitCalm(Duration atMost) {}
+    /** Waits until requests have succeeded for a while. Does not reset what {@link #observations} reports. */
+    default void awaitStableTraffic(Duration atMost) {}
 
     /** Starts sending requests. The application must be available. */
     default void begin() {}

@@ -2,7 +2,7 @@ package io.qonnect.testbed.command.federation;
 
 import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.kb.access.kafka.KafkaAccess;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.topic.Topics;
 import java.time.Duration;
@@ -23,8 +23,8 @@ public final class ClusterReadinessWaiter {
     public static long await(String bootstrapServers, int wanted, Duration atMost) {
         FederationView view = new FederationView();
         long end = System.nanoTime() + atMost.toNanos();
-        try (TopicFollower follower =
-                new TopicFollower(KafkaAccess.open(bootstrapServers), Topics.CLUSTER_PROFILES::equals, view::accept)) {
+        try (TopicFollower follower = new TopicFollower(
+                KafkaConnectionSettings.open(bootstrapServers), Topics.CLUSTER_PROFILES::equals, view::accept)) {
             follower.readToEnd();
             while (count(view) < wanted && System.nanoTime() - end < 0) {
                 follower.pollMore(STEP);

@@ -3,7 +3,7 @@ package io.qonnect.testbed.command.federation;
 import io.qonnect.cli.Console;
 import io.qonnect.cli.ExitCode;
 import io.qonnect.cli.Spinner;
-import io.qonnect.cli.command.LaboratoryCommand;
+import io.qonnect.cli.command.TestbedCommand;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.context.FederationContext;
 import io.qonnect.testbed.federation.RealMemberClusters;
@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Ends a federation that {@code up} left running. */
+/** Ends a federation that {@code qonnect up} left running. */
 @Command(footer = {"", "Example:", "  qonnect down"})
-public final class DownCommand extends LaboratoryCommand.Down {
+public final class DownCommand extends TestbedCommand.Down {
     @Option(
             names = "--context",
             paramLabel = "NAME",
@@ -46,14 +46,14 @@ public final class DownCommand extends LaboratoryCommand.Down {
     }
 
     private static void end(FederationContext federation) throws InterruptedException {
-        Optional<ProcessHandle> keeper = federation.keeper();
-        if (keeper.isPresent()) {
-            keeper.get().destroy();
-            if (!ended(keeper.get(), 60)) {
-                keeper.get().destroyForcibly();
-                ended(keeper.get(), 10);
+        Optional<ProcessHandle> supervisor = federation.supervisor();
+        if (supervisor.isPresent()) {
+            supervisor.get().destroy();
+            if (!ended(supervisor.get(), 60)) {
+                supervisor.get().destroyForcibly();
+                ended(supervisor.get(), 10);
             }
-            // The federation's processes end together with the keeper process that started them. Look up all their
+            // The federation's processes end together with the background process that started them. Look up all their
             // process ids at once, before the system can reuse any of them.
             List<ProcessHandle> left = federation.processIds().stream()
                     .flatMap(pid -> ProcessHandle.of(pid).stream())

@@ -2,14 +2,14 @@ package io.qonnect.testbed.command.federation;
 
 import io.qonnect.testbed.ManagedProcess;
 import io.qonnect.testbed.bench.BenchmarkTarget;
-import io.qonnect.testbed.bench.faults.Faults;
+import io.qonnect.testbed.bench.faults.BenchmarkFaultInjector;
 import io.qonnect.testbed.federation.Federation;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** Injects faults into a federation that this process started. */
-public final class FederationFaultInjector implements Faults {
+public final class FederationFaultInjector implements BenchmarkFaultInjector {
     private final Federation federation;
 
     public FederationFaultInjector(Federation federation) {

@@ -1,10 +1,10 @@
 package io.qonnect.testbed.command.federation;
 
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.kafka.TopicMaker;
+import io.qonnect.client.kafka.RequiredTopicCreator;
 import io.qonnect.testbed.federation.ClusterKind;
 import io.qonnect.testbed.federation.FederationOptions;
-import io.qonnect.testbed.tools.Tools;
+import io.qonnect.testbed.tools.ExternalToolProvider;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -73,7 +73,7 @@ public final class FederationFlags {
         between("--leads", leads(), 1, clusterKind == ClusterKind.real ? members() : 9);
         checkReplicas(clusterKind);
         // reject a wrong number of partitions before anything starts
-        var unused = TopicMaker.sharedTopics(System.getenv());
+        var unused = RequiredTopicCreator.sharedTopics(System.getenv());
         if (!profile().equals("fast") && !profile().equals("default")) {
             throw RequestFailed.usage("--profile is \"" + profile() + "\"; it must be fast or default.");
         }
@@ -130,7 +130,7 @@ public final class FederationFlags {
         if (clusters != null) {
             return clusters;
         }
-        if (Tools.ofUser().hasKubernetes()) {
+        if (ExternalToolProvider.ofUser().hasKubernetes()) {
             hint.accept("Member clusters: kube, real control planes; --clusters sim takes simulated ones.");
             return ClusterKind.kube;
         }
@@ -148,9 +148,9 @@ public final class FederationFlags {
         }
     }
 
-    private static void between(String option, int value, int least, int most) {
-        if (value < least || value > most) {
-            throw RequestFailed.usage(option + " is " + value + "; it must be from " + least + " to " + most + ".");
+    private static void between(String option, int value, int min, int max) {
+        if (value < min || value > max) {
+            throw RequestFailed.usage(option + " is " + value + "; it must be from " + min + " to " + max + ".");
         }
     }
 
@@ -173,17 +173,17 @@ public final class FederationFlags {
     }
 
     public int members() {
-        Integer given = members;
-        return given != null ? given : hasRealClusters() ? 3 : 9;
+        Integer optionValue = members;
+        return optionValue != null ? optionValue : hasRealClusters() ? 3 : 9;
     }
 
     int leads() {
-        Integer given = leads;
-        return given != null ? given : hasRealClusters() ? Math.min(3, members()) : 3;
+        Integer optionValue = leads;
+        return optionValue != null ? optionValue : hasRealClusters() ? Math.min(3, members()) : 3;
     }
 
     String profile() {
-        String given = profile;
-        return given != null ? given : hasRealClusters() ? "default" : "fast";
+        String optionValue = profile;
+        return optionValue != null ? optionValue : hasRealClusters() ? "default" : "fast";
     }
 }

@@ -1,6 +1,6 @@
 package io.qonnect.testbed.command.federation;
 
-import io.qonnect.cli.MachineFaultAdvice;
+import io.qonnect.cli.LocalErrorHints;
 import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.federation.ClusterKind;
 import io.qonnect.testbed.federation.Distribution;
@@ -23,8 +23,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keeper process of a federation: starts the federation, writes its context file, and restarts processes that die.
- * All processes of the federation end with this process.
+ * The background process behind {@code qonnect up}: starts the federation, writes its context file, and restarts
+ * processes that die. All processes of the federation end with this process.
  *
  * <p>The arguments are, in order: context name, folder, members, leads, profile, cluster kind, whether to start the
  * watchdog, whether to serve metrics, the file of sources or an empty text, whether to add Camel K, whether to start
@@ -90,23 +90,23 @@ public final class FederationProcess {
         Federation federation;
         try {
             if (!tryAcquireLock()) {
-                say("failed: another process already starts or runs this federation in the same folder");
+                printLine("failed: another process already starts or runs this federation in the same folder");
                 System.exit(3);
             }
-            federation = Federation.start(options, Distribution.find(), FederationProcess::say);
+            federation = Federation.start(options, Distribution.find(), FederationProcess::printLine);
             startOptionalParts(federation);
         } catch (TestbedException | UncheckedIOException e) {
-            MachineFaultAdvice.of(e)
+            LocalErrorHints.of(e)
                     .orElse(List.of(String.valueOf(e.getMessage())))
-                    .forEach(line -> say("failed: " + line));
+                    .forEach(line -> printLine("failed: " + line));
             System.exit(3);
             return;
         }
         CountDownLatch ended = new CountDownLatch(1);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> end(federation, ended), "keeper-end"));
         writeContext(federation);
-        say("running");
-        new ProcessSupervisor(federation.parts(), FederationProcess::say, () -> writeContext(federation))
+        printLine("running");
+        new ProcessSupervisor(federation.parts(), FederationProcess::printLine, () -> writeContext(federation))
                 .keepUntil(ending);
         ended.countDown();
     }
@@ -117,21 +117,21 @@ public final class FederationProcess {
     private void startOptionalParts(Federation federation) {
         try {
             if (hub) {
-                say("starting the hub");
-                federation.startHub(FederationProcess::say);
+                printLine("starting the hub");
+                federation.startHub(FederationProcess::printLine);
             }
             if (gateway) {
-                say("starting the gateway");
+                printLine("starting the gateway");
                 federation.startGateway(
                         Distribution.find(),
                         federation.hub().map(LocalHub::environment).orElse(Map.of()));
             }
             if (!sources.isEmpty()) {
-                say("starting the sources of " + sources);
+                printLine("starting the sources of " + sources);
                 federation.startSignals(Distribution.find(), Path.of(sources));
             }
             if (camelK) {
-                federation.real().installCamelK(federation.bootstrapServers(), FederationProcess::say);
+                federation.real().installCamelK(federation.bootstrapServers(), FederationProcess::printLine);
             }
             if (watchdog && options.clusterKind() == ClusterKind.real) {
                 federation.real().installWatchdogs(federation.bootstrapServers());
@@ -164,24 +164,24 @@ public final class FederationProcess {
      * because several processes may restart at the same time.
      */
     private synchronized void writeContext(Federation federation) {
-        ContextFile.write(file, name, options.profile(), sources, camelK, federation);
+        ContextFileWriter.write(file, name, options.profile(), sources, camelK, federation);
     }
 
-    /** Stops restarting parts, then ends the federation. */
+    /** Stops restarting dead processes, then ends the federation. */
     private void end(Federation federation, CountDownLatch ended) {
         ending.countDown();
         try {
             if (!ended.await(30, TimeUnit.SECONDS)) {
-                say("a restart is still going on; everything is ended now");
+                printLine("a restart is still going on; everything is ended now");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         federation.close();
-        say("ended");
+        printLine("ended");
     }
 
-    private static void say(String line) {
+    private static void printLine(String line) {
         System.out.println(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + line);
     }
 }

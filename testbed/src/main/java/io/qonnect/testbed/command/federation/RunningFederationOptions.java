@@ -1,7 +1,7 @@
 package io.qonnect.testbed.command.federation;
 
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.SuggestedCommands;
+import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.context.FederationContext;
 import java.nio.file.Path;
 import java.util.Map;
@@ -13,26 +13,26 @@ import picocli.CommandLine.ParseResult;
 /**
  * The options with which a running federation was started.
  *
- * @param context the context that {@code up} wrote
+ * @param context the context that {@code qonnect up} wrote
  */
 public record RunningFederationOptions(FederationContext context) {
     /** Fails if the user gave an option that contradicts the running federation. Omitted options always match. */
-    public void rejectConflicts(ParseResult given) {
+    public void rejectConflicts(ParseResult parseResult) {
         options().forEach((name, is) -> {
-            OptionSpec option = given.matchedOption(name);
-            Object asked = option == null ? is : option.getValue();
+            OptionSpec option = parseResult.matchedOption(name);
+            Object requested = option == null ? is : option.getValue();
             if (!is.equals(String.valueOf(
-                    asked instanceof Path file ? file.toAbsolutePath().normalize() : asked))) {
-                boolean flag = asked instanceof Boolean || is.isEmpty();
+                    requested instanceof Path file ? file.toAbsolutePath().normalize() : requested))) {
+                boolean flag = requested instanceof Boolean || is.isEmpty();
                 throw RequestFailed.usage("The federation \"" + context.name() + "\" runs "
-                        + (flag ? "without " + name : "with " + name + " " + is + ", not " + asked)
+                        + (flag ? "without " + name : "with " + name + " " + is + ", not " + requested)
                         + ". Leave that out to take it as it is, or end it first: `" + down() + "`.");
             }
         });
     }
 
     private String down() {
-        return SuggestedCommands.PROGRAM + " down"
+        return SuggestedCommandFormatter.PROGRAM + " down"
                 + (context.name().equals(FederationContext.DEFAULT_NAME) ? "" : " --context " + context.name());
     }
 

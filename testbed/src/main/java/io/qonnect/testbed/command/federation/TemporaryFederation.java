@@ -1,11 +1,11 @@
 package io.qonnect.testbed.command.federation;
 
 import io.qonnect.cli.Console;
-import io.qonnect.cli.MachineFaultAdvice;
+import io.qonnect.cli.LocalErrorHints;
 import io.qonnect.cli.Spinner;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.context.FederationContext;
-import io.qonnect.client.text.Texts;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.testbed.ProgressListener;
 import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.federation.Distribution;
@@ -72,9 +72,9 @@ public final class TemporaryFederation implements AutoCloseable {
             Console console,
             UnaryOperator<FederationOptions> change,
             boolean verbose) {
-        Path folder = FederationContext.home(System.getenv())
+        Path folder = FederationContext.stateDirectory(System.getenv())
                 .resolve(purpose + "-" + ProcessHandle.current().pid());
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         try (Spinner spinner = console.spinner("starting")) {
             FederationOptions options = change.apply(flags.options(folder, spinner::printLine));
             DiskSpaceCheck.prepare(folder);
@@ -83,14 +83,14 @@ public final class TemporaryFederation implements AutoCloseable {
                     options,
                     cleanup,
                     verbose ? line -> spinner.printLine("  " + line) : line -> spinner.update(line, ""));
-            spinner.printLine("Started in " + Texts.span(Duration.ofNanos(System.nanoTime() - begun))
+            spinner.printLine("Started in " + DisplayFormatter.span(Duration.ofNanos(System.nanoTime() - startNanos))
                     + (verbose ? "; logs in " + folder.resolve("logs") : "."));
             TemporaryFederation temporary = new TemporaryFederation(folder, federation, console, cleanup);
             cleanup.replaceAction(temporary::end);
             return temporary;
         } catch (TestbedException | IOException | UncheckedIOException e) {
             List<String> sentences =
-                    new ArrayList<>(MachineFaultAdvice.of(e).orElse(List.of(String.valueOf(e.getMessage()))));
+                    new ArrayList<>(LocalErrorHints.of(e).orElse(List.of(String.valueOf(e.getMessage()))));
             sentences.set(0, "The federation could not be started: " + sentences.get(0));
             if (Files.isDirectory(folder)) {
                 sentences.add("Its logs are in " + folder + ".");

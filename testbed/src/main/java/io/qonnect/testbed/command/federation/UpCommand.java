@@ -3,15 +3,15 @@ package io.qonnect.testbed.command.federation;
 import io.qonnect.cli.Console;
 import io.qonnect.cli.ExampleApplication;
 import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.MachineFaultAdvice;
+import io.qonnect.cli.LocalErrorHints;
 import io.qonnect.cli.Spinner;
-import io.qonnect.cli.command.LaboratoryCommand;
+import io.qonnect.cli.command.TestbedCommand;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.SuggestedCommands;
+import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.context.FederationContext;
-import io.qonnect.client.text.Texts;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.name.DnsLabel;
-import io.qonnect.signals.config.SourceFile;
+import io.qonnect.signals.config.MetricSourceFileReader;
 import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.federation.ClusterKind;
 import io.qonnect.testbed.federation.Distribution;
@@ -20,7 +20,7 @@ import io.qonnect.testbed.federation.LocalGateway;
 import io.qonnect.testbed.federation.RealClusterImages;
 import io.qonnect.testbed.images.CamelImages;
 import io.qonnect.testbed.process.JvmCommand;
-import io.qonnect.testbed.tools.Tools;
+import io.qonnect.testbed.tools.ExternalToolProvider;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
 
 /** Starts a federation and leaves it running. */
 @Command(footer = {"", "Example:", "  qonnect up --members 3 --leads 1"})
-public final class UpCommand extends LaboratoryCommand.Up {
+public final class UpCommand extends TestbedCommand.Up {
     private static final Duration TIMEOUT = Duration.ofMinutes(20);
 
     /** Time limit for the first heartbeats, which are late while all cores are busy. */
@@ -89,53 +89,55 @@ public final class UpCommand extends LaboratoryCommand.Up {
             throw RequestFailed.usage("--context is \"" + name + "\"; it must be a DNS label.");
         }
         if (signals != null) {
-            List<String> problems = SourceFile.read(signals).sentences();
+            List<String> problems = MetricSourceFileReader.read(signals).sentences();
             if (!problems.isEmpty()) {
                 throw RequestFailed.refused(problems);
             }
         }
-        Path folder = FederationContext.home(System.getenv()).resolve(name);
+        Path folder = FederationContext.stateDirectory(System.getenv()).resolve(name);
         Path file = folder.resolve("context.json");
         if (Files.exists(file)) {
             FederationContext earlier = FederationContext.read(name, System.getenv());
-            if (earlier.keeper().isPresent()) {
+            if (earlier.supervisor().isPresent()) {
                 new RunningFederationOptions(earlier)
                         .rejectConflicts(spec.commandLine().getParseResult());
                 console.message("The federation \"" + name + "\" runs already.");
-                sayConsole(earlier, console);
+                printConsoleLink(earlier, console);
                 console.suggestNext("get clusters");
                 return ExitCode.OK;
             }
             Files.delete(file);
         }
         FederationOptions options = flags.options(folder, console::message);
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         Path log = folder.resolve("keeper.log");
         DiskSpaceCheck.prepare(folder);
         build(options, camelK.isSet(flags), console);
         Files.deleteIfExists(log);
-        Process keeper = start(name, options, log);
-        Thread interrupted = new Thread(keeper::destroy, "interrupted");
+        Process supervisor = start(name, options, log);
+        Thread interrupted = new Thread(supervisor::destroy, "interrupted");
         Runtime.getRuntime().addShutdownHook(interrupted);
-        follow(keeper, log, file, console);
+        follow(supervisor, log, file, console);
         Runtime.getRuntime().removeShutdownHook(interrupted);
         FederationContext running = FederationContext.read(name, System.getenv());
         awaitClusters(running, options.members(), console);
-        console.data("The federation \"" + name + "\" runs (" + Texts.span(Duration.ofNanos(System.nanoTime() - begun))
-                + "): " + options.members() + " clusters, " + Texts.count(options.leads(), "lead") + ". Context: "
+        console.data("The federation \"" + name + "\" runs ("
+                + DisplayFormatter.span(Duration.ofNanos(System.nanoTime() - startNanos))
+                + "): " + options.members() + " clusters, " + DisplayFormatter.count(options.leads(), "lead")
+                + ". Context: "
                 + file);
-        sayConsole(running, console);
+        printConsoleLink(running, console);
         if (options.clusterKind() == ClusterKind.real) {
-            console.message(NetworkHint.hint(running.text("network")));
+            console.message(PodAccessHint.hint(running.text("network")));
         }
         console.suggestNext("publish -f " + ExampleApplication.bookinfo() + " --wait");
         return ExitCode.OK;
     }
 
-    private static void sayConsole(FederationContext federation, Console console) {
+    private static void printConsoleLink(FederationContext federation, Console console) {
         LocalGateway.of(federation).ifPresent(gateway -> console.message("Console: " + gateway.link()));
         if (federation.content().has("hub")) {
-            console.message("Hub: export KUBECONFIG=" + SuggestedCommands.word(federation.text("hub")));
+            console.message("Hub: export KUBECONFIG=" + SuggestedCommandFormatter.shellQuote(federation.text("hub")));
         }
     }
 
@@ -155,13 +157,13 @@ public final class UpCommand extends LaboratoryCommand.Up {
      */
     private void build(FederationOptions options, boolean withCamelK, Console console) {
         try (Spinner spinner = console.spinner("building")) {
-            Tools tools = Tools.ofUser();
+            ExternalToolProvider tools = ExternalToolProvider.ofUser();
             tools.etcd(line -> spinner.printLine("  " + line));
             if (hub || options.clusterKind() == ClusterKind.kube) {
                 tools.kubernetes(line -> spinner.printLine("  " + line));
             }
             if (options.clusterKind() == ClusterKind.real) {
-                RealClusterImages.make(Distribution.find(), line -> spinner.printLine("  " + line));
+                RealClusterImages.build(Distribution.find(), line -> spinner.printLine("  " + line));
             }
             if (withCamelK) {
                 new CamelImages(line -> spinner.printLine("  " + line))
@@ -169,7 +171,7 @@ public final class UpCommand extends LaboratoryCommand.Up {
                         .registry();
             }
         } catch (TestbedException | UncheckedIOException e) {
-            throw RequestFailed.notAccepted(MachineFaultAdvice.of(e).orElse(List.of(String.valueOf(e.getMessage()))));
+            throw RequestFailed.notAccepted(LocalErrorHints.of(e).orElse(List.of(String.valueOf(e.getMessage()))));
         }
     }
 
@@ -208,14 +210,15 @@ public final class UpCommand extends LaboratoryCommand.Up {
                 .start();
     }
 
-    /** Prints the messages of the keeper process until the context file exists. */
-    private void follow(Process keeper, Path log, Path file, Console console) throws IOException, InterruptedException {
+    /** Prints the log of the federation's background process until that has started and written its context file. */
+    private void follow(Process supervisor, Path log, Path file, Console console)
+            throws IOException, InterruptedException {
         long end = System.nanoTime() + TIMEOUT.toNanos();
         try (BufferedReader lines = Files.newBufferedReader(log);
                 Spinner spinner = console.spinner("starting")) {
             while (true) {
                 boolean done = Files.exists(file);
-                boolean over = keeper.waitFor(100, TimeUnit.MILLISECONDS);
+                boolean over = supervisor.waitFor(100, TimeUnit.MILLISECONDS);
                 String line = lines.readLine();
                 while (line != null) {
                     spinner.printLine("  " + line.substring(line.indexOf(' ') + 1));
@@ -225,7 +228,7 @@ public final class UpCommand extends LaboratoryCommand.Up {
                     return;
                 }
                 if (over || System.nanoTime() - end > 0) {
-                    keeper.destroyForcibly();
+                    supervisor.destroyForcibly();
                     throw RequestFailed.notAccepted(
                             "The federation could not be started; see " + log + " and the logs beside it.");
                 }

@@ -18,7 +18,7 @@ import java.util.function.LongFunction;
 final class ParallelSeedRunner {
     /** Receives the outcomes, one at a time, in the order in which the runs end. */
     interface Observer {
-        /** Called when a run has ended. Returns true to continue the campaign, or false to start no further runs. */
+        /** Called when a run has ended. Returns true to go on with the next seed, or false to start no further runs. */
         boolean ended(SimulationOutcome outcome);
     }
 
@@ -29,7 +29,7 @@ final class ParallelSeedRunner {
     private final AtomicBoolean stopped = new AtomicBoolean();
 
     /**
-     * Creates a campaign.
+     * Creates a runner for a range of seeds.
      *
      * @param from first seed
      * @param to last seed

@@ -1,9 +1,9 @@
 package io.qonnect.testbed.command.simulate;
 
 import io.qonnect.cli.Console;
-import io.qonnect.cli.command.LaboratoryCommand;
+import io.qonnect.cli.command.TestbedCommand;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.testbed.command.federation.ReportFile;
+import io.qonnect.testbed.command.federation.ReportFileWriter;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
             "  qonnect simulate --replay 26",
             "  qonnect simulate --mutants"
         })
-public final class SimulateCommand extends LaboratoryCommand.Simulate {
+public final class SimulateCommand extends TestbedCommand.Simulate {
     private static final int MAX_THREADS = 256;
     private static final int MUTANT_SEEDS = 500;
 
@@ -78,26 +78,26 @@ public final class SimulateCommand extends LaboratoryCommand.Simulate {
     @Override
     public Integer call() throws InterruptedException {
         Console console = console();
-        SimulationRequest wanted = wanted();
-        ReportFile.check(report);
+        SimulationRequest request = wanted();
+        ReportFileWriter.check(report);
         if (mutants == null) {
-            return CampaignSimulator.simulate(wanted, console);
+            return SimulationBatchRunner.simulate(request, console);
         }
         if (replay != null || report != null) {
             throw RequestFailed.usage("--mutants prints a table; leave out --replay and --report.");
         }
         SeedRange range = seeds == null ? new SeedRange(1, MUTANT_SEEDS) : seeds;
-        return MutantReport.run(mutants, range, console);
+        return MutationTestRunner.run(mutants, range, console);
     }
 
     private SimulationRequest wanted() {
-        int beside = threads == null ? Runtime.getRuntime().availableProcessors() : threads;
-        if (beside < 1 || beside > MAX_THREADS) {
-            throw RequestFailed.usage("--threads is " + beside + "; it must be from 1 to " + MAX_THREADS + ".");
+        int parallelism = threads == null ? Runtime.getRuntime().availableProcessors() : threads;
+        if (parallelism < 1 || parallelism > MAX_THREADS) {
+            throw RequestFailed.usage("--threads is " + parallelism + "; it must be from 1 to " + MAX_THREADS + ".");
         }
         if (replay == null) {
             return new SimulationRequest(
-                    seeds == null ? new SeedRange(1, 100) : seeds, size, false, beside, report, stopOnFirst);
+                    seeds == null ? new SeedRange(1, 100) : seeds, size, false, parallelism, report, stopOnFirst);
         }
         if (seeds != null) {
             throw RequestFailed.usage("--replay runs one seed alone; leave out --seeds.");

@@ -2,11 +2,11 @@ package io.qonnect.testbed.command.soak;
 
 import io.qonnect.cli.Console;
 import io.qonnect.cli.ExitCode;
-import io.qonnect.cli.command.LaboratoryCommand;
+import io.qonnect.cli.command.TestbedCommand;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.SuggestedCommands;
+import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.testbed.command.federation.FederationFlags;
-import io.qonnect.testbed.command.federation.ReportFile;
+import io.qonnect.testbed.command.federation.ReportFileWriter;
 import io.qonnect.testbed.command.federation.TemporaryFederation;
 import io.qonnect.testbed.soak.FaultKind;
 import io.qonnect.testbed.soak.SoakPlan;
@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
             "  qonnect soak --minutes 5 --clusters sim",
             "  qonnect soak --minutes 10 --seed 7 --kills lead,broker --report soak.json"
         })
-public final class SoakCommand extends LaboratoryCommand.Soak {
+public final class SoakCommand extends TestbedCommand.Soak {
     @Option(
             names = "--minutes",
             paramLabel = "M",
@@ -83,7 +83,7 @@ public final class SoakCommand extends LaboratoryCommand.Soak {
                     "--minutes must be above 0 and at most 1440, --specs-per-second above 0 and at most"
                             + " 1000, --fault-every at least 0.1.");
         }
-        ReportFile.check(report);
+        ReportFileWriter.check(report);
         SoakPlan plan = new SoakPlan(
                 seed == null ? System.currentTimeMillis() % 1_000_000 : seed,
                 Duration.ofMillis((long) (minutes * 60_000)),
@@ -100,7 +100,7 @@ public final class SoakCommand extends LaboratoryCommand.Soak {
             written.put("replay", replay);
             console.data(outcome.text());
             console.data("Replay: " + replay);
-            ReportFile.write(report, written);
+            ReportFileWriter.write(report, written);
             if (outcome.well()) {
                 temporary.deleteFolderOnClose();
             }
@@ -114,7 +114,7 @@ public final class SoakCommand extends LaboratoryCommand.Soak {
         return String.format(
                 Locale.ROOT,
                 "%s soak --minutes %s --seed %d --clusters %s %s --specs-per-second %s %s --fault-every %s",
-                SuggestedCommands.PROGRAM,
+                SuggestedCommandFormatter.PROGRAM,
                 minutes,
                 plan.seed(),
                 clusterKind,

@@ -69,7 +69,7 @@ public final class TopicRecorder implements AutoCloseable {
     public synchronized void read(Duration time) {
         long end = System.nanoTime() + time.toNanos();
         while (System.nanoTime() - end < 0 && !stopped.get()) {
-            consumer.poll(Duration.ofMillis(100)).forEach(this::take);
+            consumer.poll(Duration.ofMillis(100)).forEach(this::trackNewestLead);
         }
     }
 
@@ -77,11 +77,11 @@ public final class TopicRecorder implements AutoCloseable {
     public synchronized void readToEnd() {
         Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
         while (!stopped.get() && ends.entrySet().stream().anyMatch(e -> consumer.position(e.getKey()) < e.getValue())) {
-            consumer.poll(Duration.ofMillis(100)).forEach(this::take);
+            consumer.poll(Duration.ofMillis(100)).forEach(this::trackNewestLead);
         }
     }
 
-    private void take(ConsumerRecord<byte[], byte[]> record) {
+    private void trackNewestLead(ConsumerRecord<byte[], byte[]> record) {
         String key = text(record.key());
         boolean report = Topics.clusterOfReports(record.topic()).isPresent();
         if (report && (key == null || !key.startsWith("component/"))) {
@@ -99,7 +99,7 @@ public final class TopicRecorder implements AutoCloseable {
                 text(value),
                 value == null ? "" : Sha256.hex(value)));
         if (record.topic().equals(Topics.DECISIONS) && value != null) {
-            Json.tryRead(value, Decision.class).ifPresent(this::take);
+            Json.tryRead(value, Decision.class).ifPresent(this::trackNewestLead);
         }
     }
 
@@ -107,7 +107,7 @@ public final class TopicRecorder implements AutoCloseable {
      * Remembers which lead wrote the highest epoch. The last record is no reliable guide, because a lead that was
      * paused may still write after its successor has begun.
      */
-    private void take(Decision decision) {
+    private void trackNewestLead(Decision decision) {
         if (decision.epoch() >= epoch) {
             epoch = decision.epoch();
             lead = decision.lead();

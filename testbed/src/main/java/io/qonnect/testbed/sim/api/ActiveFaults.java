@@ -40,12 +40,12 @@ public final class ActiveFaults {
      * @return whether the request may still be answered
      * @throws StatusError if a fault answers the request with an error
      */
-    boolean apply(String path, ResponseWriter exchange) throws IOException, InterruptedException {
+    boolean apply(String path, ResponseWriter responseWriter) throws IOException, InterruptedException {
         awaitSilenceEnd(path);
         for (ApiFault fault : present()) {
             if (path.contains(fault.path()) && ThreadLocalRandom.current().nextDouble() < fault.share()) {
                 if (fault.kind() == ApiFault.Kind.RESET) {
-                    exchange.reset();
+                    responseWriter.reset();
                     return false;
                 }
                 apply(fault);

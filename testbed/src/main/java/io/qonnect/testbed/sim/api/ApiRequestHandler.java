@@ -30,7 +30,7 @@ public final class ApiRequestHandler implements Handler {
     private final @Nullable AuditLog audit;
     private final DiscoveryDocuments discovery;
     private final ListOperations lists;
-    private final SubresourceHandler parts;
+    private final SubresourceHandler subresources;
 
     /**
      * Creates the handler.
@@ -51,7 +51,7 @@ public final class ApiRequestHandler implements Handler {
         this.audit = audit;
         this.discovery = new DiscoveryDocuments(kinds);
         this.lists = new ListOperations(writes.store());
-        this.parts = new SubresourceHandler(writes);
+        this.subresources = new SubresourceHandler(writes);
     }
 
     /** Discards the change history and unfinished paged lists, as compaction does on a real API server. */
@@ -61,30 +61,32 @@ public final class ApiRequestHandler implements Handler {
     }
 
     @Override
-    public void handle(Request request, ResponseWriter exchange) throws IOException, InterruptedException {
+    public void handle(Request request, ResponseWriter responseWriter) throws IOException, InterruptedException {
         Instant received = Instant.now();
         try {
-            if (!activeFaults.apply(request.path(), exchange)) {
+            if (!activeFaults.apply(request.path(), responseWriter)) {
                 return;
             }
-            Reply reply = answer(request, exchange);
+            Reply reply = answer(request, responseWriter);
             if (reply != null) {
-                reply(request, received, reply, exchange);
+                reply(request, received, reply, responseWriter);
             }
         } catch (StatusError refusal) {
-            reply(request, received, refusal.reply(), exchange);
+            reply(request, received, refusal.reply(), responseWriter);
         }
     }
 
-    private void reply(Request request, Instant received, Reply reply, ResponseWriter exchange) throws IOException {
+    private void reply(Request request, Instant received, Reply reply, ResponseWriter responseWriter)
+            throws IOException {
         if (audit != null && audit.isLogged(request)) {
             audit.write(request, received, reply.status());
         }
-        exchange.reply(reply);
+        responseWriter.reply(reply);
     }
 
     /** Handles a request and returns the response; null if the response has already been streamed. */
-    private @Nullable Reply answer(Request request, ResponseWriter exchange) throws IOException, InterruptedException {
+    private @Nullable Reply answer(Request request, ResponseWriter responseWriter)
+            throws IOException, InterruptedException {
         String authorization = request.header("authorization");
         if (!authorization.startsWith(BEARER) || !tokens.contains(authorization.substring(BEARER.length()))) {
             throw StatusError.unauthorized();
@@ -105,7 +107,7 @@ public final class ApiRequestHandler implements Handler {
         }
         String apiVersion = String.join("/", path.subList(1, version));
         RequestTarget target = RequestTarget.of(kinds, apiVersion, path.subList(version, path.size()));
-        return target == null ? notFoundReply(path) : answer(target, request, exchange);
+        return target == null ? notFoundReply(path) : answer(target, request, responseWriter);
     }
 
     /**
@@ -136,17 +138,17 @@ public final class ApiRequestHandler implements Handler {
         };
     }
 
-    private @Nullable Reply answer(RequestTarget target, Request request, ResponseWriter exchange)
+    private @Nullable Reply answer(RequestTarget target, Request request, ResponseWriter responseWriter)
             throws IOException, InterruptedException {
         if (!target.part().isEmpty() && !target.part().equals("status")) {
-            Reply reply = parts.answer(target, request);
+            Reply reply = subresources.answer(target, request);
             if (reply == null) {
                 throw StatusError.noResource();
             }
             return reply;
         }
         return switch (request.method()) {
-            case "GET" -> get(target, request, exchange);
+            case "GET" -> get(target, request, responseWriter);
             case "POST" -> created(target, request);
             case "PUT" -> updated(target, request);
             case "PATCH" -> patched(target, request);
@@ -155,10 +157,10 @@ public final class ApiRequestHandler implements Handler {
         };
     }
 
-    private @Nullable Reply get(RequestTarget target, Request request, ResponseWriter exchange)
+    private @Nullable Reply get(RequestTarget target, Request request, ResponseWriter responseWriter)
             throws IOException, InterruptedException {
         if (request.flag("watch") && target.isCollection()) {
-            new WatchHandler(writes.store(), activeFaults, target, request, exchange).run();
+            new WatchHandler(writes.store(), activeFaults, target, request, responseWriter).run();
             return null;
         }
         if (target.isCollection()) {
@@ -176,9 +178,9 @@ public final class ApiRequestHandler implements Handler {
                 || (target.kind().namespaced() && target.namespace().isEmpty())) {
             throw StatusError.notAllowed();
         }
-        StoredObject made =
+        StoredObject created =
                 writes.create(target, RequestBodyValidator.object(request.body()), WriteOptions.of(request));
-        return Reply.json(201, made.bytes());
+        return Reply.json(201, created.bytes());
     }
 
     private Reply updated(RequestTarget target, Request request) {
@@ -197,7 +199,7 @@ public final class ApiRequestHandler implements Handler {
         String type = request.header("content-type").split(";", 2)[0].strip();
         WriteOptions options = WriteOptions.of(request);
         if (type.equals("application/apply-patch+yaml")) {
-            WriteOperations.Applied applied =
+            WriteOperations.ApplyResult applied =
                     writes.apply(target, RequestBodyValidator.object(request.body()), options);
             return Reply.json(applied.made() ? 201 : 200, applied.stored().bytes());
         }
@@ -214,7 +216,7 @@ public final class ApiRequestHandler implements Handler {
             case "application/json-patch+json" -> {
                 try {
                     PatchApplier.json(copy, patch);
-                } catch (IllegalArgumentException cannot) {
+                } catch (IllegalArgumentException failure) {
                     throw StatusError.of(
                             422, "Invalid", "the server rejected our request due to an error in our request");
                 }
@@ -245,9 +247,9 @@ public final class ApiRequestHandler implements Handler {
             return deletedAll(target, request, options);
         }
         StoredObject live = writes.store().get(target.kind(), target.namespace(), target.name());
-        StoredObject going = writes.delete(target, options, WriteOptions.of(request));
-        return going != null || live == null
-                ? Reply.json(200, going == null ? new byte[0] : going.bytes())
+        StoredObject deleted = writes.delete(target, options, WriteOptions.of(request));
+        return deleted != null || live == null
+                ? Reply.json(200, deleted == null ? new byte[0] : deleted.bytes())
                 : Reply.json(200, Json.bytes(success(live)));
     }
 

@@ -36,10 +36,10 @@ final class DeleteOperation {
                 metadata.withArray("finalizers").add(WriteOperations.ORPHAN);
             }
         }
-        boolean held = grace > 0
+        boolean deletionDeferred = grace > 0
                 || !metadata.path("finalizers").isEmpty()
                 || live.kind().is("Namespace");
-        if (!held) {
+        if (!deletionDeferred) {
             if (!options.dryRun()) {
                 writes.store().remove(live);
             }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ListOperations {
     private static final int SNAPSHOTS = 64;
-    private static final long PATIENCE_MILLIS = 3_000;
+    private static final long TIMEOUT_MILLIS = 3_000;
 
     private final Store store;
     private final Map<Long, List<StoredObject>> snapshots = new LinkedHashMap<>();
@@ -51,7 +51,7 @@ final class ListOperations {
             return;
         }
         long version = version(wanted);
-        if (!store.awaitVersion(version, PATIENCE_MILLIS)) {
+        if (!store.awaitVersion(version, TIMEOUT_MILLIS)) {
             throw tooLarge(version, store.version());
         }
     }
@@ -80,7 +80,7 @@ final class ListOperations {
     }
 
     private Page first(RequestTarget target, ObjectSelector selector, int limit) {
-        Store.Listed listed = store.list(target.kind(), target.namespace());
+        Store.ListResult listed = store.list(target.kind(), target.namespace());
         List<StoredObject> items =
                 listed.items().stream().filter(selector::matches).toList();
         if (limit <= 0 || items.size() <= limit) {

@@ -26,8 +26,8 @@ final class ObjectValidator {
     private static final Set<String> LABEL_NAMES = Set.of("Namespace", "Service");
     private static final List<String> HANDLERS = List.of("exec", "httpGet", "tcpSocket", "grpc");
     private static final String FORBIDDEN = "FieldValueForbidden";
-    private static final int LONGEST_VALUE = 63;
-    private static final int LONGEST_NAME = 253;
+    private static final int MAX_VALUE_LENGTH = 63;
+    private static final int MAX_NAME_LENGTH = 253;
 
     private final Kind kind;
     private final JsonNode object;
@@ -70,7 +70,7 @@ final class ObjectValidator {
                             + " end with an alphanumeric character (e.g. 'my-name',  or '123-abc', regex used for validation is"
                             + " '[a-z0-9]([-a-z0-9]*[a-z0-9])?')");
         } else if (!kind.group().startsWith("rbac.")
-                && (!SUBDOMAIN.matcher(name).matches() || name.length() > LONGEST_NAME)) {
+                && (!SUBDOMAIN.matcher(name).matches() || name.length() > MAX_NAME_LENGTH)) {
             invalid(
                     "metadata.name",
                     quoted(name),
@@ -83,7 +83,7 @@ final class ObjectValidator {
         }
         for (Map.Entry<String, JsonNode> label : metadata.path("labels").properties()) {
             String value = label.getValue().asText();
-            if (!LABEL_VALUE.matcher(value).matches() || value.length() > LONGEST_VALUE) {
+            if (!LABEL_VALUE.matcher(value).matches() || value.length() > MAX_VALUE_LENGTH) {
                 invalid(
                         "metadata.labels",
                         quoted(value),

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * bookmarks in between.
  */
 final class WatchHandler {
-    private static final long USUAL_SECONDS = 1_800;
+    private static final long DEFAULT_SECONDS = 1_800;
     private static final long BOOKMARK_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final long BEFORE_END_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final byte[] END = "}\n".getBytes(StandardCharsets.US_ASCII);
@@ -32,13 +32,17 @@ final class WatchHandler {
     private final String namespace;
     private final ObjectSelector selector;
     private final Request request;
-    private final ResponseWriter exchange;
+    private final ResponseWriter responseWriter;
     private final long endNanos;
     private final boolean bookmarks;
     private long bookmarkNanos;
 
     WatchHandler(
-            Store store, ActiveFaults activeFaults, RequestTarget target, Request request, ResponseWriter exchange) {
+            Store store,
+            ActiveFaults activeFaults,
+            RequestTarget target,
+            Request request,
+            ResponseWriter responseWriter) {
         this.store = store;
         this.activeFaults = activeFaults;
         this.kind = target.kind();
@@ -48,9 +52,9 @@ final class WatchHandler {
         this.selector = ObjectSelector.of(
                 request.parameter("labelSelector"), fields == null || fields.isEmpty() ? name : fields);
         this.request = request;
-        this.exchange = exchange;
+        this.responseWriter = responseWriter;
         String seconds = request.parameter("timeoutSeconds");
-        long lasts = seconds == null || seconds.isEmpty() ? USUAL_SECONDS : ListOperations.version(seconds);
+        long lasts = seconds == null || seconds.isEmpty() ? DEFAULT_SECONDS : ListOperations.version(seconds);
         long now = System.nanoTime();
         this.endNanos = now + TimeUnit.SECONDS.toNanos(lasts);
         this.bookmarks = request.flag("allowWatchBookmarks");
@@ -67,7 +71,7 @@ final class WatchHandler {
         boolean initial = request.flag("sendInitialEvents");
         boolean fromStart = from == null || from.isEmpty() || from.equals("0") || initial;
         long version = from == null || fromStart ? 0 : version(from);
-        exchange.begin(200, Reply.JSON);
+        responseWriter.begin(200, Reply.JSON);
         if (fromStart) {
             version = sendExisting(initial);
         }
@@ -85,7 +89,7 @@ final class WatchHandler {
                 bookmark(version);
             }
         }
-        exchange.end();
+        responseWriter.end();
     }
 
     private static long version(String text) {
@@ -100,7 +104,7 @@ final class WatchHandler {
     }
 
     private long sendExisting(boolean initial) throws IOException {
-        Store.Listed listed = store.list(kind, namespace);
+        Store.ListResult listed = store.list(kind, namespace);
         for (StoredObject item : listed.items()) {
             if (selector.matches(item)) {
                 event("ADDED", item.bytes());
@@ -109,7 +113,7 @@ final class WatchHandler {
         if (initial && bookmarks) {
             event("BOOKMARK", Json.bytes(bookmarkObject(listed.version(), true)));
         }
-        exchange.flush();
+        responseWriter.flush();
         return listed.version();
     }
 
@@ -120,7 +124,7 @@ final class WatchHandler {
             sendChanges(change);
         }
         if (!changes.isEmpty()) {
-            exchange.flush();
+            responseWriter.flush();
         }
         return version;
     }
@@ -157,7 +161,7 @@ final class WatchHandler {
         long now = System.nanoTime();
         if (bookmarks && now - bookmarkNanos >= 0 && now - endNanos < 0) {
             event("BOOKMARK", Json.bytes(bookmarkObject(Math.max(version, bookmarkVersion(version)), false)));
-            exchange.flush();
+            responseWriter.flush();
             bookmarkNanos = nextBookmark(now);
         }
     }
@@ -166,10 +170,10 @@ final class WatchHandler {
      * Returns the version for a bookmark: the store's newest version if all changes of this kind were sent, otherwise
      * the version that was sent last.
      */
-    private long bookmarkVersion(long told) {
+    private long bookmarkVersion(long lastSentVersion) {
         return store.transaction(() -> {
-            List<ObjectChange> missing = store.since(kind, told);
-            return missing == null || !missing.isEmpty() ? told : store.version();
+            List<ObjectChange> missing = store.since(kind, lastSentVersion);
+            return missing == null || !missing.isEmpty() ? lastSentVersion : store.version();
         });
     }
 
@@ -187,10 +191,11 @@ final class WatchHandler {
     private void error(long version) throws IOException {
         StatusError gone = StatusError.expired("too old resource version: " + version + " (" + store.version() + ")");
         event("ERROR", Json.bytes(gone.status()));
-        exchange.flush();
+        responseWriter.flush();
     }
 
     private void event(String type, byte[] object) throws IOException {
-        exchange.chunk(("{\"type\":\"" + type + "\",\"object\":").getBytes(StandardCharsets.US_ASCII), object, END);
+        responseWriter.chunk(
+                ("{\"type\":\"" + type + "\",\"object\":").getBytes(StandardCharsets.US_ASCII), object, END);
     }
 }

@@ -32,7 +32,7 @@ public final class WriteOperations {
     public static final String FOREGROUND = "foregroundDeletion";
 
     private static final String STATUS = "status";
-    private static final String[] OF_THE_SYSTEM = {
+    private static final String[] SYSTEM_FIELDS = {
         "uid", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds", "generation", "managedFields"
     };
 
@@ -92,7 +92,7 @@ public final class WriteOperations {
 
     private ObjectNode initializeNew(Kind kind, ObjectNode object) {
         ObjectNode metadata = object.withObject("/metadata");
-        for (String field : OF_THE_SYSTEM) {
+        for (String field : SYSTEM_FIELDS) {
             metadata.remove(field);
         }
         metadata.put("uid", UUID.randomUUID().toString()).put("creationTimestamp", now());
@@ -187,10 +187,10 @@ public final class WriteOperations {
     }
 
     /** Changes an object or its status with a function that edits a copy. */
-    public StoredObject edit(RequestTarget target, UnaryOperator<ObjectNode> how, WriteOptions options) {
+    public StoredObject edit(RequestTarget target, UnaryOperator<ObjectNode> mutation, WriteOptions options) {
         return store.transaction(() -> {
             StoredObject live = existing(target);
-            ObjectNode wanted = how.apply(live.copy());
+            ObjectNode wanted = mutation.apply(live.copy());
             return wanted.equals(live.object())
                     ? live
                     : change(target, RequestBodyValidator.checkAgainstPath(target, wanted), live, options);
@@ -200,9 +200,9 @@ public final class WriteOperations {
     private StoredObject change(RequestTarget target, ObjectNode wanted, StoredObject live, WriteOptions options) {
         checkVersion(target, wanted, live);
         // An update of the whole object may supply its own managedFields.
-        boolean told =
+        boolean setsManagedFields =
                 target.part().isEmpty() && !wanted.at("/metadata/managedFields").isEmpty();
-        ManagedFields managed = ManagedFields.of(target.kind(), told ? wanted : live.object());
+        ManagedFields managed = ManagedFields.of(target.kind(), setsManagedFields ? wanted : live.object());
         ObjectNode next = prepareUpdate(target, wanted, live);
         managed.updated(new FieldManager(options.writer(), false, target.part()), live.object(), next, now());
         managed.write(next);
@@ -270,8 +270,8 @@ public final class WriteOperations {
 
     private static void keepSystem(ObjectNode next, ObjectNode live) {
         ObjectNode metadata = next.withObject("/metadata");
-        metadata.remove(List.of(OF_THE_SYSTEM));
-        copy(metadata, live.path("metadata"), OF_THE_SYSTEM);
+        metadata.remove(List.of(SYSTEM_FIELDS));
+        copy(metadata, live.path("metadata"), SYSTEM_FIELDS);
     }
 
     private static void copy(ObjectNode target, JsonNode source, String... fields) {
@@ -307,11 +307,11 @@ public final class WriteOperations {
 
     /** Whether an object is terminating, and neither a finalizer nor a grace period delays its removal. */
     private static boolean isRemovable(StoredObject stored) {
-        boolean held = stored.kind().is("Namespace")
+        boolean deletionDeferred = stored.kind().is("Namespace")
                 ? !stored.object().at("/spec/finalizers").isEmpty()
                 : stored.metadata().path("deletionGracePeriodSeconds").asInt() > 0;
         return stored.deleting()
-                && !held
+                && !deletionDeferred
                 && stored.metadata().path("finalizers").isEmpty();
     }
 
@@ -324,7 +324,7 @@ public final class WriteOperations {
      *
      * @return the new state; {@code made} tells whether the object was created
      */
-    Applied apply(RequestTarget target, ObjectNode config, WriteOptions options) {
+    ApplyResult apply(RequestTarget target, ObjectNode config, WriteOptions options) {
         if (options.manager() == null || options.manager().isEmpty()) {
             throw StatusError.about(
                             target.kind(),
@@ -345,15 +345,15 @@ public final class WriteOperations {
                 throw StatusError.notFound(target.kind(), target.name());
             }
             if (live == null) {
-                return new Applied(applyNew(target, wanted, options), true);
+                return new ApplyResult(applyNew(target, wanted, options), true);
             }
             checkVersion(target, wanted, live);
-            return new Applied(applyOver(target, wanted, live, options), false);
+            return new ApplyResult(applyOver(target, wanted, live, options), false);
         });
     }
 
     /** The result of an apply. */
-    record Applied(StoredObject stored, boolean made) {}
+    record ApplyResult(StoredObject stored, boolean made) {}
 
     private StoredObject applyNew(RequestTarget target, ObjectNode wanted, WriteOptions options) {
         String uid = wanted.path("metadata").path("uid").asText();

@@ -26,7 +26,7 @@ final class DaemonSetController implements Reconciler {
         String revision = NameSuffixGenerator.hash(Json.text(set.object().at("/spec/template")));
         Set<String> missing = new HashSet<>();
         for (StoredObject node : objects.store().all(KindRegistry.NODE, "")) {
-            if (NodeFit.acceptsPod(node, set.object().at("/spec/template/spec"))) {
+            if (PodNodeMatcher.acceptsPod(node, set.object().at("/spec/template/spec"))) {
                 missing.add(node.name());
             }
         }

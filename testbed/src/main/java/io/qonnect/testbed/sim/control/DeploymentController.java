@@ -18,11 +18,11 @@ final class DeploymentController implements Reconciler {
     private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
 
     private final ObjectClient objects;
-    private final DeploymentStatus status;
+    private final DeploymentStatusCalculator status;
 
     DeploymentController(ObjectClient objects, WorkQueue work) {
         this.objects = objects;
-        this.status = new DeploymentStatus(objects, work, this);
+        this.status = new DeploymentStatusCalculator(objects, work, this);
     }
 
     @Override
@@ -130,8 +130,8 @@ final class DeploymentController implements Reconciler {
         if (others == 0 || now > wanted) {
             scale(current, wanted);
         } else if (now < wanted) {
-            int room = wanted + rollout.surge() - now - others;
-            scale(current, Math.min(wanted, now + Math.max(0, room)));
+            int surgeHeadroom = wanted + rollout.surge() - now - others;
+            scale(current, Math.min(wanted, now + Math.max(0, surgeHeadroom)));
         }
         shrink(rollout, current, old);
     }

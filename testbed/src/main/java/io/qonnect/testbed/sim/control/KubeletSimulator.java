@@ -57,9 +57,9 @@ final class KubeletSimulator implements Reconciler {
         String phase = pod.object().at("/status/phase").asText();
         if (phase.equals("Pending") && !pod.object().path("status").has("podIP")) {
             creating(pod);
-            long least = behaviour.startMin().toMillis();
-            long most = behaviour.startMax().toMillis();
-            after(ThreadLocalRandom.current().nextLong(least, most + 1), "start", pod, this::start);
+            long min = behaviour.startMin().toMillis();
+            long max = behaviour.startMax().toMillis();
+            after(ThreadLocalRandom.current().nextLong(min, max + 1), "start", pod, this::start);
         }
     }
 
@@ -99,7 +99,7 @@ final class KubeletSimulator implements Reconciler {
         if (pod.deleting()) {
             return;
         }
-        boolean fails = PodFailure.of(pod.object());
+        boolean fails = PodFailureAnnotation.of(pod.object());
         objects.editStatus(pod, status -> {
             status.put("phase", "Running");
             ready(status, "Ready", !fails, fails ? "ContainersNotReady" : "", "");

@@ -12,7 +12,7 @@ import io.qonnect.testbed.sim.store.StoredObject;
  * namespace.
  */
 final class NamespaceController implements Reconciler {
-    private static final long AGAIN_MILLIS = 100;
+    private static final long RETRY_MILLIS = 100;
 
     private final ObjectClient client;
     private final KindRegistry kinds;
@@ -31,7 +31,7 @@ final class NamespaceController implements Reconciler {
             return;
         }
         if (namespace.deleting()) {
-            work.enqueueAfter(AGAIN_MILLIS, "empty/" + name, () -> empty(name));
+            work.enqueueAfter(RETRY_MILLIS, "empty/" + name, () -> empty(name));
         } else {
             createIfAbsent(name, KindRegistry.SERVICE_ACCOUNT, "default");
             createIfAbsent(name, KindRegistry.CONFIG_MAP, "kube-root-ca.crt");
@@ -64,7 +64,7 @@ final class NamespaceController implements Reconciler {
             }
         }
         if (left) {
-            work.enqueueAfter(AGAIN_MILLIS, "empty/" + name, () -> empty(name));
+            work.enqueueAfter(RETRY_MILLIS, "empty/" + name, () -> empty(name));
         } else {
             client.clearFinalizers(namespace);
         }

@@ -1,7 +1,7 @@
 package io.qonnect.testbed.sim.control;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.kb.quantity.KubernetesQuantity;
+import io.qonnect.kb.quantity.KubernetesQuantityParser;
 import io.qonnect.testbed.sim.store.KindRegistry;
 import io.qonnect.testbed.sim.store.ObjectChange;
 import io.qonnect.testbed.sim.store.Store;
@@ -23,10 +23,10 @@ final class NodeUsageTracker {
     /** Starts listening to a store, which must not have any pods yet. */
     NodeUsageTracker(Store store) {
         this.store = store;
-        store.addListener(this::note);
+        store.addListener(this::onChange);
     }
 
-    private void note(ObjectChange change) {
+    private void onChange(ObjectChange change) {
         if (change.after().kind().equals(KindRegistry.POD)) {
             count(change.before(), -1);
             count(change.deleted() ? null : change.after(), 1);
@@ -91,7 +91,7 @@ final class NodeUsageTracker {
 
     private static long amount(JsonNode quantity, String resource) {
         String text = quantity.asText();
-        return (resource.equals("cpu") ? KubernetesQuantity.millis(text) : KubernetesQuantity.units(text))
+        return (resource.equals("cpu") ? KubernetesQuantityParser.millis(text) : KubernetesQuantityParser.units(text))
                 .value()
                 .orElse(0L);
     }

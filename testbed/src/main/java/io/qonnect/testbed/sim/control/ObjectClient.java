@@ -92,21 +92,21 @@ final class ObjectClient {
         return writes.create(new RequestTarget(kind, namespace, "", ""), object, options);
     }
 
-    void edit(StoredObject of, Consumer<ObjectNode> how) {
-        change(of, "", how);
+    void edit(StoredObject target, Consumer<ObjectNode> mutation) {
+        change(target, "", mutation);
     }
 
-    void editStatus(StoredObject of, Consumer<ObjectNode> how) {
-        change(of, "status", object -> {
-            how.accept(object.withObject("/status"));
+    void editStatus(StoredObject target, Consumer<ObjectNode> mutation) {
+        change(target, "status", object -> {
+            mutation.accept(object.withObject("/status"));
         });
     }
 
-    private void change(StoredObject of, String part, Consumer<ObjectNode> how) {
+    private void change(StoredObject target, String part, Consumer<ObjectNode> mutation) {
         writes.edit(
-                new RequestTarget(of.kind(), of.namespace(), of.name(), part),
+                new RequestTarget(target.kind(), target.namespace(), target.name(), part),
                 copy -> {
-                    how.accept(copy);
+                    mutation.accept(copy);
                     return copy;
                 },
                 options);
@@ -116,8 +116,8 @@ final class ObjectClient {
      * Updates an object through its status subresource. The editing function receives the whole object, not only the
      * status.
      */
-    void editWithStatus(StoredObject of, Consumer<ObjectNode> how) {
-        change(of, "status", how);
+    void editWithStatus(StoredObject target, Consumer<ObjectNode> mutation) {
+        change(target, "status", mutation);
     }
 
     /** Removes the finalizers of a namespace, so that it can be deleted. */

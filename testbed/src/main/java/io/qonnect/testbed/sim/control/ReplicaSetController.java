@@ -47,10 +47,11 @@ final class ReplicaSetController implements Reconciler {
 
     private void status(StoredObject set) {
         List<StoredObject> pods = active(set);
-        long patience = ObjectClient.number(set, "/spec/minReadySeconds");
+        long minReadySeconds = ObjectClient.number(set, "/spec/minReadySeconds");
         long ready = pods.stream().filter(ObjectClient::isReady).count();
-        long available =
-                pods.stream().filter(p -> ObjectClient.isAvailable(p, patience)).count();
+        long available = pods.stream()
+                .filter(p -> ObjectClient.isAvailable(p, minReadySeconds))
+                .count();
         objects.editStatus(set, status -> {
             status.put("replicas", pods.size());
             ObjectClient.count(status, "fullyLabeledReplicas", pods.size());

@@ -18,11 +18,11 @@ final class Scheduler implements Reconciler {
                     .orElseThrow();
 
     private final ObjectClient objects;
-    private final NodeUsageTracker occupancy;
+    private final NodeUsageTracker nodeUsage;
 
     Scheduler(ObjectClient objects) {
         this.objects = objects;
-        this.occupancy = new NodeUsageTracker(objects.store());
+        this.nodeUsage = new NodeUsageTracker(objects.store());
     }
 
     static boolean isWaiting(StoredObject pod) {
@@ -39,7 +39,7 @@ final class Scheduler implements Reconciler {
         TreeMap<String, Integer> reasons = new TreeMap<>();
         if (claims(pod)) {
             for (StoredObject node : nodes) {
-                List<String> lacking = lacking(pod, node);
+                List<String> lacking = unmetRequirements(pod, node);
                 if (lacking.isEmpty()) {
                     bind(pod, node.name());
                     return;
@@ -52,7 +52,7 @@ final class Scheduler implements Reconciler {
         markUnschedulable(pod, nodes.size(), reasons);
     }
 
-    private List<String> lacking(StoredObject pod, StoredObject node) {
+    private List<String> unmetRequirements(StoredObject pod, StoredObject node) {
         JsonNode spec = pod.object().path("spec");
         if (!ObjectClient.condition(node.object(), "Ready")
                 .path("status")
@@ -60,10 +60,10 @@ final class Scheduler implements Reconciler {
                 .equals("True")) {
             return List.of("node(s) were not ready");
         }
-        if (!NodeFit.acceptsPod(node, spec)) {
+        if (!PodNodeMatcher.acceptsPod(node, spec)) {
             return List.of("node(s) didn't match Pod's node affinity/selector");
         }
-        return occupancy.lacks(node, spec);
+        return nodeUsage.lacks(node, spec);
     }
 
     private boolean claims(StoredObject pod) {

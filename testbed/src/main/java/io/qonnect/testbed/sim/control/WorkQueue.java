@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  */
 final class WorkQueue {
     private static final Logger LOG = LoggerFactory.getLogger(WorkQueue.class);
-    private static final long AGAIN_MILLIS = 20;
+    private static final long RETRY_MILLIS = 20;
 
     private final ScheduledExecutorService threads;
     private final Map<String, Runnable> due = new LinkedHashMap<>();
@@ -51,12 +51,13 @@ final class WorkQueue {
 
     /** Queues a task after a delay, unless the queue is stopped in between. */
     synchronized void enqueueAfter(long millis, String name, Runnable task) {
-        long then = stopCount;
-        var unused = threads.schedule(() -> enqueueIfCurrent(then, name, task), millis, TimeUnit.MILLISECONDS);
+        long expectedStopCount = stopCount;
+        var unused =
+                threads.schedule(() -> enqueueIfCurrent(expectedStopCount, name, task), millis, TimeUnit.MILLISECONDS);
     }
 
-    private synchronized void enqueueIfCurrent(long then, String name, Runnable task) {
-        if (stopCount == then) {
+    private synchronized void enqueueIfCurrent(long expectedStopCount, String name, Runnable task) {
+        if (stopCount == expectedStopCount) {
             enqueue(name, task);
         }
     }
@@ -80,7 +81,7 @@ final class WorkQueue {
         } catch (StatusError refusal) {
             LOG.debug("refused task={} why={}", name, refusal.getMessage());
             if (refusal.code() != 404 && refusal.code() != 403) {
-                enqueueAfter(AGAIN_MILLIS, name, task);
+                enqueueAfter(RETRY_MILLIS, name, task);
             }
         } catch (RuntimeException bug) {
             LOG.error("failed task={}", name, bug);

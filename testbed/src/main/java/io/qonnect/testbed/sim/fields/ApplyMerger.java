@@ -11,10 +11,10 @@ import java.util.Map;
 
 /** Merges an applied configuration into an object and removes fields that no manager wants any more. */
 final class ApplyMerger {
-    private final MergeSchema structure;
+    private final MergeSchema schema;
 
     ApplyMerger(Kind kind) {
-        this.structure = new MergeSchema(kind);
+        this.schema = new MergeSchema(kind);
     }
 
     /** Merges a configuration into the target. */
@@ -27,16 +27,16 @@ final class ApplyMerger {
             String field = entry.getKey();
             JsonNode value = entry.getValue();
             JsonNode old = target.path(field);
-            List<String> keys = value.isArray() ? structure.keys(parent, field) : null;
+            List<String> keys = value.isArray() ? schema.keys(parent, field) : null;
             if (value.isNull()) {
                 continue;
             }
-            if (value.isObject() && !structure.isAtomicMap(field)) {
+            if (value.isObject() && !schema.isAtomicMap(field)) {
                 ObjectNode inner = old.isObject() ? (ObjectNode) old : target.putObject(field);
                 into(inner, value, field);
             } else if (keys != null) {
                 items(old.isArray() ? (ArrayNode) old : target.putArray(field), (ArrayNode) value, keys, field);
-            } else if (value.isArray() && structure.isSet(parent, field) && old.isArray()) {
+            } else if (value.isArray() && schema.isSet(parent, field) && old.isArray()) {
                 addMissing((ArrayNode) old, value);
             } else {
                 target.set(field, value.deepCopy());
@@ -53,11 +53,11 @@ final class ApplyMerger {
 
     private static void addMissing(ArrayNode target, JsonNode values) {
         for (JsonNode value : values) {
-            boolean there = false;
+            boolean exists = false;
             for (JsonNode one : target) {
-                there |= one.equals(value);
+                exists |= one.equals(value);
             }
-            if (!there) {
+            if (!exists) {
                 target.add(value);
             }
         }
@@ -103,7 +103,7 @@ final class ApplyMerger {
     }
 
     private void removeItems(ArrayNode list, FieldSet fields, FieldSet kept, String parent, String field) {
-        List<String> keys = structure.keys(parent, field);
+        List<String> keys = schema.keys(parent, field);
         Iterator<JsonNode> items = list.iterator();
         while (items.hasNext()) {
             JsonNode item = items.next();

@@ -9,10 +9,10 @@ import java.util.List;
 
 /** Finds the fields of an object, and the differences between two states. */
 final class FieldComparison {
-    private final MergeSchema structure;
+    private final MergeSchema schema;
 
     FieldComparison(Kind kind) {
-        this.structure = new MergeSchema(kind);
+        this.schema = new MergeSchema(kind);
     }
 
     /** Returns the paths of all fields in an object. */
@@ -34,16 +34,16 @@ final class FieldComparison {
     }
 
     private void compare(FieldSet at, JsonNode old, JsonNode now, String parent, String field) {
-        if (now.isObject() && !now.isEmpty() && !structure.isAtomicMap(field)) {
+        if (now.isObject() && !now.isEmpty() && !schema.isAtomicMap(field)) {
             now.properties()
                     .forEach(e ->
                             compare(at.at("f:" + e.getKey()), old.path(e.getKey()), e.getValue(), field, e.getKey()));
             return;
         }
-        List<String> keys = now.isArray() && !now.isEmpty() ? structure.keys(parent, field) : null;
+        List<String> keys = now.isArray() && !now.isEmpty() ? schema.keys(parent, field) : null;
         if (keys != null) {
             items(at, old, (ArrayNode) now, keys, field);
-        } else if (now.isArray() && structure.isSet(parent, field)) {
+        } else if (now.isArray() && schema.isSet(parent, field)) {
             now.forEach(value -> {
                 if (!contains(old, value)) {
                     at.at("v:" + Json.text(value)).add();

@@ -64,8 +64,8 @@ final class FieldSet {
         FieldSet both = new FieldSet();
         both.member = member || other.member;
         children.forEach((e, c) -> {
-            FieldSet theirs = other.children.get(e);
-            both.children.put(e, theirs == null ? c : c.union(theirs));
+            FieldSet otherChild = other.children.get(e);
+            both.children.put(e, otherChild == null ? c : c.union(otherChild));
         });
         other.children.forEach(both.children::putIfAbsent);
         return both;
@@ -84,8 +84,8 @@ final class FieldSet {
         FieldSet result = new FieldSet();
         result.member = member && (common == other.member);
         children.forEach((e, c) -> {
-            FieldSet theirs = other.children.get(e);
-            FieldSet child = theirs == null ? (common ? new FieldSet() : c) : c.combine(theirs, common);
+            FieldSet otherChild = other.children.get(e);
+            FieldSet child = otherChild == null ? (common ? new FieldSet() : c) : c.combine(otherChild, common);
             if (!child.isEmpty()) {
                 result.children.put(e, child);
             }
@@ -104,8 +104,8 @@ final class FieldSet {
         }
         result.member = member;
         children.forEach((e, c) -> {
-            FieldSet theirs = other.children.get(e);
-            FieldSet child = theirs == null ? c : c.without(theirs);
+            FieldSet otherChild = other.children.get(e);
+            FieldSet child = otherChild == null ? c : c.without(otherChild);
             if (!child.isEmpty()) {
                 result.children.put(e, child);
             }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** The field owners of one object: {@code metadata.managedFields}. */
 public final class ManagedFields {
     private static final String FIELD = "managedFields";
-    private static final Set<String> OF_THE_SYSTEM = Set.of(
+    private static final Set<String> SYSTEM_FIELDS = Set.of(
             "name",
             "namespace",
             "generateName",
@@ -28,9 +28,9 @@ public final class ManagedFields {
 
     private final Kind kind;
     private final FieldComparison compare;
-    private final Map<FieldManager, Owned> owners = new LinkedHashMap<>();
+    private final Map<FieldManager, OwnedFields> owners = new LinkedHashMap<>();
 
-    private record Owned(FieldSet fields, String time) {}
+    private record OwnedFields(FieldSet fields, String time) {}
 
     private ManagedFields(Kind kind) {
         this.kind = kind;
@@ -48,7 +48,7 @@ public final class ManagedFields {
                         entry.path("subresource").asText());
                 managed.owners.put(
                         manager,
-                        new Owned(
+                        new OwnedFields(
                                 FieldSet.parse(entry.path("fieldsV1")),
                                 entry.path("time").asText()));
             }
@@ -85,11 +85,13 @@ public final class ManagedFields {
         if (changed.isEmpty() && removed.isEmpty()) {
             return;
         }
-        owners.replaceAll((m, o) ->
-                new Owned((m.equals(manager) ? o.fields() : o.fields().minus(changed)).without(removed), o.time()));
+        owners.replaceAll((m, o) -> new OwnedFields(
+                (m.equals(manager) ? o.fields() : o.fields().minus(changed)).without(removed), o.time()));
         if (!changed.isEmpty()) {
-            Owned own = owners.get(manager);
-            owners.put(manager, new Owned(own == null ? changed : own.fields().union(changed), time));
+            OwnedFields own = owners.get(manager);
+            owners.put(
+                    manager,
+                    new OwnedFields(own == null ? changed : own.fields().union(changed), time));
         }
         owners.values().removeIf(o -> o.fields().isEmpty());
     }
@@ -111,9 +113,9 @@ public final class ManagedFields {
         merge.into(merged, config);
         resolveConflicts(manager, compare.changed(owned(old), owned(merged)), force);
 
-        Owned last = owners.get(manager);
+        OwnedFields last = owners.get(manager);
         FieldSet kept = applied;
-        for (Map.Entry<FieldManager, Owned> other : owners.entrySet()) {
+        for (Map.Entry<FieldManager, OwnedFields> other : owners.entrySet()) {
             kept = other.getKey().equals(manager)
                     ? kept
                     : kept.union(other.getValue().fields());
@@ -122,7 +124,7 @@ public final class ManagedFields {
             merge.remove(merged, last.fields().minus(applied), kept);
         }
         boolean same = last != null && last.fields().equals(applied);
-        owners.put(manager, new Owned(applied, same && last != null ? last.time() : time));
+        owners.put(manager, new OwnedFields(applied, same && last != null ? last.time() : time));
         owners.values().removeIf(o -> o.fields().isEmpty());
         return merged;
     }
@@ -138,8 +140,8 @@ public final class ManagedFields {
         if (!conflicts.isEmpty() && !force) {
             throw new ApplyConflict(kind, conflicts);
         }
-        conflicts.forEach((other, fields) ->
-                owners.computeIfPresent(other, (m, o) -> new Owned(o.fields().minus(fields), o.time())));
+        conflicts.forEach((other, fields) -> owners.computeIfPresent(
+                other, (m, o) -> new OwnedFields(o.fields().minus(fields), o.time())));
     }
 
     /**
@@ -152,7 +154,7 @@ public final class ManagedFields {
         owned.remove("kind");
         if (object.path("metadata").isObject()) {
             ObjectNode metadata = shallow(object.path("metadata"));
-            metadata.remove(OF_THE_SYSTEM);
+            metadata.remove(SYSTEM_FIELDS);
             if (metadata.isEmpty()) {
                 owned.remove("metadata");
             } else {

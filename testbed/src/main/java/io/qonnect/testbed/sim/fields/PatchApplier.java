@@ -36,29 +36,28 @@ public final class PatchApplier {
         strategic(new MergeSchema(kind), target, patch, "");
     }
 
-    private static void strategic(MergeSchema structure, ObjectNode target, JsonNode patch, String parent) {
+    private static void strategic(MergeSchema schema, ObjectNode target, JsonNode patch, String parent) {
         for (Map.Entry<String, JsonNode> entry : patch.properties()) {
             String field = entry.getKey();
             JsonNode value = entry.getValue();
             JsonNode old = target.path(field);
-            List<String> keys = value.isArray() ? structure.keys(parent, field) : null;
+            List<String> keys = value.isArray() ? schema.keys(parent, field) : null;
             if (field.startsWith("$")) {
                 continue;
             }
             if (value.isNull()) {
                 target.remove(field);
             } else if (value.isObject()) {
-                strategic(structure, old.isObject() ? (ObjectNode) old : target.putObject(field), value, field);
+                strategic(schema, old.isObject() ? (ObjectNode) old : target.putObject(field), value, field);
             } else if (keys != null && old.isArray()) {
-                items(structure, (ArrayNode) old, value, keys, field);
+                items(schema, (ArrayNode) old, value, keys, field);
             } else {
                 target.set(field, value.deepCopy());
             }
         }
     }
 
-    private static void items(
-            MergeSchema structure, ArrayNode target, JsonNode patch, List<String> keys, String field) {
+    private static void items(MergeSchema schema, ArrayNode target, JsonNode patch, List<String> keys, String field) {
         for (JsonNode item : patch) {
             String key = MergeSchema.itemKey(item, keys);
             if (item.path("$patch").asText().equals("delete")) {
@@ -71,7 +70,7 @@ public final class PatchApplier {
                 continue;
             }
             JsonNode old = ApplyMerger.item(target, key, keys);
-            strategic(structure, old.isObject() ? (ObjectNode) old : target.addObject(), item, field);
+            strategic(schema, old.isObject() ? (ObjectNode) old : target.addObject(), item, field);
         }
     }
 
@@ -85,15 +84,15 @@ public final class PatchApplier {
             JsonPointer path = JsonPointer.compile(step.path("path").asText());
             JsonNode holder = target.at(path.head());
             String op = step.path("op").asText();
-            boolean there = !target.at(path).isMissingNode();
+            boolean exists = !target.at(path).isMissingNode();
             if (op.equals("test")) {
                 require(target.at(path).equals(step.path("value")), "testing path " + path + " value failed");
             } else if (op.equals("remove")) {
-                require(there, "remove operation does not apply: path " + path + " is missing");
+                require(exists, "remove operation does not apply: path " + path + " is missing");
                 remove(holder, path.last());
             } else {
                 require(
-                        holder.isContainerNode() && (there || op.equals("add")),
+                        holder.isContainerNode() && (exists || op.equals("add")),
                         op + " operation does not apply: path " + path + " is missing");
                 set(holder, path.last(), step.path("value"), op.equals("add"));
             }

@@ -1,7 +1,7 @@
 package io.qonnect.testbed.sim.http;
 
 import io.qonnect.testbed.kubernetes.CertificateFactory;
-import io.qonnect.testbed.kubernetes.CertificateFactory.Party;
+import io.qonnect.testbed.kubernetes.CertificateFactory.NamedKeyPair;
 import io.qonnect.testbed.kubernetes.Credentials;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,9 +35,9 @@ public final class Certificate {
         if (Files.exists(keys)) {
             return read(keys);
         }
-        Certificate made = create();
-        made.write(file, keys);
-        return made;
+        Certificate created = create();
+        created.write(file, keys);
+        return created;
     }
 
     private static Certificate read(Path keys) {
@@ -52,7 +52,7 @@ public final class Certificate {
 
     private static Certificate create() {
         try {
-            Party server = Party.named(new X500Principal("CN=qonnect-sim"));
+            NamedKeyPair server = NamedKeyPair.named(new X500Principal("CN=qonnect-sim"));
             X509Certificate certificate = CertificateFactory.sign(server, server, VALID);
             KeyStore store = KeyStore.getInstance("PKCS12");
             store.load(null, null);

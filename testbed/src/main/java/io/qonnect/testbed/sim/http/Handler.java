@@ -8,5 +8,5 @@ import java.io.IOException;
  */
 @FunctionalInterface
 public interface Handler {
-    void handle(Request request, ResponseWriter exchange) throws IOException, InterruptedException;
+    void handle(Request request, ResponseWriter responseWriter) throws IOException, InterruptedException;
 }

@@ -106,9 +106,9 @@ public final class LoopbackHttpServer implements AutoCloseable {
         }
     }
 
-    private boolean answer(Request request, ResponseWriter exchange) throws IOException, InterruptedException {
-        handler.handle(request, exchange);
-        return !exchange.mustClose() && !request.header("connection").equalsIgnoreCase("close");
+    private boolean answer(Request request, ResponseWriter responseWriter) throws IOException, InterruptedException {
+        handler.handle(request, responseWriter);
+        return !responseWriter.mustClose() && !request.header("connection").equalsIgnoreCase("close");
     }
 
     private Socket wrapInTls(Socket socket) throws IOException {

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads successive requests from a connection. */
 final class RequestReader {
-    private static final int LONGEST_LINE = 64 * 1024;
-    private static final int LARGEST_BODY = 16 * 1024 * 1024;
+    private static final int MAX_LINE_LENGTH = 64 * 1024;
+    private static final int MAX_BODY_BYTES = 16 * 1024 * 1024;
 
     private final InputStream in;
 
@@ -87,7 +87,7 @@ final class RequestReader {
     }
 
     private byte[] exactly(int length) throws IOException {
-        if (length > LARGEST_BODY) {
+        if (length > MAX_BODY_BYTES) {
             throw new IOException("a body of " + length + " bytes is too large");
         }
         byte[] body = in.readNBytes(length);
@@ -107,7 +107,7 @@ final class RequestReader {
             if (read != '\r') {
                 line.append((char) read);
             }
-            if (line.length() > LONGEST_LINE) {
+            if (line.length() > MAX_LINE_LENGTH) {
                 throw new IOException("a line of the request is too long");
             }
             read = in.read();

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 final class DependentsIndex {
     private final Map<String, TreeMap<String, StoredObject>> byOwner = new HashMap<>();
 
-    void note(ObjectChange change) {
+    void onChange(ObjectChange change) {
         StoredObject before = change.before();
         if (before != null) {
             owners(before).forEach(owner -> forget(owner, before));

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The objects of one kind and their recent changes. Guarded by the store's lock. */
 final class ObjectCollection {
-    private static final int REMEMBERED = 2_000;
+    private static final int HISTORY_SIZE = 2_000;
 
     private final TreeMap<String, StoredObject> objects = new TreeMap<>();
     private final ArrayDeque<ObjectChange> history = new ArrayDeque<>();
@@ -46,14 +46,14 @@ final class ObjectCollection {
         return new ArrayList<>(own.values());
     }
 
-    void note(ObjectChange change) {
+    void applyChange(ObjectChange change) {
         if (change.deleted()) {
             objects.remove(change.after().key());
         } else {
             objects.put(change.after().key(), change.after());
         }
         history.addLast(change);
-        if (history.size() > REMEMBERED) {
+        if (history.size() > HISTORY_SIZE) {
             forgotten = history.removeFirst().version();
         }
         changed.signalAll();

@@ -38,7 +38,7 @@ public final class Store {
      *
      * @param version resource version of the cluster when the objects were listed
      */
-    public record Listed(long version, List<StoredObject> items) {}
+    public record ListResult(long version, List<StoredObject> items) {}
 
     /**
      * Registers a listener for all changes. The listener is called in order and inside the transaction, so it must only
@@ -88,16 +88,16 @@ public final class Store {
      * Lists objects for an API client. While {@link #freezeLists} is in effect, returns the objects as they were when
      * the freeze began.
      */
-    public Listed list(Kind kind, String namespace) {
+    public ListResult list(Kind kind, String namespace) {
         return transaction(() -> {
-            Map<Kind, List<StoredObject>> then = frozen;
-            if (then == null) {
-                return new Listed(version, of(kind).list(namespace));
+            Map<Kind, List<StoredObject>> snapshot = frozen;
+            if (snapshot == null) {
+                return new ListResult(version, of(kind).list(namespace));
             }
-            List<StoredObject> items = then.getOrDefault(kind, List.of()).stream()
+            List<StoredObject> items = snapshot.getOrDefault(kind, List.of()).stream()
                     .filter(s -> namespace.isEmpty() || s.namespace().equals(namespace))
                     .toList();
-            return new Listed(frozenVersion, items);
+            return new ListResult(frozenVersion, items);
         });
     }
 
@@ -108,7 +108,7 @@ public final class Store {
             object.withObject("/metadata").put("resourceVersion", Long.toString(next));
             StoredObject after = new StoredObject(kind, next, object);
             StoredObject before = of(kind).get(after.key());
-            note(kind, new ObjectChange(next, before, after, false));
+            applyChange(kind, new ObjectChange(next, before, after, false));
             return after;
         });
     }
@@ -124,19 +124,20 @@ public final class Store {
             long next = ++version;
             ObjectNode last = stored.copy();
             last.withObject("/metadata").put("resourceVersion", Long.toString(next));
-            note(stored.kind(), new ObjectChange(next, stored, new StoredObject(stored.kind(), next, last), true));
+            applyChange(
+                    stored.kind(), new ObjectChange(next, stored, new StoredObject(stored.kind(), next, last), true));
             return next;
         });
     }
 
-    private void note(Kind kind, ObjectChange change) {
-        of(kind).note(change);
-        dependents.note(change);
+    private void applyChange(Kind kind, ObjectChange change) {
+        of(kind).applyChange(change);
+        dependents.onChange(change);
         changed.signalAll();
         listeners.forEach(f -> f.accept(change));
     }
 
-    /** Returns the newest version. */
+    /** Returns the newest resource version. */
     public long version() {
         return transaction(() -> version);
     }
@@ -167,7 +168,7 @@ public final class Store {
         }
     }
 
-    /** Waits until a version is reached; false = timeout. */
+    /** Waits until a resource version is reached; false = timeout. */
     public boolean awaitVersion(long wanted, long millis) throws InterruptedException {
         lock.lockInterruptibly();
         try {
@@ -195,9 +196,9 @@ public final class Store {
      */
     public void freezeLists(boolean frozenNow) {
         transaction(() -> {
-            Map<Kind, List<StoredObject>> then = new HashMap<>();
-            collections.forEach((kind, c) -> then.put(kind, c.list("")));
-            frozen = frozenNow ? then : null;
+            Map<Kind, List<StoredObject>> snapshot = new HashMap<>();
+            collections.forEach((kind, c) -> snapshot.put(kind, c.list("")));
+            frozen = frozenNow ? snapshot : null;
             frozenVersion = version;
             return version;
         });

@@ -11,15 +11,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A cluster in which one component of every application does not work, as if the component's image or database could
- * not be reached from there. The failure outlasts the first phase, so the component has to serve in another cluster.
+ * not be reached from there. The failure outlasts the fault injection phase, so the component has to serve in another
+ * cluster.
  *
  * @param component name of the component; never a component with data, because such a component is bound to a cluster
  * @param cluster the broken cluster; its tier always has another cluster
  * @param tier tier of that cluster
  * @param way how the component fails there
  */
-public record BrokenCluster(String component, String cluster, Tier tier, Way way) {
-    public enum Way {
+public record BrokenCluster(String component, String cluster, Tier tier, FailureMode way) {
+    public enum FailureMode {
         /** The roll-out is reported as failed. */
         Fails,
         /** The pods never become ready. */
@@ -52,7 +53,7 @@ public record BrokenCluster(String component, String cluster, Tier tier, Way way
             return null;
         }
         String cluster = clusters.get(world.engine.random(RANDOM).nextInt(clusters.size()));
-        Way way = Way.values()[world.engine.random(RANDOM).nextInt(Way.values().length)];
+        FailureMode way = FailureMode.values()[world.engine.random(RANDOM).nextInt(FailureMode.values().length)];
         return new BrokenCluster(component.name(), cluster, tier, way);
     }
 

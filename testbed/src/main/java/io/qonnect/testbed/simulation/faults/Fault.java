@@ -8,8 +8,8 @@ public enum Fault {
     /** A cluster is cut off in both directions for 0.2 to 6 s. */
     ClusterCut(2, true),
     /**
-     * A cluster is cut off in both directions for 5 to 30 s, beginning just before a new wish. Often the cluster can
-     * send reports again before it can receive commands.
+     * A cluster is cut off in both directions for 5 to 30 s, beginning just before an application is published. Often
+     * the cluster can send reports again before it can receive commands.
      */
     ClusterCutForLong(0.7, true),
     /** The reports of a cluster do not arrive for 0.2 to 20 s, though the cluster still receives commands. */
@@ -34,7 +34,7 @@ public enum Fault {
     CarryLate(0.01, false),
     /** A command or placement arrives twice. */
     CarryTwice(0.03, false),
-    /** A trim of the log has an unknown outcome. */
+    /** A request to delete old records of the decision log has an unknown outcome. */
     TrimUnknown(0.2, false),
     /** A report arrives twice. */
     ReportTwice(0.03, false),
@@ -46,7 +46,7 @@ public enum Fault {
     PodsCrash(0.15, false),
     /** An image pull takes 1 to 8 s, which can exceed the start deadline of a copy. */
     PullSlow(0.05, false),
-    /** The node of a cluster is not ready for 0.2 to 6 s, so score sheets omit the cluster. */
+    /** The node of a cluster is not ready for 0.2 to 6 s, so the cluster is not scored as a candidate. */
     NodeNotReady(1, true),
     /** The power, price and bandwidth readings of a cluster change. */
     ReadingsDrift(2, true),
@@ -73,7 +73,7 @@ public enum Fault {
     WatchdogRestarted(0.3, true),
     /** The API write with which an agent starts an exclusive component arrives 0.5 to 20 s late. */
     WriteLate(0.1, false),
-    /** A cluster applies no links for 0.5 to 8 s, though its agent still executes commands. */
+    /** A cluster applies no cross-cluster Service routes for 0.5 to 8 s, though its agent still executes commands. */
     LinksRefused(1.5, true),
     /** Services that a cluster newly exports have no endpoints for 0.5 to 8 s. */
     ExportsLate(1.5, true),

@@ -1,10 +1,10 @@
 package io.qonnect.testbed.simulation.faults;
 
-import io.qonnect.testbed.simulation.Engine;
+import io.qonnect.testbed.simulation.DiscreteEventEngine;
 import io.qonnect.testbed.simulation.SimulatedFederation;
 import io.qonnect.testbed.simulation.model.SimLead;
 import io.qonnect.testbed.simulation.model.SimMember;
-import io.qonnect.testbed.simulation.model.SimTask;
+import io.qonnect.testbed.simulation.model.SimStreamsTask;
 import java.util.Arrays;
 import java.util.List;
 
@@ -13,7 +13,7 @@ public final class FaultInjector {
     private static final String RANDOM = "nemesis";
 
     private final SimulatedFederation world;
-    private final Engine engine;
+    private final DiscreteEventEngine engine;
     private final List<Fault> faults;
     private final List<SimMember> clusters;
 
@@ -29,21 +29,21 @@ public final class FaultInjector {
         this.clusters = List.copyOf(world.clusters.values());
     }
 
-    /** Injects one fault and schedules the next one, until the first phase ends. */
-    public void act() {
+    /** Injects one fault and schedules the next one, until the fault injection phase ends. */
+    public void injectNextFault() {
         if (!world.faults() || faults.isEmpty()) {
             return;
         }
         inject(next());
-        engine.after(engine.span(RANDOM, 200, world.options.strikeMillis()), RANDOM, this::act);
+        engine.after(engine.span(RANDOM, 200, world.options.strikeMillis()), RANDOM, this::injectNextFault);
     }
 
     private Fault next() {
         double sum = faults.stream().mapToDouble(world.options::rate).sum();
-        double luck = engine.random(RANDOM).nextDouble() * sum;
+        double randomDraw = engine.random(RANDOM).nextDouble() * sum;
         for (Fault fault : faults) {
-            luck -= world.options.rate(fault);
-            if (luck < 0) {
+            randomDraw -= world.options.rate(fault);
+            if (randomDraw < 0) {
                 return fault;
             }
         }
@@ -73,7 +73,7 @@ public final class FaultInjector {
                 engine.after(engine.span(RANDOM, 500, 15_000), "open", () -> open(cluster));
             }
             case StreamsRestarted -> {
-                SimTask task = engine.random(RANDOM).nextBoolean() ? world.assess : world.score;
+                SimStreamsTask task = engine.random(RANDOM).nextBoolean() ? world.assess : world.score;
                 task.start();
             }
             case AgentRestarted -> cluster.restartAgent();
@@ -83,26 +83,26 @@ public final class FaultInjector {
             case ExportsLate -> cluster.links.delayExports(engine.span(RANDOM, 500, 8_000));
             case SourceSilent -> world.sources.silence(cluster.name, engine.span(RANDOM, 1_000, 15_000));
             case Outlier -> world.sources.injectOutlier(cluster.name);
-            case ValueSwings -> world.sources.swing(cluster.name, engine.span(RANDOM, 1_000, 10_000));
+            case ValueSwings -> world.sources.oscillate(cluster.name, engine.span(RANDOM, 1_000, 10_000));
             case LeaseDropped -> world.etcd.lose();
             case LeadPaused -> lead.pause(engine.span(RANDOM, 100, 6_000));
             case LeaderPaused ->
                 world.leads.stream().filter(SimLead::leads).forEach(l -> l.pause(engine.span(RANDOM, 1_000, 5_000)));
             case LeadKilled -> lead.kill();
             case EtcdRestored -> world.etcd.restore();
-            case StrayRecord -> world.strays.inject();
+            case StrayRecord -> world.foreignRecordWriter.inject();
             default -> throw new IllegalStateException(fault + " has a probability for each occasion");
         }
     }
 
     /**
-     * Cuts a cluster off and publishes a wish right afterwards. This timing is the worst case, because the lead sends
-     * commands to the cluster before noticing that the cluster is silent. In half of the cases, the cluster can send
-     * reports again before it can receive the later commands.
+     * Cuts a cluster off and publishes an application right afterwards. This timing is the worst case, because the lead
+     * sends commands to the cluster before noticing that the cluster is silent. In half of the cases, the cluster can
+     * send reports again before it can receive the later commands.
      */
     private void cutForLong(SimMember cluster, long nanos) {
         cluster.cut(nanos);
-        engine.after(engine.span("moment", 0, 300), "a wish", world.users::wishForAny);
+        engine.after(engine.span("moment", 0, 300), "a wish", world.users::publishRandomApplication);
         if (engine.chance("moment", 0.5)) {
             long soon = engine.span("moment", 300, 2_000);
             long more = engine.span("moment", 500, 6_000);

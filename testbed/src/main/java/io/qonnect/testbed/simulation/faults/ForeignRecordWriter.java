@@ -1,17 +1,17 @@
 package io.qonnect.testbed.simulation.faults;
 
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.DecisionFold;
+import io.qonnect.kb.decision.DecisionLogReducer;
 import io.qonnect.kb.name.Stamp;
-import io.qonnect.testbed.simulation.Engine;
+import io.qonnect.testbed.simulation.DiscreteEventEngine;
 import io.qonnect.testbed.simulation.SimulatedFederation;
 import java.time.Instant;
 import java.util.List;
 
 /**
  * Appends records that no current lead wrote (foreign records) to the decision log. Such records must never become
- * effective. The only exception is the barrier of a competing term, which simulates a restored etcd that grants one
- * epoch twice.
+ * effective. The only exception is the opening record of a competing leadership term, which simulates a restored etcd
+ * that grants one epoch twice.
  */
 public final class ForeignRecordWriter {
     private static final String RANDOM = "strays";
@@ -24,10 +24,10 @@ public final class ForeignRecordWriter {
     private static final String RIVAL = "rival";
 
     private final SimulatedFederation world;
-    private final Engine engine;
+    private final DiscreteEventEngine engine;
 
     /** Whether the next term of a lead gets a competing term with the same epoch. */
-    private boolean rival;
+    private boolean injectCompetingTerm;
 
     public ForeignRecordWriter(SimulatedFederation world) {
         this.world = world;
@@ -35,41 +35,42 @@ public final class ForeignRecordWriter {
     }
 
     /**
-     * Appends one foreign record. Does nothing while the log has no barrier, because the first barrier decides which
-     * system owns the log.
+     * Appends one record that no current lead wrote. Does nothing until a leader has opened a term, because the first
+     * such record decides which installation owns the log.
      */
     void inject() {
-        DecisionFold fold = world.checker.fold;
-        if (fold.systemId().isEmpty()) {
+        DecisionLogReducer reducer = world.checker.reducer;
+        if (reducer.systemId().isEmpty()) {
             return;
         }
         Stamp above = new Stamp(world.etcd.revision() + 1, 0);
-        List<Decision> known = List.copyOf(fold.decisions().values());
+        List<Decision> known = List.copyOf(reducer.decisions().values());
         int kind = engine.random(RANDOM).nextInt(known.isEmpty() ? 2 : 5);
         switch (kind) {
             case 0 -> world.append(Decision.barrier(above, NAME, "another", now(), NAME));
-            case 1 -> rival = true;
+            case 1 -> injectCompetingTerm = true;
             default -> {
-                Decision again = known.get(engine.random(RANDOM).nextInt(known.size()));
-                Stamp last = fold.last();
+                Decision duplicate = known.get(engine.random(RANDOM).nextInt(known.size()));
+                Stamp last = reducer.last();
                 world.append(
                         switch (kind) {
                             case 2 ->
-                                again.refreshed(new Stamp(last.epoch(), last.seq() + 2), fold.term(), now(), NAME);
-                            case 3 -> again.refreshed(new Stamp(last.epoch(), last.seq() + 1), NAME, now(), NAME);
-                            default -> again.refreshed(new Stamp(above.epoch(), 1), NAME, now(), NAME);
+                                duplicate.refreshed(
+                                        new Stamp(last.epoch(), last.seq() + 2), reducer.term(), now(), NAME);
+                            case 3 -> duplicate.refreshed(new Stamp(last.epoch(), last.seq() + 1), NAME, now(), NAME);
+                            default -> duplicate.refreshed(new Stamp(above.epoch(), 1), NAME, now(), NAME);
                         });
             }
         }
     }
 
     /**
-     * Appends the barrier of a competing term with the same epoch, if one is scheduled. Called when a lead sends the
-     * first barrier of its term.
+     * Opens a competing leadership term with the same epoch, if one is scheduled. Called when a new leader sends the
+     * barrier record that opens its own term.
      */
     public void termBegins(Decision barrier) {
-        if (rival) {
-            rival = false;
+        if (injectCompetingTerm) {
+            injectCompetingTerm = false;
             world.append(Decision.barrier(barrier.stamp(), RIVAL, barrier.systemId(), now(), RIVAL));
         }
     }

@@ -10,7 +10,7 @@ import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.Pending;
+import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
@@ -20,9 +20,9 @@ import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.testbed.simulation.SimulatedFederation;
 import io.qonnect.testbed.simulation.model.SimCronJobs;
+import io.qonnect.testbed.simulation.model.SimCrossClusterLinks;
+import io.qonnect.testbed.simulation.model.SimKafkaTopics;
 import io.qonnect.testbed.simulation.model.SimLead;
-import io.qonnect.testbed.simulation.model.SimLinks;
-import io.qonnect.testbed.simulation.model.SimLog;
 import io.qonnect.testbed.simulation.model.SimMember;
 import io.qonnect.testbed.simulation.model.SimUsers;
 import java.util.ArrayList;
@@ -35,7 +35,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that all components run where the last wishes want them, and that nothing else runs anywhere. */
+/**
+ * Checks that all components run where their applications' final versions want them, and that nothing else runs
+ * anywhere.
+ */
 public final class ConvergenceChecker {
     private final SimulatedFederation world;
     private final List<String> missing = new ArrayList<>();
@@ -46,11 +49,11 @@ public final class ConvergenceChecker {
 
     /** Returns one message for each thing that has not converged yet. */
     public static List<String> missing(SimulatedFederation world) {
-        ConvergenceChecker look = new ConvergenceChecker(world);
-        world.clusters.values().forEach(look::profile);
-        world.leads.stream().filter(SimLead::leads).forEach(look::trust);
-        world.users.apps().forEach(look::application);
-        return look.missing;
+        ConvergenceChecker convergenceChecker = new ConvergenceChecker(world);
+        world.clusters.values().forEach(convergenceChecker::profile);
+        world.leads.stream().filter(SimLead::leads).forEach(convergenceChecker::checkAllClustersTrusted);
+        world.users.apps().forEach(convergenceChecker::application);
+        return convergenceChecker.missing;
     }
 
     private void expect(boolean holds, String facts, Object... values) {
@@ -64,11 +67,11 @@ public final class ConvergenceChecker {
      * times, the lead avoids that cluster for a while. The federation has not converged during that time: components
      * may still move when the time ends, or when a new lead takes over that does not know of the losses.
      */
-    private void trust(SimLead lead) {
+    private void checkAllClustersTrusted(SimLead lead) {
         world.clusters.keySet().forEach(c -> expect(lead.trusts(c), "the lead gives nothing new to %s yet", c));
     }
 
-    /** Checks that the profile published by Assess matches the simulated cluster. */
+    /** Checks that a cluster's published profile matches the simulated cluster. */
     private void profile(SimMember cluster) {
         ClusterProfile profile = world.assess.profiles.get(cluster.name);
         if (profile == null) {
@@ -84,18 +87,18 @@ public final class ConvergenceChecker {
             missing.addAll(world.sources.differences(profile));
         }
         double power = cluster.node.reading(Metric.POWER);
-        Double said = profile.fact(Metric.POWER).value();
+        Double reportedValue = profile.fact(Metric.POWER).value();
         expect(
-                said != null && Math.abs(said - power) <= 0.021 * power,
+                reportedValue != null && Math.abs(reportedValue - power) <= 0.021 * power,
                 "%s takes %f W; its profile says %s",
                 cluster.name,
                 power,
-                String.valueOf(said));
+                String.valueOf(reportedValue));
     }
 
     private void application(AppKey app) {
         Wish wish = world.users.wishes.get(app);
-        var decision = world.checker.fold.decision(app);
+        var decision = world.checker.reducer.decision(app);
         if (world.linked) {
             List<Copy> copies = decision.map(Decision::copies).orElse(List.of());
             world.clusters.values().forEach(cluster -> missing.addAll(cluster.links.differences(app, copies)));
@@ -141,8 +144,8 @@ public final class ConvergenceChecker {
     }
 
     private void tombstones(AppKey app, String cluster) {
-        world.log.tail(SimLog.commands(cluster)).forEach((key, entry) -> {
-            if ((SimLinks.isKey(key)
+        world.log.tail(SimKafkaTopics.commands(cluster)).forEach((key, entry) -> {
+            if ((SimCrossClusterLinks.isKey(key)
                     ? key.equals(Links.KEY + app)
                     : ComponentKey.parse(key).application().equals(app))) {
                 expect(entry.value() == null, "commands.%s still holds %s", cluster, key);
@@ -159,7 +162,7 @@ public final class ConvergenceChecker {
                 wish.generation());
         // Do not check pending components that have data: they may rightly wait for the cluster with that data, even if
         // other clusters have room.
-        List<Pending> pending = decision.pending().stream()
+        List<PendingComponent> pending = decision.pending().stream()
                 .filter(p -> !decision.homes().containsKey(p.component()))
                 .toList();
         if (world.crowded && !decision.pending().isEmpty()) {
@@ -187,8 +190,8 @@ public final class ConvergenceChecker {
                 .<Set<String>>map(ObjectIds::listedBy)
                 .orElse(Set.of());
         Set<String> live = new TreeSet<>(cluster.inventory.objectsOf(key).keySet());
-        // Ignore a leftover PersistentVolumeClaim that the wish now assigns to another component. If that component has
-        // its claim in another cluster, the old claim stays here so that its data is not lost.
+        // Ignore a leftover PersistentVolumeClaim that the application version now assigns to another component. If
+        // that component has its claim in another cluster, the old claim stays here so that its data is not lost.
         if (!listed.contains(SimUsers.CLAIM)
                 && world.users.versions.lister(key.application(), SimUsers.CLAIM, wish.generation()) != null) {
             live.remove(SimUsers.CLAIM);
@@ -215,11 +218,11 @@ public final class ConvergenceChecker {
 
     /**
      * Checks the placement of serving copies while other components of the application are pending. A component with
-     * two copies is skipped: that component cannot move again while a pending consumer may still use its old copy.
+     * two copies is skipped: that component cannot move again while a pending caller may still use its old copy.
      */
     private void checkWhilePending(AppKey app, Wish wish, Decision decision) {
         List<String> pending =
-                decision.pending().stream().map(Pending::component).toList();
+                decision.pending().stream().map(PendingComponent::component).toList();
         List<String> placed = decision.copies().stream().map(Copy::component).toList();
         decision.copies().stream()
                 .filter(c -> c.state() == CopyState.Serving && !pending.contains(c.component()))
@@ -282,7 +285,7 @@ public final class ConvergenceChecker {
         world.clusters.values().forEach(c -> member(c, key, copy));
     }
 
-    /** Checks that the newest score sheet gives no reason to move a copy. */
+    /** Checks that the newest cluster scores give no reason to move a {@link Copy}. */
     private void place(AppKey app, Wish wish, Decision decision, Copy copy) {
         ComponentKey key = app.component(copy.component());
         ScoreSheet sheet = world.score.sheets.get(app);
@@ -307,13 +310,13 @@ public final class ConvergenceChecker {
     private boolean canMoveTo(String cluster, ComponentKey key, Decision decision, Copy copy) {
         String failure =
                 decision.failures().getOrDefault(key.component(), Map.of()).get(cluster);
-        boolean rightly = failure != null && (world.isBroken(key, cluster) || isCausedByConsumer(key, failure));
-        return !rightly && (!world.crowded || world.cluster(cluster).takesOneMore(key, copy.request()));
+        boolean justified = failure != null && (world.isBroken(key, cluster) || isCausedByConsumer(key, failure));
+        return !justified && (!world.crowded || world.cluster(cluster).takesOneMore(key, copy.request()));
     }
 
     /**
-     * Whether a provider's failed move is explained by a consumer that the simulation has broken on purpose. For
-     * example, an API and its frontend move together, and the frontend fails in the broken cluster. The lead cannot
+     * Whether a component's failed move is explained by a caller (consumer) that the simulation has broken on purpose.
+     * For example, an API and its frontend move together, and the frontend fails in the broken cluster. The lead cannot
      * know that the API is not at fault, so it rolls back the API's move too.
      */
     private boolean isCausedByConsumer(ComponentKey provider, String failure) {
@@ -331,22 +334,23 @@ public final class ConvergenceChecker {
     static boolean isGood(String cluster, List<Candidate> candidates) {
         return candidates.stream()
                 .filter(c -> c.cluster().equals(cluster))
-                .anyMatch(here -> candidates.stream().noneMatch(c -> isBetter(c, here)));
+                .anyMatch(current -> candidates.stream().noneMatch(c -> isBetter(c, current)));
     }
 
-    private static boolean isBetter(Candidate there, Candidate here) {
-        return there.tierRank() == here.tierRank()
-                ? there.total() > here.total()
-                        && MoveGainCalculator.of(there, here) >= SimulatedFederation.LEAST_IMPROVEMENT
-                : there.tierRank() < here.tierRank();
+    private static boolean isBetter(Candidate alternative, Candidate current) {
+        return alternative.tierRank() == current.tierRank()
+                ? alternative.total() > current.total()
+                        && MoveGainCalculator.of(alternative, current) >= SimulatedFederation.MIN_IMPROVEMENT
+                : alternative.tierRank() < current.tierRank();
     }
 
     /**
-     * Checks that the last command in the topic is the command of the running copy, because a new agent would read only
-     * that command.
+     * Checks that the last command in the topic is the command of the running {@link Copy}, because a new agent would
+     * read only that command.
      */
     private void checkLastCommand(ComponentKey key, Copy copy) {
-        SimLog.Entry entry = world.log.tail(SimLog.commands(copy.cluster())).get(key.toString());
+        SimKafkaTopics.Entry entry =
+                world.log.tail(SimKafkaTopics.commands(copy.cluster())).get(key.toString());
         Command command = entry != null && entry.value() instanceof byte[] value ? world.log.command(value) : null;
         expect(
                 command != null
@@ -362,7 +366,7 @@ public final class ConvergenceChecker {
         if (!cluster.name.equals(copy.cluster())) {
             expect(!cluster.objects.running.containsKey(key), "%s runs in %s, too", key, cluster.name);
         } else if (cluster.serves(key)) {
-            Stamp stamp = cluster.objects.clean(key);
+            Stamp stamp = cluster.objects.healthyPodsStamp(key);
             expect(
                     copy.stamp().equals(stamp),
                     "%s in %s runs by %s, not by %s",

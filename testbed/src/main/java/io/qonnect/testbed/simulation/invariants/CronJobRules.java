@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that planned moves never duplicate, skip or abort a run of a CronJob. Failovers are exempt, because a failover
- * does not wait for the old copy. The exemption lasts from the loss or failure of a copy until the CronJob has one
- * serving copy again.
+ * does not wait for the old {@link Copy}. The exemption lasts from the loss or failure of a copy until the CronJob has
+ * one serving copy again.
  */
 public final class CronJobRules {
     private final SimulatedFederation world;
@@ -36,8 +36,8 @@ public final class CronJobRules {
     private final Map<AppKey, NavigableMap<Long, String>> started = new HashMap<>();
 
     /**
-     * Failover decisions, as term/sequence. A decision is a failover if a copy with the CronJob was in a Lost cluster,
-     * or if the decision retired such a copy because the copy was broken.
+     * Failover decisions, as term/sequence. A decision is a failover if a {@link Copy} with the CronJob was in a Lost
+     * cluster, or if the decision retired such a copy because the copy was broken.
      */
     private final Set<String> failovers = new HashSet<>();
 
@@ -56,7 +56,10 @@ public final class CronJobRules {
     /** The time at which each effective decision was made. */
     private final Map<Stamp, Long> decidedAt = new HashMap<>();
 
-    /** Stops of failed copies, as stamp/component/cluster. These stops do not wait for active runs to finish. */
+    /**
+     * Commands that stop failed copies, as decision stamp/component/cluster. They do not wait for running Jobs to
+     * finish.
+     */
     private final Set<String> failedStops = new HashSet<>();
 
     CronJobRules(SimulatedFederation world) {
@@ -75,14 +78,16 @@ public final class CronJobRules {
         }
     }
 
-    /** Whether a serving copy is retired without draining, and the lead has read that its pods no longer work. */
+    /**
+     * Whether a serving {@link Copy} is retired without draining, and the lead has read that its pods no longer work.
+     */
     private boolean isRetiredBroken(Copy old, Decision after) {
         Copy now = after.copy(old.component(), old.cluster());
         ComponentKey key = Objects.requireNonNull(after.application()).component(old.component());
         return old.state() == CopyState.Serving
                 && now != null
                 && now.state() == CopyState.Retired
-                && world.checker.health.isBroken(after.lead(), key, old);
+                && world.checker.lastCopyRules.isBroken(after.lead(), key, old);
     }
 
     /** Returns the copies that have the CronJob, or had it until they were retired. */
@@ -118,8 +123,8 @@ public final class CronJobRules {
     }
 
     /**
-     * Whether the lead retires a copy without an orderly hand-over of its CronJob. Either the copy failed while the
-     * CronJob was active, or the copy did not confirm the CronJob's suspension in time.
+     * Whether the lead retires a {@link Copy} without an orderly hand-over of its CronJob. Either the copy failed while
+     * the CronJob was active, or the copy did not confirm the CronJob's suspension in time.
      */
     private boolean isGivenUp(Copy old, Decision after) {
         Copy now = after.copy(old.component(), old.cluster());

@@ -4,17 +4,17 @@ import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.DecisionFold;
-import io.qonnect.kb.decision.DecisionFold.Verdict;
+import io.qonnect.kb.decision.DecisionLogReducer;
+import io.qonnect.kb.decision.DecisionLogReducer.Verdict;
 import io.qonnect.kb.decision.DecisionTrigger;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
-import io.qonnect.testbed.history.ReferenceFold;
+import io.qonnect.testbed.history.ReferenceLogReducer;
 import io.qonnect.testbed.simulation.Invariant;
 import io.qonnect.testbed.simulation.InvariantViolation;
 import io.qonnect.testbed.simulation.SimulatedFederation;
-import io.qonnect.testbed.simulation.model.SimLog;
+import io.qonnect.testbed.simulation.model.SimKafkaTopics;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,25 +32,25 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InvariantChecker {
     private final SimulatedFederation world;
-    public final DecisionFold fold = new DecisionFold();
-    private final ReferenceFold reference = new ReferenceFold();
+    public final DecisionLogReducer reducer = new DecisionLogReducer();
+    private final ReferenceLogReducer reference = new ReferenceLogReducer();
 
-    /** The newest decision of each application according to the {@link ReferenceFold}. */
+    /** The newest decision of each application according to the {@link ReferenceLogReducer}. */
     private final Map<AppKey, Decision> newest = new TreeMap<>();
 
-    public final CopyRules copies;
+    public final CopyLifecycleRules copies;
     public final LeadRules leads;
-    public final SheetRules sheets = new SheetRules();
-    public final ExclusiveRules exclusives = new ExclusiveRules();
-    public final LastCopyRules health;
-    public final HandoverRules handovers;
-    public final CronJobRules runs;
+    public final ScoreSheetRules sheets = new ScoreSheetRules();
+    public final ExclusiveComponentRules exclusives = new ExclusiveComponentRules();
+    public final LastHealthyCopyRules lastCopyRules;
+    public final ObjectHandoverRules handovers;
+    public final CronJobRules cronJobRules;
     private long effective;
 
     /** Number of effective decisions before each offset of the decision log. */
     private final List<Long> effectiveBefore = new ArrayList<>();
 
-    /** Whether the record at each offset of the decision log is effective, as judged by the fold. */
+    /** Whether the record at each offset of the decision log is effective, as judged by {@link #reducer}. */
     private final List<Verdict> verdicts = new ArrayList<>();
 
     /** Number of effective decisions that the lead knew when it made each decision, by term/sequence. */
@@ -59,7 +59,7 @@ public final class InvariantChecker {
     /** The last decision that each lead made, by lead/application. */
     private final Map<String, Decision> last = new HashMap<>();
 
-    /** The highest stamp that each agent has acted on, by cluster/component. */
+    /** The highest decision stamp that each agent has acted on, by cluster/component. */
     private final Map<String, Stamp> acted = new TreeMap<>();
 
     /** Copies that an effective decision retired, by cluster/component/stamp. */
@@ -72,11 +72,11 @@ public final class InvariantChecker {
 
     public InvariantChecker(SimulatedFederation world) {
         this.world = world;
-        copies = new CopyRules(world);
+        copies = new CopyLifecycleRules(world);
         leads = new LeadRules(world);
-        health = new LastCopyRules(world);
-        handovers = new HandoverRules(world);
-        runs = new CronJobRules(world);
+        lastCopyRules = new LastHealthyCopyRules(world);
+        handovers = new ObjectHandoverRules(world);
+        cronJobRules = new CronJobRules(world);
     }
 
     /**
@@ -84,10 +84,10 @@ public final class InvariantChecker {
      * last decision in this term, or else the newest decision that the lead has read from the log. Also records
      * {@code after} as the lead's last decision.
      */
-    public Optional<Decision> before(Decision after, DecisionFold of) {
+    public Optional<Decision> before(Decision after, DecisionLogReducer source) {
         AppKey app = Objects.requireNonNull(after.application());
         Decision own = last.put(after.lead() + "/" + app, after);
-        return own != null && own.term().equals(after.term()) ? Optional.of(own) : of.decision(app);
+        return own != null && own.term().equals(after.term()) ? Optional.of(own) : source.decision(app);
     }
 
     public void decided(Decision decision, long known) {
@@ -99,37 +99,37 @@ public final class InvariantChecker {
      * state as the whole log.
      */
     public void trimmed(int before) {
-        DecisionFold left = new DecisionFold();
-        List<SimLog.@Nullable Entry> log = world.log.topic(SimLog.DECISIONS);
+        DecisionLogReducer left = new DecisionLogReducer();
+        List<SimKafkaTopics.@Nullable Entry> log = world.log.topic(SimKafkaTopics.DECISIONS);
         for (int offset = before; offset < log.size(); offset++) {
-            SimLog.Entry entry = Objects.requireNonNull(log.get(offset));
+            SimKafkaTopics.Entry entry = Objects.requireNonNull(log.get(offset));
             left.accept(offset, (Decision) Objects.requireNonNull(entry.value()));
         }
         InvariantViolation.unless(
-                left.decisions().equals(fold.decisions())
-                        && left.last().equals(fold.last())
-                        && left.term().equals(fold.term()),
+                left.decisions().equals(reducer.decisions())
+                        && left.last().equals(reducer.last())
+                        && left.term().equals(reducer.term()),
                 Invariant.S2,
                 "the log from %d on is not the whole state: it ends at %s of %s, not at %s of %s, or holds other"
                         + " decisions",
                 before,
                 left.last(),
                 left.term(),
-                fold.last(),
-                fold.term());
+                reducer.last(),
+                reducer.term());
     }
 
     public long effectiveBefore(int offset) {
         return offset == 0 ? 0 : effectiveBefore.get(offset);
     }
 
-    /** Returns the verdict of the fold on the record at an offset. */
+    /** Returns whether the decision at a log offset took effect, as judged by {@link #reducer}. */
     public Verdict verdict(int offset) {
         return verdicts.get(offset);
     }
 
     private boolean isEffective(Decision record) {
-        boolean counts = reference.accept(record) == ReferenceFold.Standing.Effective;
+        boolean counts = reference.accept(record) == ReferenceLogReducer.RecordStatus.Effective;
         AppKey application = record.application();
         if (counts && application != null) {
             newest.compute(
@@ -141,15 +141,15 @@ public final class InvariantChecker {
 
     public void appended(long offset, Decision decision) {
         effectiveBefore.add(effective);
-        long epochBefore = fold.epoch();
+        long epochBefore = reducer.epoch();
         var before = decision.application() == null
                 ? Optional.<Decision>empty()
                 : Optional.ofNullable(newest.get(decision.application()));
-        Verdict verdict = fold.accept(offset, decision);
+        Verdict verdict = reducer.accept(offset, decision);
         verdicts.add(verdict);
         InvariantViolation.unless(
                 (verdict == Verdict.Effective) == isEffective(decision)
-                        && fold.decisions().equals(newest),
+                        && reducer.decisions().equals(newest),
                 Invariant.S1,
                 "record %s of term %s is %s for the fold, or what it holds is not what the rule says",
                 decision.stamp(),
@@ -183,10 +183,10 @@ public final class InvariantChecker {
         world.count("decided by " + (trigger == null ? decision.kind().name() : trigger.type()));
         copies.effective(before.orElse(null), decision);
         sheets.effective(before.orElse(null), decision);
-        BindingRules.effective(decision);
+        ProviderBindingRules.effective(decision);
         handovers.effective(decision);
-        runs.effective(before.orElse(null), decision);
-        before.ifPresent(b -> noteRetirements(b, decision));
+        cronJobRules.effective(before.orElse(null), decision);
+        before.ifPresent(b -> recordRetirements(b, decision));
     }
 
     private static String text(Decision decision) {
@@ -205,7 +205,7 @@ public final class InvariantChecker {
                 + (decision.pending().isEmpty() ? "" : " pending " + decision.pending());
     }
 
-    private void noteRetirements(Decision before, Decision after) {
+    private void recordRetirements(Decision before, Decision after) {
         for (Copy old : before.copies()) {
             Optional<Copy> now = after.copies().stream()
                     .filter(c ->
@@ -263,19 +263,19 @@ public final class InvariantChecker {
         }
         boolean stillWanted =
                 unwanted.getOrDefault(command.component(), Stamp.NONE).isBelow(command.stamp());
-        SimLog.Entry newest =
-                world.log.newest(SimLog.commands(cluster), command.component().toString());
-        Stamp standing = newest != null && newest.value() instanceof byte[] value
+        SimKafkaTopics.Entry newest = world.log.newest(
+                SimKafkaTopics.commands(cluster), command.component().toString());
+        Stamp currentStamp = newest != null && newest.value() instanceof byte[] value
                 ? world.log.command(value).stamp()
                 : Stamp.NONE;
         InvariantViolation.unless(
-                world.cluster(cluster).areCommandsStalled() || !command.stamp().isBelow(standing),
+                world.cluster(cluster).areCommandsStalled() || !command.stamp().isBelow(currentStamp),
                 Invariant.S10,
                 "%s deletes %s at %s, though a command at %s stands there already",
                 cluster,
                 command.component(),
                 command.stamp(),
-                standing);
+                currentStamp);
         boolean replaced = !world.users.isExclusive(command.component().application());
         if (replaced && served && why.wanted() && stillWanted && why.before() != CopyState.Preparing) {
             InvariantViolation.unless(

@@ -2,14 +2,14 @@ package io.qonnect.testbed.simulation.invariants;
 
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.DecisionFold;
-import io.qonnect.kb.decision.DecisionFold.Verdict;
+import io.qonnect.kb.decision.DecisionLogReducer;
+import io.qonnect.kb.decision.DecisionLogReducer.Verdict;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.planner.output.OutgoingRecord;
 import io.qonnect.testbed.simulation.Invariant;
 import io.qonnect.testbed.simulation.InvariantViolation;
 import io.qonnect.testbed.simulation.SimulatedFederation;
-import io.qonnect.testbed.simulation.model.SimLog;
+import io.qonnect.testbed.simulation.model.SimKafkaTopics;
 import io.qonnect.testbed.simulation.model.SimUsers;
 import java.util.HashSet;
 import java.util.Set;
@@ -19,22 +19,22 @@ import org.jspecify.annotations.Nullable;
 public final class LeadRules {
     private final SimulatedFederation world;
 
-    /** Terms in which the lead was notified that an append had an unknown outcome. */
-    private final Set<String> broken = new HashSet<>();
+    /** Leadership terms in which the lead was notified that an append had an unknown outcome. */
+    private final Set<String> termsWithUnknownAppend = new HashSet<>();
 
     LeadRules(SimulatedFederation world) {
         this.world = world;
     }
 
-    /** Checks that a term begins above the highest epoch that the lead has read. */
-    public static void checkTermStart(Decision barrier, DecisionFold fold) {
+    /** Checks that a leadership term begins above the highest epoch that the lead has read. */
+    public static void checkTermStart(Decision barrier, DecisionLogReducer reducer) {
         InvariantViolation.unless(
-                barrier.seq() > 0 || barrier.epoch() > fold.epoch(),
+                barrier.seq() > 0 || barrier.epoch() > reducer.epoch(),
                 Invariant.S1,
                 "%s begins a term at epoch %d; the highest that it has read is %d",
                 barrier.lead(),
                 barrier.epoch(),
-                fold.epoch());
+                reducer.epoch());
     }
 
     /**
@@ -63,7 +63,7 @@ public final class LeadRules {
 
     /** Records that the lead was notified of an append with unknown outcome. */
     public void appendFailed(String term) {
-        broken.add(term);
+        termsWithUnknownAppend.add(term);
     }
 
     /**
@@ -72,7 +72,7 @@ public final class LeadRules {
      */
     public void checkAppend(Decision decision) {
         InvariantViolation.unless(
-                !broken.contains(decision.term()),
+                !termsWithUnknownAppend.contains(decision.term()),
                 Invariant.S1,
                 "%s appends %s, and does not know the outcome of an earlier append of its term",
                 decision.lead(),
@@ -84,12 +84,15 @@ public final class LeadRules {
      * end offset.
      */
     public void checkDecision(
-            Decision decision, @Nullable String lease, DecisionFold fold, Set<String> readToTheirEnds) {
+            Decision decision, @Nullable String lease, DecisionLogReducer reducer, Set<String> readToTheirEnds) {
         checkLease(lease, decision.lead() + " decides");
-        checkOwnTerm(decision.term(), fold, decision.lead() + " decides " + decision.stamp());
+        checkOwnTerm(decision.term(), reducer, decision.lead() + " decides " + decision.stamp());
         InvariantViolation.unless(
-                readToTheirEnds.containsAll(
-                        Set.of(SimLog.APPLICATIONS, SimLog.SHEETS, SimLog.CLUSTERS, SimLog.PROFILES)),
+                readToTheirEnds.containsAll(Set.of(
+                        SimKafkaTopics.APPLICATIONS,
+                        SimKafkaTopics.SHEETS,
+                        SimKafkaTopics.CLUSTERS,
+                        SimKafkaTopics.PROFILES)),
                 Invariant.S1,
                 "%s decides %s and has read only %s to their ends",
                 decision.lead(),
@@ -100,11 +103,12 @@ public final class LeadRules {
     /**
      * Checks a command before it is sent.
      *
-     * @param tail stamp of the newest command with that key that the lead has read from the topic
+     * @param tail decision stamp of the newest command with that key that the lead has read from the topic
      */
-    public void checkSend(OutgoingRecord outgoing, String term, @Nullable String lease, DecisionFold fold, Stamp tail) {
+    public void checkSend(
+            OutgoingRecord outgoing, String term, @Nullable String lease, DecisionLogReducer reducer, Stamp tail) {
         checkLease(lease, "carries");
-        checkOwnTerm(term, fold, "carries " + outgoing.stamp());
+        checkOwnTerm(term, reducer, "carries " + outgoing.stamp());
         byte[] value = outgoing.value();
         if (outgoing.cluster() == null || value == null) {
             return;
@@ -127,17 +131,22 @@ public final class LeadRules {
                 command.generation());
     }
 
-    private void checkLease(@Nullable String lease, String who) {
+    private void checkLease(@Nullable String lease, String replica) {
         InvariantViolation.unless(
-                lease != null && world.etcd.mayBelieve(lease),
+                lease != null && world.etcd.mayAssumeLeaseHeld(lease),
                 Invariant.S1,
                 "%s after its lease %s",
-                who,
+                replica,
                 String.valueOf(lease));
     }
 
-    private static void checkOwnTerm(String term, DecisionFold fold, String who) {
+    private static void checkOwnTerm(String term, DecisionLogReducer reducer, String replica) {
         InvariantViolation.unless(
-                fold.term().equals(term), Invariant.S1, "%s in term %s; its fold is in %s", who, term, fold.term());
+                reducer.term().equals(term),
+                Invariant.S1,
+                "%s in term %s; its fold is in %s",
+                replica,
+                term,
+                reducer.term());
     }
 }

@@ -7,8 +7,8 @@ import io.qonnect.kb.score.ScoreTerm;
 import java.util.List;
 
 /**
- * Computes the gain of a move independently of the code that decides on moves. Each wish of the simulation has exactly
- * one objective.
+ * Computes the gain of a move independently of the code that decides on moves. Each application of the simulation has
+ * exactly one objective.
  */
 final class MoveGainCalculator {
     private MoveGainCalculator() {}
@@ -22,19 +22,19 @@ final class MoveGainCalculator {
         if (to.terms().size() != 1 || from.terms().size() != 1) {
             return Double.NaN;
         }
-        ScoreTerm there = to.terms().get(0);
-        ScoreTerm here = from.terms().get(0);
-        if (there.state() != FactState.Fresh || here.state() != FactState.Fresh) {
+        ScoreTerm targetTerm = to.terms().get(0);
+        ScoreTerm sourceTerm = from.terms().get(0);
+        if (targetTerm.state() != FactState.Fresh || sourceTerm.state() != FactState.Fresh) {
             return Double.NaN;
         }
-        List<Double> a = values(there);
-        List<Double> b = values(here);
+        List<Double> a = values(targetTerm);
+        List<Double> b = values(sourceTerm);
         double more = 0;
         for (int i = 0; i < a.size(); i++) {
             double greater = Math.max(a.get(i), b.get(i));
             more += greater == 0 ? 0 : 100 * (a.get(i) - b.get(i)) / greater / a.size();
         }
-        return there.objective().equals(Objective.performance) ? more : -more;
+        return targetTerm.objective().equals(Objective.performance) ? more : -more;
     }
 
     private static List<Double> values(ScoreTerm term) {

@@ -2,7 +2,7 @@ package io.qonnect.testbed.simulation.invariants;
 
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.testbed.simulation.Engine;
+import io.qonnect.testbed.simulation.DiscreteEventEngine;
 import io.qonnect.testbed.simulation.Invariant;
 import io.qonnect.testbed.simulation.InvariantViolation;
 import io.qonnect.testbed.simulation.SimulatedFederation;
@@ -18,19 +18,19 @@ import java.util.TreeMap;
  * cluster.
  */
 public final class ReplayChecker {
-    private static final long STEP = 500 * Engine.MS;
+    private static final long STEP = 500 * DiscreteEventEngine.MS;
 
     /**
      * Longest time to wait for a leader. An election can take long, because a restored etcd at first grants epochs that
      * are too low.
      */
-    private static final long LONGEST_ELECTION = 40_000 * Engine.MS;
+    private static final long MAX_ELECTION_NANOS = 40_000 * DiscreteEventEngine.MS;
 
     /** Additional time to run once there is a leader. */
-    private static final long SETTLING_TIME = 3_000 * Engine.MS;
+    private static final long SETTLING_TIME = 3_000 * DiscreteEventEngine.MS;
 
     private final SimulatedFederation world;
-    private final Engine engine;
+    private final DiscreteEventEngine engine;
 
     public ReplayChecker(SimulatedFederation world) {
         this.world = world;
@@ -45,13 +45,13 @@ public final class ReplayChecker {
                 .max()
                 .ifPresent(engine::runUntil);
         engine.trace(() -> "everything starts again and reads all topics");
-        Map<AppKey, Decision> before = new TreeMap<>(world.checker.fold.decisions());
+        Map<AppKey, Decision> before = new TreeMap<>(world.checker.reducer.decisions());
         long changes = changes();
         world.leads.forEach(SimLead::kill);
         world.clusters.values().forEach(SimMember::restartAgent);
         world.assess.replay();
         world.score.replay();
-        long end = engine.now() + LONGEST_ELECTION;
+        long end = engine.now() + MAX_ELECTION_NANOS;
         while (engine.now() < end && world.leads.stream().noneMatch(SimLead::leads)) {
             engine.runUntil(engine.now() + STEP);
         }
@@ -59,9 +59,9 @@ public final class ReplayChecker {
                 world.leads.stream().anyMatch(SimLead::leads),
                 Invariant.Liveness,
                 "nobody leads %d s after all leads started again",
-                LONGEST_ELECTION / 1_000_000_000);
+                MAX_ELECTION_NANOS / 1_000_000_000);
         engine.runUntil(engine.now() + SETTLING_TIME);
-        Map<AppKey, Decision> after = world.checker.fold.decisions();
+        Map<AppKey, Decision> after = world.checker.reducer.decisions();
         InvariantViolation.unless(
                 before.keySet().equals(after.keySet()),
                 Invariant.S3,

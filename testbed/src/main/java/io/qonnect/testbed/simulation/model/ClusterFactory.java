@@ -33,8 +33,8 @@ public final class ClusterFactory {
     }
 
     /**
-     * Returns a registration with a unique gateway address. Because the addresses differ, binding a consumer to another
-     * cluster causes a new roll-out of the consumer.
+     * Returns a registration with a unique gateway address. Because the addresses differ, pointing a calling component
+     * at another cluster rolls that component out again.
      */
     public static ClusterRegistration registration(ClusterProfile profile) {
         return ClusterRegistration.open(
@@ -50,28 +50,28 @@ public final class ClusterFactory {
      * Returns the allocatable resources of the cluster's node. The values are those of the QONNECT paper, or barely
      * enough for a few pods if clusters can run out of room in this run.
      */
-    static Resources allocatable(SimulatedFederation world, ClusterProfile like) {
-        Resources all = like.capacity().allocatable();
+    static Resources allocatable(SimulatedFederation world, ClusterProfile template) {
+        Resources all = template.capacity().allocatable();
         long pods = world.crowded ? world.engine.random("room").nextLong(3, 11) : 0;
         return pods == 0
                 ? all
                 : new Resources(Bookinfo.REQUEST.cpuMillis() * pods, all.memoryBytes(), all.storageBytes(), all.pods());
     }
 
-    private static ClusterProfile named(ClusterProfile like, String name) {
+    private static ClusterProfile named(ClusterProfile template, String name) {
         return new ClusterProfile(
                 name,
-                like.registered(),
-                like.tier(),
-                like.region(),
-                like.gatewayAddress(),
-                like.labels(),
-                like.cordoned(),
-                like.ready(),
-                like.notReadyReason(),
-                like.facts(),
-                like.capacity(),
-                like.incarnation(),
-                like.sequence());
+                template.registered(),
+                template.tier(),
+                template.region(),
+                template.gatewayAddress(),
+                template.labels(),
+                template.cordoned(),
+                template.ready(),
+                template.notReadyReason(),
+                template.facts(),
+                template.capacity(),
+                template.incarnation(),
+                template.sequence());
     }
 }

@@ -7,8 +7,8 @@ import io.qonnect.kb.decision.CronJobHandover;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.record.Json;
-import io.qonnect.kb.report.BatchWork;
-import io.qonnect.testbed.simulation.Engine;
+import io.qonnect.kb.report.BatchJobStatus;
+import io.qonnect.testbed.simulation.DiscreteEventEngine;
 import io.qonnect.testbed.simulation.SimulatedFederation;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,7 +30,7 @@ public final class SimCronJobs {
     public static final String ID = "CronJob/" + NAME;
 
     /** Time between two scheduled runs. A run is identified by its scheduled time. */
-    public static final long PERIOD = 2_000 * Engine.MS;
+    public static final long PERIOD = 2_000 * DiscreteEventEngine.MS;
 
     private static final class CronJob {
         final long created;
@@ -45,8 +45,8 @@ public final class SimCronJobs {
             this.created = created;
         }
 
-        BatchWork.Schedule report(boolean quiet) {
-            return new BatchWork.Schedule(
+        BatchJobStatus.Schedule report(boolean quiet) {
+            return new BatchJobStatus.Schedule(
                     NAME,
                     quiet,
                     lastRun < 0 ? null : Instant.EPOCH.plusNanos(lastRun),
@@ -55,12 +55,12 @@ public final class SimCronJobs {
     }
 
     private final SimulatedFederation world;
-    private final Engine engine;
+    private final DiscreteEventEngine engine;
     private final SimMember cluster;
     private final Map<AppKey, CronJob> cronJobs = new TreeMap<>();
 
     /** The last state of deleted CronJobs, which exists only in the agent's memory. */
-    private final Map<ComponentKey, BatchWork.Schedule> deleted = new TreeMap<>();
+    private final Map<ComponentKey, BatchJobStatus.Schedule> deleted = new TreeMap<>();
 
     SimCronJobs(SimulatedFederation world, SimMember cluster) {
         this.world = world;
@@ -93,14 +93,14 @@ public final class SimCronJobs {
         CronJob cronJob = cronJobs.computeIfAbsent(app, none -> new CronJob(engine.now()));
         boolean suspended = manifest.at("/spec/suspend").asBoolean();
         if (cronJob.suspended && !suspended) {
-            JsonNode told = manifest.at("/metadata/annotations").path(CronJobHandover.LAST_RUN);
-            long lastRun = told.isTextual()
-                    ? Duration.between(Instant.EPOCH, Instant.parse(told.asText()))
+            JsonNode annotation = manifest.at("/metadata/annotations").path(CronJobHandover.LAST_RUN);
+            long lastRun = annotation.isTextual()
+                    ? Duration.between(Instant.EPOCH, Instant.parse(annotation.asText()))
                             .toNanos()
                     : engine.now();
             cronJob.lastRun = Math.max(cronJob.lastRun, lastRun);
             world.count("CronJob handed over");
-            world.checker.runs.checkResume(app, cluster.name, due(), cronJob.lastRun);
+            world.checker.cronJobRules.checkResume(app, cluster.name, due(), cronJob.lastRun);
         }
         cronJob.suspended = suspended;
         cronJob.forbids = manifest.at("/spec/concurrencyPolicy").asText().equals("Forbid");
@@ -113,7 +113,7 @@ public final class SimCronJobs {
         CronJob cronJob =
                 Objects.requireNonNull(cronJobs.remove(command.component().application()));
         deleted.put(command.component(), cronJob.report(true));
-        cronJob.runs.forEach(run -> world.checker.runs.checkAbort(cluster.name, command, run));
+        cronJob.runs.forEach(run -> world.checker.cronJobRules.checkAbort(cluster.name, command, run));
     }
 
     private long due() {
@@ -127,7 +127,7 @@ public final class SimCronJobs {
             return;
         }
         engine.trace(() -> cluster.name + " starts the run " + run / PERIOD + " of " + app);
-        world.checker.runs.checkStart(app, cluster.name, run, cronJob.forbids);
+        world.checker.cronJobRules.checkStart(app, cluster.name, run, cronJob.forbids);
         cronJob.lastRun = run;
         cronJob.runs.add(run);
         reportHolder(app);
@@ -153,19 +153,19 @@ public final class SimCronJobs {
     }
 
     /** Returns the CronJob status and active runs that the agent reports for the newest command of a component. */
-    BatchWork work(Command newest) {
+    BatchJobStatus batchJobStatus(Command newest) {
         ComponentKey key = newest.component();
         if (newest.action() != Command.Action.Run) {
-            return new BatchWork(Stream.ofNullable(deleted.get(key)).toList(), List.of());
+            return new BatchJobStatus(Stream.ofNullable(deleted.get(key)).toList(), List.of());
         }
         CronJob cronJob = cronJobs.get(key.application());
         if (cronJob == null || !cluster.inventory.has(key, ID)) {
-            return BatchWork.NONE;
+            return BatchJobStatus.NONE;
         }
-        return new BatchWork(
+        return new BatchJobStatus(
                 List.of(cronJob.report(cronJob.suspended)),
                 cronJob.runs.stream()
-                        .map(run -> new BatchWork.Run(NAME + "-" + run / PERIOD, NAME, null, false))
+                        .map(run -> new BatchJobStatus.Run(NAME + "-" + run / PERIOD, NAME, null, false))
                         .toList());
     }
 }

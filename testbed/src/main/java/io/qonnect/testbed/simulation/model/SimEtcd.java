@@ -1,6 +1,6 @@
 package io.qonnect.testbed.simulation.model;
 
-import io.qonnect.testbed.simulation.Engine;
+import io.qonnect.testbed.simulation.DiscreteEventEngine;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * is the epoch.
  */
 public final class SimEtcd {
-    private final Engine engine;
+    private final DiscreteEventEngine engine;
     private final long ttl;
     private @Nullable String holder;
     private long expires;
@@ -20,7 +20,7 @@ public final class SimEtcd {
     /** Leases that etcd has lost. Their holders have not noticed the loss yet. */
     private final Set<String> lost = new TreeSet<>();
 
-    public SimEtcd(Engine engine, long ttl) {
+    public SimEtcd(DiscreteEventEngine engine, long ttl) {
         this.engine = engine;
         this.ttl = ttl;
     }
@@ -71,7 +71,7 @@ public final class SimEtcd {
      * Whether a correct replica may still believe that it holds the lease: either the lease is valid, or etcd lost the
      * lease without the holder's knowledge.
      */
-    public boolean mayBelieve(String lease) {
+    public boolean mayAssumeLeaseHeld(String lease) {
         return lost.contains(lease) || (lease.equals(holder) && engine.now() < expires);
     }
 

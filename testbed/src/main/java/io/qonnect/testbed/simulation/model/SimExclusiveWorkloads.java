@@ -3,16 +3,17 @@ package io.qonnect.testbed.simulation.model;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
-import io.qonnect.testbed.simulation.Engine;
+import io.qonnect.testbed.simulation.DiscreteEventEngine;
 import io.qonnect.testbed.simulation.SimulatedFederation;
 import io.qonnect.testbed.simulation.faults.Fault;
 import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The workloads of exclusive components in one member cluster, and the writes that the agent and the watchdog make to
- * those workloads. Agent and watchdog are models around the production classes in {@link SimFence}. Each write names
- * the resource version that was read. A write may arrive late, and is refused if another write came first.
+ * The workloads of exclusive components (which must never run in two clusters) in one member cluster, and the writes
+ * that the agent and the watchdog make to those workloads. Agent and watchdog are models around the production classes
+ * in {@link SimWatchdogFence}. Each write names the resource version that was read. A write may arrive late, and is refused if
+ * another write came first.
  */
 public final class SimExclusiveWorkloads {
     private static final String PREPARED = "prepared";
@@ -21,7 +22,7 @@ public final class SimExclusiveWorkloads {
     /**
      * A workload as the API server stores it.
      *
-     * @param stamp stamp of the command that last wrote the workload
+     * @param stamp decision stamp of the command that last wrote the workload
      * @param runs whether the workload has replicas
      * @param mark marker that the watchdog left when it last stopped the workload; contains the workload's stamp at
      *     that stop and an id of the agent's period of silence
@@ -33,13 +34,14 @@ public final class SimExclusiveWorkloads {
     }
 
     private final SimulatedFederation world;
-    private final Engine engine;
+    private final DiscreteEventEngine engine;
     private final SimMember cluster;
-    private final SimFence fence;
+    private final SimWatchdogFence fence;
     private final Map<ComponentKey, Workload> workloads = new TreeMap<>();
 
     /**
-     * For each component, the stamp of the command that the agent refused as too old to start an exclusive workload.
+     * For each component, the decision stamp of the command that the agent refused as too old to start an exclusive
+     * workload.
      */
     private final Map<ComponentKey, Stamp> refused = new TreeMap<>();
 
@@ -50,10 +52,10 @@ public final class SimExclusiveWorkloads {
         this.world = world;
         this.engine = world.engine;
         this.cluster = cluster;
-        this.fence = new SimFence(engine, cluster.name, this::stop);
+        this.fence = new SimWatchdogFence(engine, cluster.name, this::stop);
     }
 
-    SimFence fence() {
+    SimWatchdogFence fence() {
         return fence;
     }
 
@@ -76,23 +78,23 @@ public final class SimExclusiveWorkloads {
     }
 
     /** Runs the newest command of a component. */
-    void run(int life, Command command) {
-        run(life, command, 0);
+    void run(int processNumber, Command command) {
+        run(processNumber, command, 0);
     }
 
-    private void run(int life, Command command, int tries) {
+    private void run(int processNumber, Command command, int tries) {
         ComponentKey key = command.component();
-        if (!cluster.isNewest(life, command)) {
+        if (!cluster.isNewest(processNumber, command)) {
             return;
         }
-        if (!fence.isHeard()) {
-            retry(life, command, tries);
+        if (!fence.hasAckedHeartbeat()) {
+            retry(processNumber, command, tries);
             return;
         }
         Workload live = workloads.get(key);
-        boolean stands = live != null && !live.isFenced();
+        boolean isRunning = live != null && !live.isFenced();
         boolean newer = live == null || command.stamp().isAbove(live.stamp());
-        if (!stands && !(newer && fence.isAnswered(command.heard()))) {
+        if (!isRunning && !(newer && fence.isAnswered(command.heard()))) {
             world.count("exclusive not started by an old command");
             refused.put(key, command.stamp());
             cluster.reportComponent(key);
@@ -100,44 +102,44 @@ public final class SimExclusiveWorkloads {
         }
         refused.remove(key);
         if (live == null) {
-            prepare(life, command, tries);
+            prepare(processNumber, command, tries);
         } else if (live.runs() && live.stamp().equals(command.stamp())) {
             cluster.reportComponent(key);
         } else {
-            start(life, command, live.version(), tries);
+            start(processNumber, command, live.version(), tries);
         }
     }
 
-    private void retry(int life, Command command, int tries) {
-        long pause = (50L << Math.min(tries, MAX_DOUBLINGS)) * Engine.MS;
-        engine.after(pause, cluster.name + " tries again", () -> run(life, command, tries + 1));
+    private void retry(int processNumber, Command command, int tries) {
+        long pause = (50L << Math.min(tries, MAX_DOUBLINGS)) * DiscreteEventEngine.MS;
+        engine.after(pause, cluster.name + " tries again", () -> run(processNumber, command, tries + 1));
     }
 
     /** Creates the workload with zero replicas first, so that the watchdog knows the workload before any pod runs. */
-    private void prepare(int life, Command command, int tries) {
+    private void prepare(int processNumber, Command command, int tries) {
         write("prepares", () -> {
-            if (workloads.containsKey(command.component()) || !cluster.isNewest(life, command)) {
-                retry(life, command, tries);
+            if (workloads.containsKey(command.component()) || !cluster.isNewest(processNumber, command)) {
+                retry(processNumber, command, tries);
                 return;
             }
             int version = ++versions;
             workloads.put(command.component(), new Workload(command.stamp(), false, PREPARED, version));
             engine.after(engine.span(cluster.name, 1, 10), cluster.name + " prepared", () -> {
-                if (fence.isHeard()) {
-                    start(life, command, version, tries);
+                if (fence.hasAckedHeartbeat()) {
+                    start(processNumber, command, version, tries);
                 } else {
-                    retry(life, command, tries);
+                    retry(processNumber, command, tries);
                 }
             });
         });
     }
 
-    private void start(int life, Command command, int version, int tries) {
+    private void start(int processNumber, Command command, int version, int tries) {
         write("starts", () -> {
             Workload live = workloads.get(command.component());
             if (live == null || live.version() != version) {
                 world.count("late write refused");
-                retry(life, command, tries);
+                retry(processNumber, command, tries);
                 return;
             }
             workloads.put(command.component(), new Workload(command.stamp(), true, live.mark(), ++versions));
@@ -161,7 +163,7 @@ public final class SimExclusiveWorkloads {
         refused.remove(key);
     }
 
-    /** Stops all workloads that the watchdog has not yet stopped during this period of silence. */
+    /** Stops all workloads that the watchdog has not yet stopped during the agent's current period of silence. */
     private void stop(String silence) {
         workloads.forEach((key, seen) -> {
             String mark = seen.stamp().text() + " " + silence;

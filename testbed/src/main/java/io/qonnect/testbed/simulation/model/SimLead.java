@@ -8,24 +8,24 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.score.ScoreSheet;
-import io.qonnect.planner.lead.Effect;
-import io.qonnect.planner.lead.Input;
 import io.qonnect.planner.lead.InputArrival;
 import io.qonnect.planner.lead.LeadCore;
-import io.qonnect.planner.lead.Settings;
-import io.qonnect.planner.leadership.Leadership;
+import io.qonnect.planner.lead.LeadCoreSettings;
+import io.qonnect.planner.lead.LeadEffect;
+import io.qonnect.planner.lead.LeadInput;
+import io.qonnect.planner.leadership.LeadershipStateMachine;
 import io.qonnect.planner.liveness.ClusterState;
 import io.qonnect.planner.output.LinkRecord;
 import io.qonnect.planner.output.OutgoingRecord;
-import io.qonnect.testbed.simulation.Engine;
+import io.qonnect.testbed.simulation.DiscreteEventEngine;
 import io.qonnect.testbed.simulation.Invariant;
 import io.qonnect.testbed.simulation.InvariantViolation;
 import io.qonnect.testbed.simulation.SimulatedFederation;
 import io.qonnect.testbed.simulation.faults.Fault;
-import io.qonnect.testbed.simulation.invariants.CallRules;
 import io.qonnect.testbed.simulation.invariants.LeadRules;
+import io.qonnect.testbed.simulation.invariants.ServiceReachabilityRules;
 import io.qonnect.testbed.simulation.invariants.ShadowLead;
-import io.qonnect.testbed.simulation.invariants.SilenceRules;
+import io.qonnect.testbed.simulation.invariants.SilentClusterRules;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -42,16 +42,16 @@ public final class SimLead {
     private static final int BATCH = 40;
 
     private final SimulatedFederation world;
-    private final CallRules calls;
-    private final Engine engine;
+    private final ServiceReachabilityRules calls;
+    private final DiscreteEventEngine engine;
     public final String name;
-    private final Settings settings;
+    private final LeadCoreSettings settings;
     private final SplittableRandom random;
     private final SimLease lease;
-    private final SimProducer producer;
-    private final SimOutput output;
+    private final SimDecisionProducer producer;
+    private final SimLeadOutputSender output;
     private LeadCore core;
-    private SilenceRules silence;
+    private SilentClusterRules silence;
     private @Nullable ShadowLead shadow;
     private boolean inTopicRead;
     private final Map<String, Integer> positions = new HashMap<>();
@@ -59,45 +59,45 @@ public final class SimLead {
     /** End offset of each topic when the replica last started. */
     private final Map<String, Integer> ends = new HashMap<>();
 
-    private final SimCatchUp catchUp;
+    private final SimOffsetCatchUp catchUp;
 
     private long pausedUntil;
-    private int life;
+    private int incarnation;
     private String term = "";
     private long epoch;
 
-    /** Whether the lead's core has received an input since the core last made decisions. */
+    /** Whether the decision logic has received an input since it last made decisions. */
     private boolean hasNewInput;
 
     private long wakeAt;
 
-    public SimLead(SimulatedFederation world, String name, Settings settings) {
+    public SimLead(SimulatedFederation world, String name, LeadCoreSettings settings) {
         this.world = world;
-        this.calls = new CallRules(world);
+        this.calls = new ServiceReachabilityRules(world);
         this.engine = world.engine;
         this.name = name;
         this.settings = settings;
         this.random = engine.random(name);
         this.lease = new SimLease(world, this, name, settings.leaseTtl());
-        this.producer = new SimProducer(world, this, name);
-        this.output = new SimOutput(world, name);
-        this.catchUp = new SimCatchUp(world, this);
+        this.producer = new SimDecisionProducer(world, this, name);
+        this.output = new SimLeadOutputSender(world, name);
+        this.catchUp = new SimOffsetCatchUp(world, this);
         core = new LeadCore(settings);
         silence = silence();
         start();
     }
 
-    private SilenceRules silence() {
-        return new SilenceRules(name, settings, world.clusters.keySet());
+    private SilentClusterRules silence() {
+        return new SilentClusterRules(name, settings, world.clusters.keySet());
     }
 
     private void start() {
-        int mine = ++life;
+        int ownIncarnation = ++incarnation;
         shadow = world.hasShadows ? new ShadowLead(settings) : null;
         hasNewInput = true;
         world.inputs().forEach(topic -> ends.put(topic, world.log.topic(topic).size()));
-        engine.after(engine.span(name, 0, 20), name + " starts", () -> tick(mine));
-        lease.start(mine);
+        engine.after(engine.span(name, 0, 20), name + " starts", () -> tick(ownIncarnation));
+        lease.start(ownIncarnation);
     }
 
     public void pause(long nanos) {
@@ -112,7 +112,7 @@ public final class SimLead {
         catchUp.forget();
         output.forget();
         world.checker.sheets.forget(name);
-        world.checker.health.forget(name);
+        world.checker.lastCopyRules.forget(name);
         calls.forget();
         term = "";
         producer.forget();
@@ -120,7 +120,7 @@ public final class SimLead {
     }
 
     public boolean leads() {
-        return core.phase() == Leadership.Phase.Leading;
+        return core.phase() == LeadershipStateMachine.Phase.Leading;
     }
 
     /** Whether the lead would place new copies on a cluster, judging only by the cluster's heartbeats. */
@@ -130,12 +130,12 @@ public final class SimLead {
 
     /** Whether the lead currently receives heartbeats from a cluster. */
     public boolean receivesHeartbeats(String cluster) {
-        return core.state(cluster).heard();
+        return core.state(cluster).receivesHeartbeats();
     }
 
     /** Returns the number of the replica's current process; each start increments it. */
-    int life() {
-        return life;
+    int incarnation() {
+        return incarnation;
     }
 
     String term() {
@@ -155,24 +155,24 @@ public final class SimLead {
     }
 
     /** Runs an action now, or when the replica's pause ends. The action is dropped if the replica is killed first. */
-    void runWhenAwake(int mine, Runnable body) {
-        if (mine != life) {
+    void runWhenAwake(int ownIncarnation, Runnable body) {
+        if (ownIncarnation != incarnation) {
             return;
         }
         if (engine.now() < pausedUntil) {
-            engine.after(pausedUntil - engine.now(), name + " resumes", () -> runWhenAwake(mine, body));
+            engine.after(pausedUntil - engine.now(), name + " resumes", () -> runWhenAwake(ownIncarnation, body));
         } else {
             body.run();
         }
     }
 
-    private void tick(int mine) {
-        runWhenAwake(mine, () -> {
+    private void tick(int ownIncarnation) {
+        runWhenAwake(ownIncarnation, () -> {
             for (String topic : world.inputs()) {
                 if (isBehind(topic) && random.nextInt(5) > 0) {
                     read(topic);
                 }
-                if (mine != life) {
+                if (ownIncarnation != incarnation) {
                     return;
                 }
             }
@@ -180,10 +180,10 @@ public final class SimLead {
             if (hasNewInput || engine.now() >= wakeAt) {
                 hasNewInput = false;
                 silence.onTick(engine.now(), leads());
-                handle(new Input.Drained());
+                handle(new LeadInput.EndOfBatch());
             }
             output.sendPending(core.maySend(engine.now()), this);
-            engine.after(engine.span(name, 1, 25), name + " tick", () -> tick(mine));
+            engine.after(engine.span(name, 1, 25), name + " tick", () -> tick(ownIncarnation));
         });
     }
 
@@ -193,7 +193,7 @@ public final class SimLead {
     }
 
     private void read(String topic) {
-        List<SimLog.@Nullable Entry> log = world.log.topic(topic);
+        List<SimKafkaTopics.@Nullable Entry> log = world.log.topic(topic);
         int start = world.log.start(topic);
         int from = positions.getOrDefault(topic, start);
         if (from < start) {
@@ -201,7 +201,7 @@ public final class SimLead {
             kill();
             return;
         }
-        if (topic.equals(SimLog.DECISIONS) && !positions.containsKey(topic)) {
+        if (topic.equals(SimKafkaTopics.DECISIONS) && !positions.containsKey(topic)) {
             producer.begin(world.checker.effectiveBefore(start));
         }
         positions.put(topic, from);
@@ -209,60 +209,60 @@ public final class SimLead {
             shadow.topic();
         }
         inTopicRead = true;
-        int most = 1 + random.nextInt(BATCH);
-        for (int offset = from; offset < log.size() && most > 0; offset++) {
-            SimLog.Entry entry = log.get(offset);
+        int max = 1 + random.nextInt(BATCH);
+        for (int offset = from; offset < log.size() && max > 0; offset++) {
+            SimKafkaTopics.Entry entry = log.get(offset);
             positions.put(topic, offset + 1);
             if (entry != null) {
                 record(topic, offset, entry);
-                most--;
+                max--;
             }
         }
         inTopicRead = false;
     }
 
-    private void record(String topic, int offset, SimLog.Entry entry) {
+    private void record(String topic, int offset, SimKafkaTopics.Entry entry) {
         Object value = entry.value();
         if (output.tail(topic, entry.key(), value)) {
             return;
         }
         if (value instanceof Wish wish) {
-            handle(new Input.WishRead(0, wish));
+            handle(new LeadInput.WishRead(0, wish));
             output.wish(wish);
         } else if (value instanceof ClusterRegistration registration) {
-            handle(new Input.RegistrationRead(registration.name(), registration));
+            handle(new LeadInput.RegistrationRead(registration.name(), registration));
         } else if (value instanceof ClusterProfile profile) {
-            handle(new Input.ProfileRead(profile));
+            handle(new LeadInput.ProfileRead(profile));
         } else if (value instanceof ScoreSheet sheet) {
             world.checker.sheets.read(name, sheet);
-            handle(new Input.SheetRead(sheet));
+            handle(new LeadInput.SheetRead(sheet));
         } else if (value instanceof Report report) {
             boolean old = offset < ends.getOrDefault(topic, 0);
             String cluster = topic.substring("reports.".length());
-            world.checker.health.read(name, cluster, report.component());
+            world.checker.lastCopyRules.read(name, cluster, report.component());
             calls.onReport(cluster, report.links());
             silence.onReport(cluster, report, old, engine.now());
-            handle(new Input.ReportRead(cluster, report, old));
+            handle(new LeadInput.ReportRead(cluster, report, old));
         } else if (value instanceof Decision decision) {
             decision(offset, decision);
         }
     }
 
     private void decision(int offset, Decision decision) {
-        Stamp before = core.fold().last();
-        handle(new Input.DecisionRead(offset, decision));
-        if (!core.fold().last().equals(before) && decision.application() != null) {
+        Stamp before = core.decisionLog().last();
+        handle(new LeadInput.DecisionRead(offset, decision));
+        if (!core.decisionLog().last().equals(before) && decision.application() != null) {
             producer.effective(decision);
             output.decision(decision);
         }
         LeadRules.checkAfterRead(decision, world.checker.verdict(offset), epoch, term);
     }
 
-    void handle(Input input) {
+    void handle(LeadInput input) {
         output.input(input);
-        hasNewInput |= !(input instanceof Input.Drained);
+        hasNewInput |= !(input instanceof LeadInput.EndOfBatch);
         InputArrival arrival = new InputArrival(engine.now(), Instant.EPOCH.plusNanos(engine.now()));
-        List<Effect> effects = core.handle(arrival, input);
+        List<LeadEffect> effects = core.handle(arrival, input);
         if (shadow != null && inTopicRead) {
             shadow.read(arrival, input);
         } else if (shadow != null) {
@@ -281,71 +281,74 @@ public final class SimLead {
                 shadowed);
     }
 
-    private void applyEffect(Effect effect) {
-        if (effect instanceof Effect.Append append) {
+    private void applyEffect(LeadEffect effect) {
+        if (effect instanceof LeadEffect.Append append) {
             Decision decision = append.decision();
             world.checker.leads.checkAppend(decision);
             if (decision.application() != null) {
                 world.checker.sheets.checkDecision(decision);
-                Optional<Decision> before = world.checker.before(decision, core.fold());
-                world.checker.health.checkDecision(before, decision);
+                Optional<Decision> before = world.checker.before(decision, core.decisionLog());
+                world.checker.lastCopyRules.checkDecision(before, decision);
                 if (before.isEmpty()) {
                     AppKey app = decision.application();
                     world.checker.sheets.onFirstDecision(
                             decision,
-                            copy -> world.checker.health.isReported(
+                            copy -> world.checker.lastCopyRules.isReported(
                                     name, app.component(copy.component()), copy.cluster()));
                 }
                 silence.checkDecision(before, decision, engine.now());
                 before.ifPresent(last -> calls.checkDecision(last, decision, this::receivesHeartbeats));
-                world.checker.runs.onDecision(
+                world.checker.cronJobRules.onDecision(
                         before, decision, cluster -> core.state(cluster).reachable());
-                world.checker.leads.checkDecision(decision, lease.held(), core.fold(), catchUp.topics());
+                world.checker.leads.checkDecision(decision, lease.heldLease(), core.decisionLog(), catchUp.topics());
             } else {
-                LeadRules.checkTermStart(decision, core.fold());
+                LeadRules.checkTermStart(decision, core.decisionLog());
             }
             producer.append(decision);
-        } else if (effect instanceof Effect.EndTerm end) {
+        } else if (effect instanceof LeadEffect.EndTerm end) {
             endTerm(end);
-        } else if (effect instanceof Effect.Trim trim) {
+        } else if (effect instanceof LeadEffect.Trim trim) {
             trim((int) trim.before());
-        } else if (effect instanceof Effect.Ask ask) {
-            world.log.append(SimLog.RESCORE, ask.rescore().application().toString(), ask.rescore());
-        } else if (effect instanceof Effect.ReadReports read) {
-            catchUp.ask(new Input.ReportsReadTo(read.cluster(), read.askedNanos()));
-        } else if (effect instanceof Effect.Emit emit) {
+        } else if (effect instanceof LeadEffect.RequestRescore rescoreRequest) {
+            world.log.append(
+                    SimKafkaTopics.RESCORE,
+                    rescoreRequest.rescore().application().toString(),
+                    rescoreRequest.rescore());
+        } else if (effect instanceof LeadEffect.ReadReports read) {
+            catchUp.requestCatchUp(new LeadInput.ReportsReadTo(read.cluster(), read.askedNanos()));
+        } else if (effect instanceof LeadEffect.EmitEvent emit) {
             world.event(name, emit.event());
             silence.onEvent(emit.event(), engine.now());
-        } else if (effect instanceof Effect.WakeAt wake) {
+        } else if (effect instanceof LeadEffect.WakeAt wake) {
             wakeAt = wake.nanos();
         }
     }
 
-    /** Begins a term after the replica has won the leader key. */
+    /** Begins a leadership term after the replica has won the election in etcd. */
     void granted(long termEpoch, String termId) {
         term = termId;
         epoch = termEpoch;
         catchUp.forget();
         producer.open();
-        handle(new Input.TermGranted(termEpoch, termId));
+        handle(new LeadInput.TermGranted(termEpoch, termId));
     }
 
     /**
-     * Handles the acknowledgement of a record of the current term. After the barrier is acknowledged, the lead has to
-     * catch up to the end offsets of all input topics.
+     * Handles the acknowledgement of a record of the current term. After the term's opening (barrier) record is
+     * acknowledged, the lead has to catch up to the end offsets of all input topics.
      */
     void acked(Decision decision, int offset) {
-        handle(new Input.AppendAcked(decision.stamp(), offset));
+        handle(new LeadInput.AppendAcked(decision.stamp(), offset));
         if (decision.seq() == 0) {
             catchUp.begin();
             hasNewInput = true;
         }
     }
 
-    void askEnds() {
-        int end = world.log.topic(SimLog.DECISIONS).size();
-        handle(new Input.LogStart(world.log.start(SimLog.DECISIONS)));
-        handle(new Input.LogEnd(end, core.fold().nextOffset()));
+    void requestLogOffsets() {
+        int end = world.log.topic(SimKafkaTopics.DECISIONS).size();
+        handle(new LeadInput.LogStart(world.log.start(SimKafkaTopics.DECISIONS)));
+        handle(new LeadInput.LogEnd(end, core.decisionLog().nextOffset()));
     }
 
     /**
@@ -353,21 +356,21 @@ public final class SimLead {
      * the leader. The response may be lost.
      */
     private void trim(int before) {
-        int mine = life;
-        long delay = engine.chance("trim", 0.5) ? engine.span("trim", 1, 3_000) : Engine.MS;
+        int ownIncarnation = incarnation;
+        long delay = engine.chance("trim", 0.5) ? engine.span("trim", 1, 3_000) : DiscreteEventEngine.MS;
         boolean fails = world.injects("trim", Fault.TrimUnknown);
         engine.after(delay, "trim by " + name, () -> {
             if (!fails || engine.chance("trim", 0.5)) {
                 world.trim(before);
             }
-            Input answer = fails
-                    ? new Input.TrimFailed("unknown outcome")
-                    : new Input.LogStart(world.log.start(SimLog.DECISIONS));
-            runWhenAwake(mine, () -> handle(answer));
+            LeadInput answer = fails
+                    ? new LeadInput.TrimFailed("unknown outcome")
+                    : new LeadInput.LogStart(world.log.start(SimKafkaTopics.DECISIONS));
+            runWhenAwake(ownIncarnation, () -> handle(answer));
         });
     }
 
-    private void endTerm(Effect.EndTerm end) {
+    private void endTerm(LeadEffect.EndTerm end) {
         world.count("term ended: " + end.reason());
         engine.trace(() -> name + " ends its term: " + end.reason());
         term = "";
@@ -378,11 +381,11 @@ public final class SimLead {
 
     /** Checks a command or placement that is about to be sent. */
     void checkSend(OutgoingRecord outgoing, Stamp tail) {
-        world.checker.leads.checkSend(outgoing, term, lease.held(), core.fold(), tail);
+        world.checker.leads.checkSend(outgoing, term, lease.heldLease(), core.decisionLog(), tail);
     }
 
-    /** Checks links that are about to be sent. */
+    /** Checks cross-cluster Service routes that are about to be sent. */
     void checkSend(LinkRecord links) {
-        calls.checkLinks(links, core.fold()::decision);
+        calls.checkLinks(links, core.decisionLog()::decision);
     }
 }

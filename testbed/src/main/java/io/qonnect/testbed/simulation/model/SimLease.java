@@ -1,8 +1,8 @@
 package io.qonnect.testbed.simulation.model;
 
-import io.qonnect.planner.lead.Input;
+import io.qonnect.planner.lead.LeadInput;
 import io.qonnect.planner.leadership.LeaseGuard;
-import io.qonnect.testbed.simulation.Engine;
+import io.qonnect.testbed.simulation.DiscreteEventEngine;
 import io.qonnect.testbed.simulation.SimulatedFederation;
 import io.qonnect.testbed.simulation.faults.Fault;
 import java.time.Duration;
@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimLease {
     private final SimulatedFederation world;
-    private final Engine engine;
+    private final DiscreteEventEngine engine;
     private final SimLead lead;
     private final String name;
     private final Duration ttl;
-    private @Nullable String held;
+    private @Nullable String heldLease;
     private @Nullable LeaseGuard guard;
     private int campaigns;
-    private long stayOutUntil;
+    private long noCampaignUntil;
 
     SimLease(SimulatedFederation world, SimLead lead, String name, Duration ttl) {
         this.world = world;
@@ -30,43 +30,43 @@ final class SimLease {
         this.ttl = ttl;
     }
 
-    /** Starts campaigning. A new process does not know about leases of its predecessor. */
-    void start(int life) {
-        held = null;
+    /** Starts campaigning for leadership. A new process does not know about leases of its predecessor. */
+    void start(int incarnation) {
+        heldLease = null;
         guard = null;
-        engine.after(engine.span(name, 0, 300), name + " lease", () -> turn(life));
+        engine.after(engine.span(name, 0, 300), name + " lease", () -> runIteration(incarnation));
     }
 
     /** Returns the lease that the replica believes it holds; null = none. */
     @Nullable
-    String held() {
-        return held;
+    String heldLease() {
+        return heldLease;
     }
 
     /** Gives the lease up at the end of a term. In most cases the lease is revoked; otherwise it is left to expire. */
     void giveUp(long backOff) {
-        stayOutUntil = engine.now() + backOff;
-        String old = held;
-        held = null;
+        noCampaignUntil = engine.now() + backOff;
+        String old = heldLease;
+        heldLease = null;
         guard = null;
         if (old != null && engine.chance(name, 0.7)) {
             engine.after(engine.span(name, 1, 20), name + " revokes", () -> world.etcd.revoke(old));
         }
     }
 
-    private void turn(int life) {
-        lead.runWhenAwake(life, () -> {
-            if (held != null) {
-                renew(life, held);
-            } else if (engine.now() >= stayOutUntil) {
-                campaign(life);
+    private void runIteration(int incarnation) {
+        lead.runWhenAwake(incarnation, () -> {
+            if (heldLease != null) {
+                renew(incarnation, heldLease);
+            } else if (engine.now() >= noCampaignUntil) {
+                campaign(incarnation);
             }
-            engine.after(ttl.toNanos() / 5, name + " lease", () -> turn(life));
+            engine.after(ttl.toNanos() / 5, name + " lease", () -> runIteration(incarnation));
         });
     }
 
-    private void campaign(int life) {
-        String wanted = name + "/" + life + "/" + ++campaigns;
+    private void campaign(int incarnation) {
+        String wanted = name + "/" + incarnation + "/" + ++campaigns;
         long sentAt = engine.now();
         engine.after(engine.span(name, 1, 15), name + " campaigns", () -> {
             var epoch = world.etcd.campaign(wanted);
@@ -76,17 +76,17 @@ final class SimLease {
             engine.after(
                     engine.span(name, 1, 15),
                     name + " won",
-                    () -> lead.runWhenAwake(life, () -> {
+                    () -> lead.runWhenAwake(incarnation, () -> {
                         engine.trace(() -> name + " is granted epoch " + epoch.getAsLong());
-                        held = wanted;
+                        heldLease = wanted;
                         guard = LeaseGuard.granted(ttl, sentAt);
                         lead.granted(epoch.getAsLong(), wanted);
-                        lead.handle(new Input.LeaseRenewed(guard == null ? 0 : guard.mayActUntil()));
+                        lead.handle(new LeadInput.LeaseRenewed(guard == null ? 0 : guard.mayActUntil()));
                     }));
         });
     }
 
-    private void renew(int life, String lease) {
+    private void renew(int incarnation, String lease) {
         long sentAt = engine.now();
         if (world.injects(name, Fault.RenewalUnsent)) {
             return;
@@ -96,16 +96,16 @@ final class SimLease {
             engine.after(
                     engine.span(name, 1, 30),
                     name + " renewed",
-                    () -> lead.runWhenAwake(life, () -> {
-                        if (!lease.equals(held) || guard == null) {
+                    () -> lead.runWhenAwake(incarnation, () -> {
+                        if (!lease.equals(heldLease) || guard == null) {
                             return;
                         }
                         if (renewed) {
                             guard = guard.renewed(sentAt);
-                            lead.handle(new Input.LeaseRenewed(guard.mayActUntil()));
-                            lead.askEnds();
+                            lead.handle(new LeadInput.LeaseRenewed(guard.mayActUntil()));
+                            lead.requestLogOffsets();
                         } else {
-                            lead.handle(new Input.LeaseLost("the lease is gone"));
+                            lead.handle(new LeadInput.LeaseLost("the lease is gone"));
                         }
                     }));
         });

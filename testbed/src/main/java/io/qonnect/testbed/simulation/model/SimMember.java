@@ -11,7 +11,7 @@ import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.LinkReport;
 import io.qonnect.kb.report.Report;
-import io.qonnect.testbed.simulation.Engine;
+import io.qonnect.testbed.simulation.DiscreteEventEngine;
 import io.qonnect.testbed.simulation.SimulatedFederation;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,12 +29,12 @@ public final class SimMember {
     static final Duration HEARTBEAT = Duration.ofMillis(250);
 
     private final SimulatedFederation world;
-    private final Engine engine;
+    private final DiscreteEventEngine engine;
     public final String name;
     public final SimNode node;
-    private final Uplink uplink;
+    private final SimAgentConnection uplink;
     public final SimExclusiveWorkloads exclusives;
-    private int life;
+    private int incarnation;
     private long sequence;
     private int position;
 
@@ -52,20 +52,20 @@ public final class SimMember {
     private final Map<ComponentKey, Command> acted = new TreeMap<>();
 
     public final SimWorkloads objects;
-    public final SimLinks links;
-    public final SimInventory inventory;
+    public final SimCrossClusterLinks links;
+    public final SimObjectInventory inventory;
     public final SimCronJobs cronJobs;
 
-    public SimMember(SimulatedFederation world, ClusterProfile like) {
+    public SimMember(SimulatedFederation world, ClusterProfile template) {
         this.world = world;
         this.engine = world.engine;
-        this.name = like.cluster();
-        this.node = new SimNode(like, ClusterFactory.allocatable(world, like));
-        this.uplink = new Uplink(world, name, this::acknowledged);
+        this.name = template.cluster();
+        this.node = new SimNode(template, ClusterFactory.allocatable(world, template));
+        this.uplink = new SimAgentConnection(world, name, this::acknowledged);
         this.objects = new SimWorkloads(world, this);
-        this.inventory = new SimInventory(world, this);
+        this.inventory = new SimObjectInventory(world, this);
         this.cronJobs = new SimCronJobs(world, this);
-        this.links = new SimLinks(world, this);
+        this.links = new SimCrossClusterLinks(world, this);
         this.exclusives = new SimExclusiveWorkloads(world, this);
         if (world.hasWatchdogs) {
             exclusives.fence().watch();
@@ -74,7 +74,7 @@ public final class SimMember {
     }
 
     private void startAgent() {
-        int mine = ++life;
+        int ownIncarnation = ++incarnation;
         sequence = 0;
         position = 0;
         if (world.hasWatchdogs) {
@@ -84,10 +84,10 @@ public final class SimMember {
         links.agentStarts();
         cronJobs.agentStarts();
         engine.after(engine.span(name, 1, 50), name + " agent", () -> {
-            nodeReport(mine);
-            acted.keySet().forEach(k -> report(mine, k, null));
-            beat(mine);
-            poll(mine);
+            nodeReport(ownIncarnation);
+            acted.keySet().forEach(k -> report(ownIncarnation, k, null));
+            sendHeartbeat(ownIncarnation);
+            poll(ownIncarnation);
         });
     }
 
@@ -99,7 +99,7 @@ public final class SimMember {
     public void restartAgent() {
         if (engine.chance(name + " stops", 0.5)) {
             uplink.send(Report.HEARTBEAT_KEY, heartbeat(true));
-            life++;
+            incarnation++;
             engine.after(engine.span(name + " stops", 10, 3_000), name + " has an agent again", this::startAgent);
         } else {
             startAgent();
@@ -123,7 +123,7 @@ public final class SimMember {
     /** For the given time, keeps the agent from reading any command that is appended after this call. */
     public void stallCommands(long nanos) {
         stalledUntil = engine.now() + nanos;
-        stalledFromOffset = world.log.topic(SimLog.commands(name)).size();
+        stalledFromOffset = world.log.topic(SimKafkaTopics.commands(name)).size();
     }
 
     /**
@@ -150,14 +150,14 @@ public final class SimMember {
     /** Changes whether the node is ready. Workloads go on running, though the cluster counts as lost after a while. */
     public void ready(boolean now) {
         node.ready(now);
-        uplink.disturb();
-        nodeReport(life);
+        uplink.recordReadinessChange();
+        nodeReport(incarnation);
     }
 
-    /** Changes the readings of the node. */
+    /** Changes the node's power, price and bandwidth at random. */
     public void drift() {
         node.drift(engine.random(name));
-        nodeReport(life);
+        nodeReport(incarnation);
     }
 
     /** Whether there may be newer commands that the agent cannot read yet. */
@@ -165,10 +165,10 @@ public final class SimMember {
         return engine.now() < stalledUntil;
     }
 
-    private void beat(int mine) {
-        if (mine == life) {
+    private void sendHeartbeat(int ownIncarnation) {
+        if (ownIncarnation == incarnation) {
             uplink.send(Report.HEARTBEAT_KEY, heartbeat(false));
-            engine.after(HEARTBEAT.toNanos(), name + " beats", () -> beat(mine));
+            engine.after(HEARTBEAT.toNanos(), name + " beats", () -> sendHeartbeat(ownIncarnation));
         }
     }
 
@@ -185,27 +185,27 @@ public final class SimMember {
     }
 
     private String incarnation() {
-        return name + "-" + life;
+        return name + "-" + incarnation;
     }
 
-    private void poll(int mine) {
-        if (mine != life) {
+    private void poll(int ownIncarnation) {
+        if (ownIncarnation != incarnation) {
             return;
         }
         if (!uplink.isCut() || engine.now() < mutedUntil) {
-            unread().forEach(command -> act(mine, command));
+            unread().forEach(command -> executeCommand(ownIncarnation, command));
         }
-        engine.after(engine.span(name, 5, 30), name + " polls", () -> poll(mine));
+        engine.after(engine.span(name, 5, 30), name + " polls", () -> poll(ownIncarnation));
     }
 
     /** Returns the unread commands, reduced to the newest of each component as the production agent does. */
     private List<Command> unread() {
-        List<SimLog.@Nullable Entry> log = world.log.topic(SimLog.commands(name));
+        List<SimKafkaTopics.@Nullable Entry> log = world.log.topic(SimKafkaTopics.commands(name));
         int end = areCommandsStalled() ? stalledFromOffset : log.size();
         PendingCommands pending = new PendingCommands();
         while (position < end) {
-            SimLog.Entry entry = log.get(position++);
-            if (entry != null && SimLinks.isKey(entry.key())) {
+            SimKafkaTopics.Entry entry = log.get(position++);
+            if (entry != null && SimCrossClusterLinks.isKey(entry.key())) {
                 links.read(entry.key(), (byte[]) entry.value());
             } else if (entry != null && entry.value() instanceof byte[] bytes) {
                 pending.add(world.log.command(bytes));
@@ -215,12 +215,12 @@ public final class SimMember {
         return pending.drain();
     }
 
-    private void act(int mine, Command command) {
+    private void executeCommand(int ownIncarnation, Command command) {
         ComponentKey key = command.component();
         Command last = acted.get(key);
         if (last != null && command.stamp().isBelow(last.stamp())) {
             world.count("stale command dropped");
-            report(mine, key, "StaleCommand");
+            report(ownIncarnation, key, "StaleCommand");
             return;
         }
         Optional<ComponentKey> scheduler = inventory.holder(key.application(), SimCronJobs.ID);
@@ -228,20 +228,20 @@ public final class SimMember {
         world.checker.checkCommand(name, command);
         acted.put(key, command);
         if (command.action() == Command.Action.Run && world.users.isExclusive(key.application())) {
-            exclusives.run(mine, command);
+            exclusives.run(ownIncarnation, command);
         } else if (last != null && last.stamp().equals(command.stamp())) {
             if (command.action() == Command.Action.Run) {
                 inventory.run(command);
             }
-            report(mine, key, null);
+            report(ownIncarnation, key, null);
         } else if (command.action() == Command.Action.Run) {
             objects.apply(command);
         } else {
             exclusives.delete(key);
             objects.delete(command);
         }
-        // if the CronJob was handed over, send a new report for its former component, which no longer includes the
-        // CronJob
+        // if the CronJob now belongs to another component, send a new report for its former component, which no longer
+        // includes the CronJob
         scheduler
                 .filter(former -> !former.equals(key) && !inventory.has(former, SimCronJobs.ID))
                 .ifPresent(this::reportComponent);
@@ -251,8 +251,8 @@ public final class SimMember {
      * Whether the command is still current: the agent has not restarted since it read the command, and knows no newer
      * command for the component.
      */
-    boolean isNewest(int mine, Command command) {
-        return mine == life && command.equals(acted.get(command.component()));
+    boolean isNewest(int ownIncarnation, Command command) {
+        return ownIncarnation == incarnation && command.equals(acted.get(command.component()));
     }
 
     /**
@@ -264,19 +264,19 @@ public final class SimMember {
         engine.after(engine.span(name, 5, 50), name + " sees it", () -> {
             Command last = acted.get(key);
             if (last != null && last.action() == Command.Action.Run) {
-                exclusives.run(life, last);
+                exclusives.run(incarnation, last);
             }
         });
     }
 
     /** Reports the condition of a component. */
     void reportComponent(ComponentKey key) {
-        report(life, key, null);
+        report(incarnation, key, null);
     }
 
-    private void report(int mine, ComponentKey key, @Nullable String reason) {
+    private void report(int ownIncarnation, ComponentKey key, @Nullable String reason) {
         Command last = acted.get(key);
-        if (mine != life || last == null) {
+        if (ownIncarnation != incarnation || last == null) {
             return;
         }
         CopyCondition condition = exclusives.isRefused(last) ? CopyCondition.Fenced : objects.condition(last);
@@ -288,7 +288,7 @@ public final class SimMember {
         boolean left = condition == CopyCondition.Gone
                 && inventory.withData(key.application()).filter(key::equals).isPresent();
         report = left ? report.withKeptClaims("data") : objects.pulls(key) ? report.withDeadlinePaused() : report;
-        report = world.hasCronJobs ? report.withWork(cronJobs.work(last)) : report;
+        report = world.hasCronJobs ? report.withWork(cronJobs.batchJobStatus(last)) : report;
         uplink.send("component/" + key, Report.of(incarnation(), ++sequence, report));
         links.report(key.application());
     }
@@ -299,11 +299,11 @@ public final class SimMember {
 
     /** Reports the state of the node. */
     void reportNode() {
-        nodeReport(life);
+        nodeReport(incarnation);
     }
 
-    private void nodeReport(int mine) {
-        if (mine != life) {
+    private void nodeReport(int ownIncarnation) {
+        if (ownIncarnation != incarnation) {
             return;
         }
         Instant at = Instant.EPOCH.plusNanos(engine.now());
@@ -311,11 +311,13 @@ public final class SimMember {
     }
 
     /**
-     * Returns the stamp of a component's running pods. Empty if the cluster had a recent outage, or if a pod has failed
-     * since the pods became available.
+     * Returns the decision stamp of a component's running pods. Empty if the cluster had a recent outage, or if a pod
+     * has failed since the pods became available.
      */
     public Optional<Stamp> runsCleanly(ComponentKey key) {
-        return uplink.isCalm() && node.isReady() ? Optional.ofNullable(objects.clean(key)) : Optional.empty();
+        return uplink.isStable() && node.isReady()
+                ? Optional.ofNullable(objects.healthyPodsStamp(key))
+                : Optional.empty();
     }
 
     /**
@@ -342,7 +344,7 @@ public final class SimMember {
         return objects.serves(key);
     }
 
-    /** Returns the offset in its command topic before which the agent has applied all links. */
+    /** Returns the offset in its command topic before which the agent has applied all cross-cluster Service routes. */
     public int appliedUpTo() {
         return links.hasPending() ? 0 : position;
     }

@@ -26,13 +26,13 @@ public final class SimNode {
     /**
      * Creates a ready node.
      *
-     * @param like profile with the initial readings
+     * @param template profile with the initial readings
      * @param allocatable resources available to pods
      */
-    public SimNode(ClusterProfile like, Resources allocatable) {
+    public SimNode(ClusterProfile template, Resources allocatable) {
         this.allocatable = allocatable;
         for (Metric metric : MEASURED) {
-            Fact fact = like.fact(metric);
+            Fact fact = template.fact(metric);
             Double value = fact.value();
             readings.put(metric, value == null ? 0.0 : value);
         }
@@ -65,10 +65,10 @@ public final class SimNode {
      * @param requested requests of the pods that are bound to the node
      */
     public NodeReport report(Resources requested, Instant at) {
-        Map<String, NodeReading> said = new TreeMap<>();
-        readings.forEach((metric, value) ->
-                said.put(metric.id(), new NodeReading(Double.toString(value), metric.unit(), at, "measured")));
-        return new NodeReport(NAME, true, ready, true, allocatable, requested, Map.of(), said);
+        Map<String, NodeReading> reportedValues = new TreeMap<>();
+        readings.forEach((metric, value) -> reportedValues.put(
+                metric.id(), new NodeReading(Double.toString(value), metric.unit(), at, "measured")));
+        return new NodeReport(NAME, true, ready, true, allocatable, requested, Map.of(), reportedValues);
     }
 
     static String key() {

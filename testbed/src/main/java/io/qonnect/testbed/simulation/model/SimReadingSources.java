@@ -8,7 +8,7 @@ import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.ValueTrend;
 import io.qonnect.kb.record.Json;
-import io.qonnect.testbed.simulation.Engine;
+import io.qonnect.testbed.simulation.DiscreteEventEngine;
 import io.qonnect.testbed.simulation.SimulatedFederation;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,15 +26,15 @@ import java.util.TreeMap;
  * simulated clock.
  */
 public final class SimReadingSources {
-    /** The metric that the meters measure. */
+    /** The metric that each cluster's simulated meter measures. */
     public static final Objective WATER = new Objective("water.usage");
 
-    /** The metric that the market announces. */
+    /** The metric whose future values a simulated electricity market announces. */
     public static final Objective PRICE = new Objective("energy.price");
 
     private static final String RANDOM = "sources";
     private static final long SPEED = 60;
-    private static final long MEASURE_EVERY = 500 * Engine.MS;
+    private static final long MEASURE_EVERY = 500 * DiscreteEventEngine.MS;
     private static final Duration PRICE_LASTS = Duration.ofMinutes(5);
 
     /**
@@ -46,7 +46,7 @@ public final class SimReadingSources {
     public static final double HIGHEST = 3.5;
 
     private final SimulatedFederation world;
-    private final Engine engine;
+    private final DiscreteEventEngine engine;
     private final SplittableRandom random;
     private final Map<String, Meter> meters = new TreeMap<>();
 
@@ -98,7 +98,7 @@ public final class SimReadingSources {
      * Makes a cluster's meter alternate between the lowest and the highest value with each measurement, for the given
      * time.
      */
-    public void swing(String cluster, long nanos) {
+    public void oscillate(String cluster, long nanos) {
         meter(cluster).swingsUntil = engine.now() + nanos;
     }
 
@@ -110,8 +110,8 @@ public final class SimReadingSources {
         engine.after(MEASURE_EVERY, RANDOM, () -> measure(cluster, meter));
         if (world.faults()) {
             meter.value = next(meter);
-            // A meter does not fall silent directly after an outlier, but first sends a correct value. Otherwise Assess
-            // would rightly accept the outlier, because no later value contradicts it.
+            // A meter does not fall silent directly after an outlier, but first sends a correct value. Otherwise the
+            // product's outlier filter would rightly accept the outlier, because no later value contradicts it.
             if (engine.now() < meter.silentUntil && meter.inRow > 0) {
                 meter.inRow = 1;
                 return;
@@ -135,15 +135,15 @@ public final class SimReadingSources {
     }
 
     /**
-     * Publishes a cluster's price calendar. Prices vary, and may be negative, until the fault phase ends; after that
-     * the price is constant.
+     * Publishes a cluster's schedule of future prices. Prices vary, and may be negative, until the fault phase ends;
+     * after that the price is constant.
      */
     private void announce(String cluster) {
         ObjectNode reading = reading(cluster, PRICE, "EUR/kWh", "market");
         ArrayNode values = reading.putArray("values");
-        Instant calm = Instant.EPOCH.plusSeconds(world.options.faultySeconds() * SPEED);
+        Instant faultsEndedAt = Instant.EPOCH.plusSeconds(world.options.faultySeconds() * SPEED);
         Instant from = Instant.EPOCH;
-        for (; from.isBefore(calm); from = from.plus(PRICE_LASTS)) {
+        for (; from.isBefore(faultsEndedAt); from = from.plus(PRICE_LASTS)) {
             interval(values, from, PRICE_LASTS, random.nextDouble(-0.05, 0.3));
         }
         double last = random.nextDouble(0.1, 0.3);
@@ -169,15 +169,15 @@ public final class SimReadingSources {
     }
 
     private void publish(ObjectNode reading) {
-        world.log.append(SimLog.READINGS, "", new Sent(time(), Json.bytes(reading)));
+        world.log.append(SimKafkaTopics.READINGS, "", new SentReading(time(), Json.bytes(reading)));
     }
 
-    /** A record of {@code readings} with the broker's timestamp. */
-    static final class Sent {
+    /** A record of the {@code readings} topic with the broker's timestamp. */
+    static final class SentReading {
         final Instant at;
         final byte[] value;
 
-        private Sent(Instant at, byte[] value) {
+        private SentReading(Instant at, byte[] value) {
             this.at = at;
             this.value = value;
         }
@@ -202,10 +202,10 @@ public final class SimReadingSources {
     }
 
     /**
-     * Whether a published value is close enough to the true value: within the dead band in which Assess publishes no
-     * change.
+     * Whether a published value is close enough to the true value: so close that the product would not publish the
+     * difference.
      */
-    private static boolean isNear(double said, double value) {
-        return Math.abs(said - value) <= 0.021 * value;
+    private static boolean isNear(double reportedValue, double value) {
+        return Math.abs(reportedValue - value) <= 0.021 * value;
     }
 }

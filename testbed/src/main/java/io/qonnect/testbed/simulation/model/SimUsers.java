@@ -14,7 +14,7 @@ import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.record.Json;
-import io.qonnect.testbed.simulation.Engine;
+import io.qonnect.testbed.simulation.DiscreteEventEngine;
 import io.qonnect.testbed.simulation.SimulatedFederation;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -29,8 +29,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Simulates users who publish, change and delete applications. Also simulates the Intake task, which accepts their
- * specs.
+ * Simulates users who publish, change and delete applications. Also simulates the Kafka Streams stage Intake, which
+ * accepts their specs.
  */
 public final class SimUsers {
     private static final List<Objective> OBJECTIVES = List.of(Objective.energy, Objective.cost, Objective.performance);
@@ -50,7 +50,7 @@ public final class SimUsers {
     public final WishHistory versions = new WishHistory();
 
     private final SimulatedFederation world;
-    private final Engine engine;
+    private final DiscreteEventEngine engine;
     private final List<AppKey> apps = new ArrayList<>();
     public final Map<AppKey, Wish> wishes = new TreeMap<>();
     private final Map<Long, Wish> byGeneration = new TreeMap<>();
@@ -58,7 +58,7 @@ public final class SimUsers {
     /** Applications whose components must never run twice. */
     private final Set<AppKey> exclusive = new TreeSet<>();
 
-    /** Applications in which one component has claims. */
+    /** Applications in which one component has a PersistentVolumeClaim. */
     private final Set<AppKey> stateful = new TreeSet<>();
 
     /** Applications whose components are renamed, split and merged. */
@@ -105,19 +105,19 @@ public final class SimUsers {
         return groupings.containsKey(app);
     }
 
-    /** Whether a component has claims in a generation. */
+    /** Whether a component has a PersistentVolumeClaim in the given version of its application. */
     public boolean hasData(ComponentKey key, long ofGeneration) {
         return key.component().equals(versions.lister(key.application(), CLAIM, ofGeneration));
     }
 
-    /** Whether a component has claims in the newest wish. */
+    /** Whether a component has a PersistentVolumeClaim in the newest version of its application. */
     public boolean hasData(ComponentKey key) {
         return hasData(
                 key, Objects.requireNonNull(wishes.get(key.application())).generation());
     }
 
-    /** Publishes or deletes an application and schedules the next operation, until the first phase ends. */
-    public void act() {
+    /** Publishes or deletes an application and schedules the next operation, until the fault injection phase ends. */
+    public void runNextOperation() {
         if (world.faults()) {
             AppKey app = apps.get(engine.random("users").nextInt(apps.size()));
             if (engine.random("users").nextInt(7) == 0) {
@@ -125,19 +125,19 @@ public final class SimUsers {
             } else {
                 wish(app);
             }
-            engine.after(engine.span("users", 50, 3_000), "users", this::act);
+            engine.after(engine.span("users", 50, 3_000), "users", this::runNextOperation);
         }
     }
 
-    /** Publishes a random application now, if the first phase has not ended. */
-    public void wishForAny() {
+    /** Publishes a random application now, if the fault injection phase has not ended. */
+    public void publishRandomApplication() {
         if (world.faults()) {
             wish(apps.get(engine.random("any").nextInt(apps.size())));
         }
     }
 
-    /** Publishes the last wish of each application. For some applications, the last wish is a deletion. */
-    public void lastWishes() {
+    /** Publishes the final version of each application, or deletes the application. */
+    public void publishFinalVersions() {
         for (AppKey app : apps) {
             if (engine.chance("last", 0.2)) {
                 delete(app);
@@ -181,8 +181,8 @@ public final class SimUsers {
     }
 
     /**
-     * Gives the component a short grace period and an image tag with its generation. The tag shows which wish a command
-     * was rendered from.
+     * Gives the component a short grace period and an image tag with its generation. The tag shows which application
+     * version a command was rendered from.
      */
     private ComponentSpec versioned(ComponentSpec component, long generation) {
         List<JsonNode> objects = component.manifests().stream()
@@ -250,7 +250,7 @@ public final class SimUsers {
         return new Resources(cpu, request.memoryBytes(), request.storageBytes(), request.pods());
     }
 
-    /** Returns the resource request of a component's single pod in the wish of the given generation. */
+    /** Returns the resource request of a component's single pod in the given version of its application. */
     Resources request(ComponentKey key, long ofGeneration) {
         return Objects.requireNonNull(byGeneration.get(ofGeneration))
                 .wanted()
@@ -259,13 +259,14 @@ public final class SimUsers {
                 .request();
     }
 
-    /** Whether a wish names a component. */
+    /** Whether the given version of the application contains the component. */
     public boolean names(ComponentKey key, long ofGeneration) {
         return component(key, ofGeneration).isPresent();
     }
 
     /**
-     * Whether the wish of the given generation contains the component and allows the component in the given cluster.
+     * Whether the given version of the application contains the component and allows the component in the given
+     * cluster.
      */
     public boolean allows(ComponentKey key, String cluster, long ofGeneration) {
         return component(key, ofGeneration)
@@ -286,7 +287,7 @@ public final class SimUsers {
         return object;
     }
 
-    /** Returns the cooldown of a wish in seconds. */
+    /** Returns the minimum time between moves that a version of an application sets, in seconds. */
     public long cooldown(long ofGeneration) {
         Wish wish = byGeneration.get(ofGeneration);
         return wish == null || wish.spec() == null ? 0 : wish.spec().cooldownSeconds();
@@ -302,7 +303,7 @@ public final class SimUsers {
         wishes.put(wish.application(), wish);
         byGeneration.put(wish.generation(), wish);
         versions.add(wish);
-        world.log.append(SimLog.APPLICATIONS, wish.application().toString(), wish);
+        world.log.append(SimKafkaTopics.APPLICATIONS, wish.application().toString(), wish);
     }
 
     private static String text(Wish wish) {
@@ -322,11 +323,11 @@ public final class SimUsers {
     }
 
     /**
-     * Writes all accepted wishes again at a fixed interval, as Intake does. The interval is ten minutes in production
-     * and scaled down here.
+     * Writes all accepted applications again at a fixed interval, as the Kafka Streams stage Intake does. The interval
+     * is ten minutes in production and scaled down here.
      */
     public void republishWishes() {
-        wishes.forEach((app, wish) -> world.log.append(SimLog.APPLICATIONS, app.toString(), wish));
-        engine.after(10_000 * Engine.MS, "intake", this::republishWishes);
+        wishes.forEach((app, wish) -> world.log.append(SimKafkaTopics.APPLICATIONS, app.toString(), wish));
+        engine.after(10_000 * DiscreteEventEngine.MS, "intake", this::republishWishes);
     }
 }

@@ -6,7 +6,7 @@ import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.CopyCondition;
-import io.qonnect.testbed.simulation.Engine;
+import io.qonnect.testbed.simulation.DiscreteEventEngine;
 import io.qonnect.testbed.simulation.SimulatedFederation;
 import io.qonnect.testbed.simulation.faults.BrokenCluster;
 import io.qonnect.testbed.simulation.faults.Fault;
@@ -23,18 +23,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SimWorkloads {
     private final SimulatedFederation world;
-    private final Engine engine;
+    private final DiscreteEventEngine engine;
     private final SimMember cluster;
     private final String name;
 
     /** Running workloads by component. */
-    public final Map<ComponentKey, Running> running = new TreeMap<>();
+    public final Map<ComponentKey, WorkloadState> running = new TreeMap<>();
 
     /** Number of created, changed and deleted workloads. */
     private long changes;
 
     /** State of the workload of one component. */
-    static final class Running {
+    static final class WorkloadState {
         Command command;
         boolean available;
         boolean everAvailable;
@@ -57,13 +57,13 @@ public final class SimWorkloads {
         long downSince = -1;
 
         /**
-         * Stamp of the newest command whose pods became available; null if no pods became available, or if there was a
-         * failure afterwards.
+         * Decision stamp of the newest command whose pods became available; null if no pods became available, or if
+         * there was a failure afterwards.
          */
         @Nullable
         Stamp clean;
 
-        Running(Command command) {
+        WorkloadState(Command command) {
             this.command = command;
         }
     }
@@ -82,7 +82,7 @@ public final class SimWorkloads {
     /** Applies the objects of a command. */
     void apply(Command command) {
         ComponentKey key = command.component();
-        Running old = running.get(key);
+        WorkloadState old = running.get(key);
         boolean inherits = cluster.inventory.run(command);
         if (old != null && !old.stopping && rolledOut(old.command).equals(rolledOut(command)) && !old.failed) {
             old.everAvailable |= inherits;
@@ -95,7 +95,7 @@ public final class SimWorkloads {
             return;
         }
         changes++;
-        Running now = old == null || old.stopping ? new Running(command) : old;
+        WorkloadState now = old == null || old.stopping ? new WorkloadState(command) : old;
         if (now != old && world.users.isExclusive(key.application())) {
             world.checker.exclusives.start(key, name);
         }
@@ -124,12 +124,12 @@ public final class SimWorkloads {
                 .toList();
     }
 
-    private Resources request(Running one) {
+    private Resources request(WorkloadState one) {
         return world.users.request(one.command.component(), one.command.generation());
     }
 
     /** Binds the new pods to the node in place of the old pods, if there is room. */
-    private boolean schedule(ComponentKey key, Running one) {
+    private boolean schedule(ComponentKey key, WorkloadState one) {
         if (!one.scheduled) {
             Resources request = request(one);
             one.waits = !cluster.hasRoom(key, request);
@@ -155,22 +155,22 @@ public final class SimWorkloads {
     }
 
     private void roll(ComponentKey key, Command command) {
-        BrokenCluster.Way way = world.isBroken(key, name)
+        BrokenCluster.FailureMode way = world.isBroken(key, name)
                 ? Objects.requireNonNull(world.brokenCluster).way()
                 : null;
         if (way != null) {
             world.count("does not work there");
             world.count("does not work there: " + way);
         }
-        boolean fails = way == BrokenCluster.Way.Fails
+        boolean fails = way == BrokenCluster.FailureMode.Fails
                 || (world.faults()
                         && new SplittableRandom((name + key + command.generation()).hashCode()).nextDouble()
                                 < world.options.rate(Fault.RolloutFails));
-        if (way == BrokenCluster.Way.NeverReady) {
+        if (way == BrokenCluster.FailureMode.NeverReady) {
             return;
         }
         engine.after(pull(key, command) + engine.span(name, 20, 400), name + " rolls out", () -> {
-            Running now = running.get(key);
+            WorkloadState now = running.get(key);
             if (now != null && !now.stopping && now.command.stamp().equals(command.stamp()) && schedule(key, now)) {
                 now.pulls = false;
                 now.available = !fails;
@@ -183,10 +183,10 @@ public final class SimWorkloads {
                 }
                 cluster.reportComponent(key);
                 if (now.available && way != null) {
-                    long lives = way == BrokenCluster.Way.CrashesSoon
+                    long lifetime = way == BrokenCluster.FailureMode.CrashesSoon
                             ? engine.span(name + " crashes", 10, 300)
                             : engine.span(name + " crashes", 1_500, 4_000);
-                    engine.after(lives, name + " crashes", () -> crash(key, now, command, true));
+                    engine.after(lifetime, name + " crashes", () -> crash(key, now, command, true));
                 } else if (now.available && world.injects(name + " crashes", Fault.PodsCrash)) {
                     long soon = engine.span(name + " crashes", 10, 3_000);
                     engine.after(soon, name + " crashes", () -> {
@@ -201,7 +201,7 @@ public final class SimWorkloads {
 
     /** Returns the duration of the image pull; mostly 0, because the image is already there. */
     private long pull(ComponentKey key, Command command) {
-        Running now = running.get(key);
+        WorkloadState now = running.get(key);
         if (now == null || !world.injects(name + " pulls", Fault.PullSlow)) {
             return 0;
         }
@@ -219,7 +219,7 @@ public final class SimWorkloads {
      *
      * @param forGood whether the pods crash again after each restart, which counts as a failure after a while
      */
-    private void crash(ComponentKey key, Running one, Command command, boolean forGood) {
+    private void crash(ComponentKey key, WorkloadState one, Command command, boolean forGood) {
         if (running.get(key) != one || one.stopping || !one.available || !isAt(one, command)) {
             return;
         }
@@ -238,20 +238,20 @@ public final class SimWorkloads {
         });
     }
 
-    private static boolean isAt(Running one, Command command) {
+    private static boolean isAt(WorkloadState one, Command command) {
         return one.command.stamp().equals(command.stamp());
     }
 
     /** Returns when the pods of a component crashed; -1 = they have not. */
     long downSince(ComponentKey key) {
-        Running now = running.get(key);
+        WorkloadState now = running.get(key);
         return now == null || now.stopping ? -1 : now.downSince;
     }
 
     /** Deletes the objects of a component. */
     void delete(Command command) {
         ComponentKey key = command.component();
-        Running now = running.get(key);
+        WorkloadState now = running.get(key);
         cluster.inventory.stop(command);
         if (now == null) {
             cluster.reportComponent(key);
@@ -265,7 +265,7 @@ public final class SimWorkloads {
 
     /** Stops the pods of a component within their grace period. */
     void end(ComponentKey key) {
-        Running now = running.get(key);
+        WorkloadState now = running.get(key);
         if (now == null || now.stopping) {
             return;
         }
@@ -291,7 +291,7 @@ public final class SimWorkloads {
      * are ignored.
      */
     CopyCondition condition(Command newest) {
-        Running now = running.get(newest.component());
+        WorkloadState now = running.get(newest.component());
         if (now == null) {
             return newest.action() == Command.Action.Stop ? CopyCondition.Gone : CopyCondition.Progressing;
         }
@@ -303,12 +303,12 @@ public final class SimWorkloads {
 
     /** Whether a slow image pull of the component is under way. */
     boolean pulls(ComponentKey key) {
-        Running now = running.get(key);
+        WorkloadState now = running.get(key);
         return now != null && now.pulls;
     }
 
     boolean isScheduled(ComponentKey key) {
-        Running now = running.get(key);
+        WorkloadState now = running.get(key);
         return now != null && now.scheduled;
     }
 
@@ -319,7 +319,7 @@ public final class SimWorkloads {
 
     /** Returns the requests of all bound pods except those of one component. */
     Resources boundWithout(ComponentKey key) {
-        Running own = running.get(key);
+        WorkloadState own = running.get(key);
         return own == null ? bound() : bound().minus(own.bound);
     }
 
@@ -335,17 +335,17 @@ public final class SimWorkloads {
     }
 
     /**
-     * Returns the stamp of a component's running pods; null if no pods run, or if the pods failed after becoming
-     * available.
+     * Returns the decision stamp of a component's running pods; null if no pods run, or if the pods failed after
+     * becoming available.
      */
-    public @Nullable Stamp clean(ComponentKey key) {
-        Running now = running.get(key);
+    public @Nullable Stamp healthyPodsStamp(ComponentKey key) {
+        WorkloadState now = running.get(key);
         return now == null || now.stopping ? null : now.clean;
     }
 
     /** Whether pods of the component serve in this cluster. */
     boolean serves(ComponentKey key) {
-        Running now = running.get(key);
+        WorkloadState now = running.get(key);
         return now != null && !now.stopping && now.everAvailable;
     }
 }

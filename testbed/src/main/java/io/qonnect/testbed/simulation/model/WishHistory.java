@@ -11,7 +11,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The wishes that users have published, with the objects that each of them lists. */
+/** The application versions that users have published, with the objects that each of them lists. */
 public final class WishHistory {
     /**
      * The component that lists an object, by application, generation and object. The generation of a deletion lists no

@@ -17,7 +17,8 @@ class DemoOutputGoldenTest {
 
     @Test
     void tellsWhatMovedAndWhy() {
-        assertThat(DemoOutput.step(2, step(true, 0.0, List.of()), false)).isEqualTo("""
+        assertThat(DemoOutputFormatter.step(2, step(true, 0.0, List.of()), false))
+                .isEqualTo("""
                 2. The wish changes to cost
                    details   fog-energy   -> fog-cost
                    reviews   (new)        -> fog-cost
@@ -29,15 +30,18 @@ class DemoOutputGoldenTest {
 
     @Test
     void fitsLongProblemsToTheWidth() {
-        String text = DemoOutput.step(2, step(false, 12.3, List.of("details is in two clusters; ".repeat(12))), false);
+        String text = DemoOutputFormatter.step(
+                2, step(false, 12.3, List.of("details is in two clusters; ".repeat(12))), false);
 
         assertThat(text).contains("FAILED after 1.2 s; a component was not available for 13 ms.", "wrong: details is");
-        assertThat(text.lines()).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(DemoOutput.WIDTH));
+        assertThat(text.lines())
+                .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(DemoOutputFormatter.WIDTH));
     }
 
     @Test
     void formatsTable() {
-        assertThat(DemoOutput.table(List.of(step(true, 0.0, List.of())))).isEqualTo("""
+        assertThat(DemoOutputFormatter.table(List.of(step(true, 0.0, List.of()))))
+                .isEqualTo("""
                 STEP                       TOOK    NOT AVAILABLE
                 the wish changes to cost   1.2 s   0 ms
                 """);
@@ -46,17 +50,17 @@ class DemoOutputGoldenTest {
     @Test
     void expectsClusterOfTierAndObjective() {
         var details = Bookinfo.component("details", Tier.fog);
-        assertThat(ExpectedPlacement.problem(details, "fog-cost", Objective.cost, MEMBERS, Set.of()))
+        assertThat(DemoPlacementChecker.problem(details, "fog-cost", Objective.cost, MEMBERS, Set.of()))
                 .isEmpty();
-        assertThat(ExpectedPlacement.problem(details, "fog-cost", Objective.energy, MEMBERS, Set.of()))
+        assertThat(DemoPlacementChecker.problem(details, "fog-cost", Objective.energy, MEMBERS, Set.of()))
                 .contains("details is on fog-cost; for energy it must be on fog-energy");
-        assertThat(ExpectedPlacement.problem(details, "edge-cost", Objective.cost, MEMBERS, Set.of()))
+        assertThat(DemoPlacementChecker.problem(details, "edge-cost", Objective.cost, MEMBERS, Set.of()))
                 .contains("details is on edge-cost; its tier is fog");
-        assertThat(ExpectedPlacement.problem(details, "fog-cost", Objective.cost, MEMBERS, Set.of("fog-cost")))
+        assertThat(DemoPlacementChecker.problem(details, "fog-cost", Objective.cost, MEMBERS, Set.of("fog-cost")))
                 .contains("details is on fog-cost, which is lost");
-        assertThat(ExpectedPlacement.problem(details, "fog-energy", Objective.cost, MEMBERS, Set.of("fog-cost")))
+        assertThat(DemoPlacementChecker.problem(details, "fog-energy", Objective.cost, MEMBERS, Set.of("fog-cost")))
                 .isEmpty();
-        assertThat(ExpectedPlacement.problem(details, "fog-energy", null, MEMBERS, Set.of()))
+        assertThat(DemoPlacementChecker.problem(details, "fog-energy", null, MEMBERS, Set.of()))
                 .isEmpty();
     }
 
@@ -74,9 +78,9 @@ class DemoOutputGoldenTest {
                 new SimulatedUsers.Observations(250, 3, 1100, 40, List.of("refused")),
                 List.of());
 
-        assertThat(DemoOutput.step(2, asked, false))
+        assertThat(DemoOutputFormatter.step(2, asked, false))
                 .contains("3 of 250 requests failed, longest without an answer 1.1 s");
-        assertThat(DemoOutput.table(List.of(quiet, asked)))
+        assertThat(DemoOutputFormatter.table(List.of(quiet, asked)))
                 .contains("LONGEST SILENCE")
                 .contains("250")
                 .contains("1.1 s");
@@ -96,9 +100,9 @@ class DemoOutputGoldenTest {
                 fog.connectivity(),
                 fog.manifests());
 
-        assertThat(ExpectedPlacement.problem(anywhere, "edge-cost", Objective.cost, MEMBERS, Set.of()))
+        assertThat(DemoPlacementChecker.problem(anywhere, "edge-cost", Objective.cost, MEMBERS, Set.of()))
                 .isEmpty();
-        assertThat(ExpectedPlacement.problem(anywhere, "edge-cost", Objective.energy, MEMBERS, Set.of()))
+        assertThat(DemoPlacementChecker.problem(anywhere, "edge-cost", Objective.energy, MEMBERS, Set.of()))
                 .contains("details is on edge-cost; for energy it must be on fog-energy");
     }
 

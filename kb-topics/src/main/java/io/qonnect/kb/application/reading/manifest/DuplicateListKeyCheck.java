@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 public final class DuplicateListKeyCheck {
     private static final String PROTOCOL = "protocol";
 
-    private static final Map<String, List<String>> OF_PODS = Map.of(
+    private static final Map<String, List<String>> POD_LIST_KEYS = Map.of(
             "containers", List.of("name"),
             "initContainers", List.of("name"),
             "volumes", List.of("name"),
@@ -27,13 +27,13 @@ public final class DuplicateListKeyCheck {
             "hostAliases", List.of("ip"),
             "topologySpreadConstraints", List.of("topologyKey", "whenUnsatisfiable"));
 
-    private static final Map<String, List<String>> OF_CONTAINERS = Map.of(
+    private static final Map<String, List<String>> CONTAINER_LIST_KEYS = Map.of(
             "env", List.of("name"),
             "ports", List.of("containerPort", PROTOCOL),
             "volumeMounts", List.of("mountPath"),
             "volumeDevices", List.of("devicePath"));
 
-    private static final Map<String, List<String>> OF_SERVICES = Map.of("ports", List.of("port", PROTOCOL));
+    private static final Map<String, List<String>> SERVICE_LIST_KEYS = Map.of("ports", List.of("port", PROTOCOL));
 
     private final ValueChecks checks;
 
@@ -43,16 +43,16 @@ public final class DuplicateListKeyCheck {
 
     public void check(Manifest object, Optional<LocatedValue> pod) {
         if (object.kind() == Kind.Service) {
-            object.at().field("spec").ifPresent(spec -> check(spec, OF_SERVICES));
+            object.at().field("spec").ifPresent(spec -> check(spec, SERVICE_LIST_KEYS));
         }
         if (object.kind().hasTemplate() && pod.isPresent()) {
-            check(pod.get(), OF_PODS);
+            check(pod.get(), POD_LIST_KEYS);
             for (String containers : List.of("initContainers", "containers")) {
                 pod.get()
                         .field(containers)
                         .map(LocatedValue::items)
                         .orElse(List.of())
-                        .forEach(c -> check(c, OF_CONTAINERS));
+                        .forEach(c -> check(c, CONTAINER_LIST_KEYS));
             }
         }
     }

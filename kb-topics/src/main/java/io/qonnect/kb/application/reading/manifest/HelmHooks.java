@@ -18,12 +18,15 @@ public final class HelmHooks {
     private static final Set<String> INSTALLS = Set.of("pre-install", "post-install", "pre-upgrade", "post-upgrade");
 
     /** Number of hooks named in a note; further ones are only counted. */
-    private static final int NAMED = 10;
+    private static final int MAX_NAMED_HOOKS = 10;
 
     private final List<String> skipped = new ArrayList<>();
     private final List<String> applied = new ArrayList<>();
 
-    /** Whether an object must be left out. Also records every hook for the notes. */
+    /**
+     * Whether an object must be left out, as a Helm hook that is not for installing. Also records every hook for
+     * {@link #withNotes}.
+     */
     boolean shouldSkip(LocatedValue object) {
         String events = object.value()
                 .path("metadata")
@@ -48,7 +51,10 @@ public final class HelmHooks {
         return skipped.size();
     }
 
-    /** Adds notes about hooks to an earlier conversion; null = nothing was converted. */
+    /**
+     * Adds notes about the skipped and applied Helm hooks to those of an earlier format conversion; null = nothing was
+     * converted.
+     */
     public @Nullable FormatConversion withNotes(@Nullable FormatConversion other) {
         List<String> notes = new ArrayList<>(other == null ? List.of() : other.notes());
         if (!skipped.isEmpty()) {
@@ -68,7 +74,7 @@ public final class HelmHooks {
     }
 
     private static String names(List<String> hooks) {
-        String names = String.join(", ", hooks.subList(0, Math.min(NAMED, hooks.size())));
-        return names + (hooks.size() > NAMED ? " and " + (hooks.size() - NAMED) + " more" : "");
+        String names = String.join(", ", hooks.subList(0, Math.min(MAX_NAMED_HOOKS, hooks.size())));
+        return names + (hooks.size() > MAX_NAMED_HOOKS ? " and " + (hooks.size() - MAX_NAMED_HOOKS) + " more" : "");
     }
 }

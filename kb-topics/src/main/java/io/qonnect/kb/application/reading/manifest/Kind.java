@@ -119,7 +119,10 @@ public enum Kind {
         return this == Job || this == CronJob || isIntegration();
     }
 
-    /** Whether the watchdog of a cluster can stop all pods that an object of this kind may start. */
+    /**
+     * Whether a cluster's watchdog, which acts when the cluster's agent is silent, can stop all pods that an object of
+     * this kind may start.
+     */
     public boolean canBeFenced() {
         return hasReplicas()
                 || isIntegration()

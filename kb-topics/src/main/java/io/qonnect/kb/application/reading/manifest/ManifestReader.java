@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /**
  * Reads the objects of a component and prepares them for applying. The reader accepts only allowed kinds, flattens
  * {@code kind: List}, and sets the application's namespace. It removes null fields and the fields that servers write
- * ({@link ServerFields}).
+ * ({@link ServerFieldRemover}).
  */
 public final class ManifestReader {
     private static final List<String> METADATA = List.of("name", "namespace", "labels", "annotations");
@@ -30,11 +30,11 @@ public final class ManifestReader {
             Pattern.compile("[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*");
 
     /** Matches the names of Roles and RoleBindings, such as {@code shop:leader-election}. */
-    private static final Pattern OF_RIGHTS = Pattern.compile("[A-Za-z0-9][-A-Za-z0-9_.:]{0,252}");
+    private static final Pattern RBAC_NAME = Pattern.compile("[A-Za-z0-9][-A-Za-z0-9_.:]{0,252}");
 
-    private static final int LONGEST_NAME = 253;
-    private static final String OURS = "qonnect.io";
-    private static final int LONGEST_ANNOTATIONS = 256 * 1024;
+    private static final int MAX_NAME_LENGTH = 253;
+    private static final String RESERVED_DOMAIN = "qonnect.io";
+    private static final int MAX_ANNOTATIONS_LENGTH = 256 * 1024;
 
     private final ValueChecks checks;
     private final SchemaCheck schema;
@@ -95,11 +95,11 @@ public final class ManifestReader {
         if (kind.isPresent()) {
             schema.check(at, apiVersion.get(), kindName.get());
         }
-        boolean shaped = kind.filter(Kind::hasTemplate).isEmpty()
+        boolean isWellFormed = kind.filter(Kind::hasTemplate).isEmpty()
                 || checks.required(at, "spec", "Write the object's spec")
                         .filter(checks::isObject)
                         .isPresent();
-        if (kind.isPresent() && name.isPresent() && shaped) {
+        if (kind.isPresent() && name.isPresent() && isWellFormed) {
             // in a custom resource, the template's metadata need not be an object
             kind.get()
                     .template(at)
@@ -175,7 +175,7 @@ public final class ManifestReader {
         }
         LocatedValue meta = metadata.get();
         for (LocatedValue field : meta.fields()) {
-            if (!METADATA.contains(field.key()) && !ServerFields.isServerMetadata(field)) {
+            if (!METADATA.contains(field.key()) && !ServerFieldRemover.isServerMetadata(field)) {
                 checks.add(field.problem(
                         ErrorCodes.UNKNOWN_FIELD,
                         "is not allowed",
@@ -195,8 +195,8 @@ public final class ManifestReader {
 
     private void namespace(LocatedValue at) {
         Optional<String> text = checks.text(at);
-        boolean isSaid = text.filter(said -> !said.isEmpty()).isPresent();
-        if (isSaid && namespace.isPresent() && !text.equals(namespace)) {
+        boolean isSpecified = text.filter(rawText -> !rawText.isEmpty()).isPresent();
+        if (isSpecified && namespace.isPresent() && !text.equals(namespace)) {
             checks.add(at.wrong(
                     ErrorCodes.FOREIGN_NAMESPACE,
                     "objects go to the namespace of their application, \"" + namespace.get() + "\"",
@@ -211,7 +211,7 @@ public final class ManifestReader {
                 kind.filter(k -> k == Kind.Role || k == Kind.RoleBinding).isPresent();
         boolean fits = text.isEmpty()
                 || (label ? DnsLabel.is(text.get()) : isSubdomain(text.get()))
-                || (ofRights && OF_RIGHTS.matcher(text.get()).matches());
+                || (ofRights && RBAC_NAME.matcher(text.get()).matches());
         if (!fits) {
             checks.add(at.wrong(
                     ErrorCodes.NAME,
@@ -224,20 +224,20 @@ public final class ManifestReader {
     }
 
     private void labels(LocatedValue metadata) {
-        for (String which : List.of("labels", "annotations")) {
-            Optional<LocatedValue> map = metadata.field(which);
+        for (String section : List.of("labels", "annotations")) {
+            Optional<LocatedValue> map = metadata.field(section);
             if (map.isEmpty()) {
                 continue;
             }
             int size = checks.texts(withoutNullFields(map.get())).entrySet().stream()
                     .mapToInt(e -> bytes(e.getKey()) + bytes(e.getValue()))
                     .sum();
-            if (size > LONGEST_ANNOTATIONS) {
+            if (size > MAX_ANNOTATIONS_LENGTH) {
                 checks.add(map.get()
                         .problem(
                                 ErrorCodes.TOO_LARGE,
                                 "are " + size + " bytes long",
-                                "at most " + LONGEST_ANNOTATIONS + " are taken",
+                                "at most " + MAX_ANNOTATIONS_LENGTH + " are taken",
                                 "Shorten them"));
             }
             map.get().fields().stream()
@@ -260,17 +260,17 @@ public final class ManifestReader {
     }
 
     private static boolean isSubdomain(String name) {
-        return name.length() <= LONGEST_NAME && SUBDOMAIN.matcher(name).matches();
+        return name.length() <= MAX_NAME_LENGTH && SUBDOMAIN.matcher(name).matches();
     }
 
     private static boolean isReservedKey(String key) {
         String domain = key.substring(0, Math.max(0, key.indexOf('/')));
-        return domain.equals(OURS) || domain.endsWith("." + OURS);
+        return domain.equals(RESERVED_DOMAIN) || domain.endsWith("." + RESERVED_DOMAIN);
     }
 
     private ObjectNode applyForm(JsonNode written) {
         ObjectNode object = (ObjectNode) withoutNulls(written);
-        ServerFields.remove(object);
+        ServerFieldRemover.remove(object);
         object.withObject("/metadata").put("namespace", namespace.orElse(""));
         return object;
     }

@@ -20,7 +20,7 @@ public final class NodeRequirementCheck {
      * The node selector keys that are accepted with the value {@code linux}. Many public manifests use them, and
      * QONNECT supports only Linux nodes anyway.
      */
-    private static final Set<String> SYSTEM = Set.of("kubernetes.io/os", "beta.kubernetes.io/os");
+    private static final Set<String> OS_LABEL_KEYS = Set.of("kubernetes.io/os", "beta.kubernetes.io/os");
 
     private final ValueChecks checks;
 
@@ -43,7 +43,7 @@ public final class NodeRequirementCheck {
         pod.field("nodeName").ifPresent(this::refuse);
         pod.field("nodeSelector").stream()
                 .flatMap(labels -> labels.fields().stream())
-                .filter(label -> !SYSTEM.contains(label.key())
+                .filter(label -> !OS_LABEL_KEYS.contains(label.key())
                         || !"linux".equals(label.value().textValue()))
                 .forEach(this::refuse);
         pod.field("affinity")
@@ -58,10 +58,10 @@ public final class NodeRequirementCheck {
 
     private void checkResources(LocatedValue at) {
         Optional<LocatedValue> resources = at.field("resources");
-        for (String which : List.of("requests", "limits")) {
-            resources.flatMap(r -> r.field(which)).stream()
+        for (String section : List.of("requests", "limits")) {
+            resources.flatMap(r -> r.field(section)).stream()
                     .flatMap(amounts -> amounts.fields().stream())
-                    .filter(amount -> PodRequests.isResource(amount.key()))
+                    .filter(amount -> PodRequestCalculator.isResource(amount.key()))
                     .filter(amount -> !EVERYWHERE.contains(amount.key())
                             && !"0".equals(amount.value().asText()))
                     .forEach(this::refuse);

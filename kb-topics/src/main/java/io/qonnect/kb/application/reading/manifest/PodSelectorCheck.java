@@ -2,7 +2,7 @@ package io.qonnect.kb.application.reading.manifest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.qonnect.kb.application.LabelSelector;
+import io.qonnect.kb.application.LabelSelectorMatcher;
 import io.qonnect.kb.reader.ErrorCodes;
 import io.qonnect.kb.reader.LocatedValue;
 import io.qonnect.kb.reader.SafeText;
@@ -44,7 +44,7 @@ public final class PodSelectorCheck {
                 .filter(label -> !label.value().equals(labels.get(label.key())))
                 .forEach(label -> reportMismatch(label, labels.path(label.key())));
         at.field("matchExpressions").map(LocatedValue::items).orElse(List.of()).stream()
-                .filter(rule -> !LabelSelector.holds(rule.value(), labels))
+                .filter(rule -> !LabelSelectorMatcher.holds(rule.value(), labels))
                 .forEach(rule -> reportMismatch(
                         rule, labels.path(rule.value().path("key").asText())));
     }

@@ -8,11 +8,11 @@ import java.util.stream.Stream;
 final class RefusedKindHints {
     private static final String WORKLOAD = "Write a Deployment, or a Job for what comes to an end";
 
-    private static final String OF_CLUSTER =
+    private static final String CLUSTER_SCOPED_HINT =
             "Write a %s for what it needs in its own namespace; rights in the whole cluster"
                     + " are for the operators of the cluster to give to its ServiceAccount, which may stay";
 
-    private static final Map<String, String> INSTEAD = Map.of(
+    private static final Map<String, String> ALTERNATIVES = Map.of(
             "Pod",
             WORKLOAD,
             "ReplicaSet",
@@ -22,22 +22,23 @@ final class RefusedKindHints {
             "Namespace",
             "Remove it: the agent makes the namespace of the application",
             "ClusterRole",
-            OF_CLUSTER.formatted("Role"),
+            CLUSTER_SCOPED_HINT.formatted("Role"),
             "ClusterRoleBinding",
-            OF_CLUSTER.formatted("RoleBinding"),
+            CLUSTER_SCOPED_HINT.formatted("RoleBinding"),
             "CustomResourceDefinition",
             "Have the operators of the cluster install it, and remove it here; objects of its kind may stay");
 
     private RefusedKindHints() {}
 
     static String suggestAlternative(String kind) {
-        String meant = DidYouMean.hint(
+        String suggestion = DidYouMean.hint(
                 kind,
                 Stream.of(Kind.values())
                         .filter(k -> k != Kind.Custom)
                         .map(Kind::name)
                         .toList());
-        return INSTEAD.getOrDefault(
-                kind, meant.isEmpty() ? "Remove it; what is the cluster's own is set up by its operators" : meant);
+        return ALTERNATIVES.getOrDefault(
+                kind,
+                suggestion.isEmpty() ? "Remove it; what is the cluster's own is set up by its operators" : suggestion);
     }
 }

@@ -14,7 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/** Posts to the example's Pipes that accept applications and prices. */
+/** Posts to the sensors example's Camel K Pipes that accept applications and prices. */
 final class PipeWebhookClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -35,7 +35,7 @@ final class PipeWebhookClient {
         post("publish", "/applications", "application/yaml", application);
     }
 
-    /** Posts the price of a node as a calendar, which takes effect at once. */
+    /** Posts the price of a node as a schedule of announced values, which takes effect at once. */
     void price(String name, double eurosPerHour) throws InterruptedException {
         Instant now = Instant.now();
         Map<String, Object> interval =

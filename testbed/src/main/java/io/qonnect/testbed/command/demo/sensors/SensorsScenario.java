@@ -2,9 +2,9 @@ package io.qonnect.testbed.command.demo.sensors;
 
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.kafka.TopicFollower;
-import io.qonnect.client.text.Texts;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.kb.camel.IntegrationService;
+import io.qonnect.kb.camel.CamelServiceGenerator;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.Tier;
@@ -52,14 +52,14 @@ public final class SensorsScenario implements AutoCloseable {
     private final Federation federation;
     private final Path examples;
     private final Consumer<String> output;
-    private final SensorTopics topics;
+    private final SensorEventCounter topics;
     private final FederationView view = new FederationView();
     private final TopicFollower follower;
     private final List<Step> steps = new ArrayList<>();
     private long stepBegan;
 
     /** A step that has succeeded, with the event counts at the end of the step. */
-    public record Step(String name, long millis, EventCount events) {}
+    public record Step(String name, long millis, SensorEventCounts events) {}
 
     /**
      * Creates the scenario.
@@ -70,7 +70,7 @@ public final class SensorsScenario implements AutoCloseable {
         this.federation = federation;
         this.examples = examples;
         this.output = output;
-        this.topics = new SensorTopics(federation.broker());
+        this.topics = new SensorEventCounter(federation.broker());
         Set<String> read = Set.of(Topics.DECISIONS, Topics.CLUSTER_PROFILES);
         this.follower = new TopicFollower(
                 federation.broker().access(),
@@ -80,29 +80,34 @@ public final class SensorsScenario implements AutoCloseable {
 
     public List<Step> run() throws InterruptedException {
         String cheap = firstOf(Tier.fog);
-        String dear = firstOf(Tier.cloud);
+        String expensiveCluster = firstOf(Tier.cloud);
         stepBegan = System.nanoTime();
         PipeWebhookClient webhooks = startPipes();
-        startWorkflow(webhooks, Map.of(cheap, 0.10, dear, 0.20));
+        startWorkflow(webhooks, Map.of(cheap, 0.10, expensiveCluster, 0.20));
 
         webhooks.price(cheap, 0.30);
-        await("the scorer has moved to " + dear, () -> servesIn(SCORER).equals(Optional.of(dear)));
-        await("the Pipe has reported the move", () -> topics.hasMove("scorer goes from " + cheap + " to " + dear));
+        await(
+                "the scorer has moved to " + expensiveCluster,
+                () -> servesIn(SCORER).equals(Optional.of(expensiveCluster)));
+        await(
+                "the Pipe has reported the move",
+                () -> topics.hasMove("scorer goes from " + cheap + " to " + expensiveCluster));
         await("every reading has its alert", topics.allAlertsArrived());
-        end("the price of " + cheap + " rises, and the scorer moves to " + dear);
+        end("the price of " + cheap + " rises, and the scorer moves to " + expensiveCluster);
         if (topics.count().doubled() > 0) {
             throw new TestbedException("a planned move has doubled events");
         }
 
-        federation.killCluster(dear);
+        federation.killCluster(expensiveCluster);
         await(
-                "nothing serves in " + dear,
+                "nothing serves in " + expensiveCluster,
                 () -> WORKFLOW.stream()
                         .allMatch(component -> servesIn(component)
-                                .filter(Predicate.not(dear::equals))
+                                .filter(Predicate.not(expensiveCluster::equals))
                                 .isPresent()));
         await("every reading has its alert", topics.allAlertsArrived());
-        end(dear + " is killed, and the scorer starts in " + servesIn(SCORER).orElse("another cluster"));
+        end(expensiveCluster + " is killed, and the scorer starts in "
+                + servesIn(SCORER).orElse("another cluster"));
 
         webhooks.publish(example("sensors.yaml").replace("replicas: 1", "replicas: 0"));
         await("the scorer sleeps", this::isScorerIdle);
@@ -172,7 +177,7 @@ public final class SensorsScenario implements AutoCloseable {
 
     /** Returns the cluster in which a component serves; empty = the component does not serve, or is moving. */
     private Optional<String> servesIn(ComponentKey component) {
-        List<Copy> running = view.fold().decision(component.application()).stream()
+        List<Copy> running = view.decisionState().decision(component.application()).stream()
                 .flatMap(decision -> decision.copiesOf(component.component()).stream())
                 .filter(copy -> copy.state().runs() && copy.state() != CopyState.Stranded)
                 .toList();
@@ -189,8 +194,8 @@ public final class SensorsScenario implements AutoCloseable {
     }
 
     /**
-     * Whether the scorer still has a pod. A copy counts as idle as soon as it is scaled to zero, while its last pod may
-     * still consume events.
+     * Whether the component {@code scorer} still has a pod. It counts as idle as soon as it is scaled to zero, while
+     * its last pod may still consume events.
      */
     private boolean scorerHasPods() {
         return !federation
@@ -199,7 +204,7 @@ public final class SensorsScenario implements AutoCloseable {
                 .list(
                         ApiResource.PODS,
                         SCORER.application().namespace(),
-                        IntegrationService.POD_LABEL + "=" + SCORER.component())
+                        CamelServiceGenerator.POD_LABEL + "=" + SCORER.component())
                 .isEmpty();
     }
 
@@ -208,7 +213,7 @@ public final class SensorsScenario implements AutoCloseable {
         follower.readToEnd();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - end > 0) {
-                throw new TestbedException("it is not true after " + Texts.span(TIMEOUT) + " that " + what
+                throw new TestbedException("it is not true after " + DisplayFormatter.span(TIMEOUT) + " that " + what
                         + "; events: " + topics.count().text());
             }
             follower.pollMore(POLL);
@@ -222,7 +227,7 @@ public final class SensorsScenario implements AutoCloseable {
         output.accept(String.format(
                 Locale.ROOT,
                 "[%6s] %s%n         events: %s",
-                Texts.span(took),
+                DisplayFormatter.span(took),
                 name,
                 step.events().text()));
         stepBegan = System.nanoTime();

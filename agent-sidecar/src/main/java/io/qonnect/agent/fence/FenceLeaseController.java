@@ -1,0 +1,137 @@
+package io.qonnect.agent.fence;
+
+import io.qonnect.kb.report.ReportPosition;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides for the agent whether exclusive components (allowed in only one cluster at a time) may be changed, when to
+ * read the watchdog's Lease, and when to renew the agent's own Lease. Times are monotonic, in nanoseconds. Not thread
+ * safe.
+ */
+public final class FenceLeaseController {
+    /**
+     * Number of heartbeats that may be lost before exclusive components (allowed in only one cluster at a time) are no
+     * longer started. This many heartbeat intervals are shorter than half of any fence timeout.
+     */
+    private static final int MAX_LOST_HEARTBEATS = 14;
+
+    /**
+     * Number of heartbeats between two reads of a running watchdog's Lease. While no watchdog runs, the agent reads the
+     * Lease as often as every heartbeat, since a new watchdog has to be reported quickly.
+     */
+    private static final int LOOKUP_HEARTBEATS = 4;
+
+    /** Number of renewals of the agent's Lease within the time for which the watchdog tolerates a silent agent. */
+    private static final int RENEWALS_PER_FENCE = 20;
+
+    /**
+     * Number of consecutive renewals of the agent's Lease after which the watchdog has certainly noticed the agent.
+     * From then on the watchdog will not stop a workload that the agent starts.
+     */
+    private static final int RENEWALS_UNTIL_NOTICED = 3;
+
+    private final long heartbeat;
+    private final HeartbeatAckTracker acks;
+    private final LeaseRenewalTimer renewal;
+    private final WatchdogLivenessTracker watchdog = new WatchdogLivenessTracker();
+    private long polledAt;
+    private boolean polled;
+
+    /** Number of Lease renewals written since the last gap in the acknowledged heartbeats. */
+    private int renewals;
+
+    /**
+     * Creates the controller.
+     *
+     * @param incarnation random id of this agent's process
+     * @param heartbeat interval of the agent's heartbeats
+     */
+    public FenceLeaseController(String incarnation, Duration heartbeat, long now) {
+        this.heartbeat = heartbeat.toNanos();
+        acks = new HeartbeatAckTracker(incarnation, MAX_LOST_HEARTBEATS * this.heartbeat);
+        renewal = new LeaseRenewalTimer(incarnation);
+        polledAt = now - LOOKUP_HEARTBEATS * this.heartbeat;
+    }
+
+    /** Records an acknowledged heartbeat; see {@link HeartbeatAckTracker#acknowledged}. */
+    public void acknowledged(long sequence, long sentAt, long now) {
+        renewals = acks.hasRecentAck(now) ? renewals : 0;
+        acks.acknowledged(sequence, sentAt, now);
+    }
+
+    /**
+     * Returns whether exclusive components (allowed in only one cluster at a time) may be changed. This requires that
+     * Kafka acknowledges the agent's heartbeats, and that the watchdog, if there is one, has noticed that the agent is
+     * alive.
+     */
+    public boolean hasRecentAck(long now) {
+        boolean noticed = watchdog.knownFenceMillis() == 0 || renewals >= RENEWALS_UNTIL_NOTICED;
+        return noticed && acks.hasRecentAck(now);
+    }
+
+    /**
+     * Returns whether a command is recent enough to start an exclusive workload that is not running. {@code position}
+     * identifies the last report that QONNECT's lead process had read when it decided on the command.
+     */
+    public boolean isCommandFresh(@Nullable ReportPosition position, long now) {
+        return hasRecentAck(now) && acks.isCommandFresh(position, now);
+    }
+
+    /**
+     * Returns whether the agent knows yet if the cluster has a watchdog. A watchdog whose Lease was found counts as
+     * running only after that Lease has changed once.
+     */
+    public boolean knowsWatchdog(long now) {
+        return polled && (watchdog.knownFenceMillis() == 0 || watchdog.fenceMillis(now) != null);
+    }
+
+    /**
+     * Returns how many milliseconds the agent may be silent before the watchdog stops workloads; null = the cluster has
+     * no watchdog.
+     */
+    public @Nullable Long fenceMillis(long now) {
+        return watchdog.fenceMillis(now);
+    }
+
+    /** Returns whether to read the watchdog's Lease now. If so, the next read is scheduled from now. */
+    public boolean tryStartWatchdogPoll(long now) {
+        long pollInterval = watchdog.fenceMillis(now) == null ? heartbeat : LOOKUP_HEARTBEATS * heartbeat;
+        if (now - polledAt < pollInterval) {
+            return false;
+        }
+        polledAt = now;
+        return true;
+    }
+
+    /** Records a read of the watchdog's Lease; see {@link WatchdogLivenessTracker#read}. */
+    public void recordWatchdogLease(@Nullable String version, long fenceMillis, long now) {
+        polled = true;
+        watchdog.read(version, fenceMillis, now);
+    }
+
+    /**
+     * Returns the next renewal to write to the agent's Lease; empty = no renewal is due, or the cluster never had a
+     * watchdog that would read the Lease.
+     */
+    public Optional<FenceLease> due(long now) {
+        // keep renewing the agent's Lease while the watchdog is dead: the next watchdog would stop exclusive workloads
+        // if it saw no renewals
+        long fence = watchdog.knownFenceMillis();
+        return fence == 0
+                ? Optional.empty()
+                : renewal.due(acks.lastAckedSentAt(), now, fence * 1_000_000 / RENEWALS_PER_FENCE);
+    }
+
+    /** Records that the renewal returned by {@link #due} was written to the agent's Lease. */
+    public void written(long answeredAt) {
+        renewal.written(answeredAt);
+        renewals++;
+    }
+
+    /** Returns whether the last read found the Lease of a watchdog, running or not. */
+    public boolean hasWatchdogLease() {
+        return watchdog.knownFenceMillis() != 0;
+    }
+}

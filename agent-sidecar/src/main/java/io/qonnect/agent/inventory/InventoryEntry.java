@@ -1,0 +1,160 @@
+package io.qonnect.agent.inventory;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.qonnect.kb.command.Command;
+import io.qonnect.kb.name.Stamp;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records the last command and the Kubernetes objects of one component. Written before the first object is touched.
+ *
+ * @param stamp highest decision stamp executed
+ * @param generation generation of the command with this stamp
+ * @param action action of this command
+ * @param objects every object that may exist because of this or an earlier command, sorted; for a component that is
+ *     gone, the volume claims that were kept with their data
+ * @param goneSince when a stopped component was first seen to be gone, by the agent's clock; null = not gone
+ * @param jobs Jobs created since the component was last gone from this cluster, by name
+ * @param claimed name prefixes of the claims that the component's StatefulSets create, each consisting of the claim
+ *     template's name, a dash and the StatefulSet's name
+ * @param givenUp former objects of the component that another component has taken over or that were left running. Their
+ *     pods may still have this component's labels
+ * @param orphaned whether the component was stopped by a deletion that leaves everything running
+ * @param unproven whether an autoscaler may scale the component to zero, and no pod of this generation has been
+ *     available here yet
+ */
+public record InventoryEntry(
+        Stamp stamp,
+        long generation,
+        Command.Action action,
+        List<ObjectRef> objects,
+        @Nullable Instant goneSince,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, CreatedJob> jobs,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Set<String> claimed,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ObjectRef> givenUp,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean orphaned,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean unproven) {
+    public InventoryEntry {
+        objects = objects.stream().sorted().distinct().toList();
+        jobs = jobs == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(jobs));
+        claimed = claimed == null ? Set.of() : Collections.unmodifiableSet(new TreeSet<>(claimed));
+        givenUp = givenUp == null
+                ? List.of()
+                : givenUp.stream().sorted().distinct().toList();
+    }
+
+    /** Creates an inventory entry for a component that has not given up ownership of any object. */
+    public InventoryEntry(
+            Stamp stamp,
+            long generation,
+            Command.Action action,
+            List<ObjectRef> objects,
+            @Nullable Instant goneSince,
+            Map<String, CreatedJob> jobs,
+            Set<String> claimed) {
+        this(stamp, generation, action, objects, goneSince, jobs, claimed, List.of(), false, false);
+    }
+
+    /** Creates an inventory entry without Jobs and volume claims. */
+    public InventoryEntry(
+            Stamp stamp, long generation, Command.Action action, List<ObjectRef> objects, @Nullable Instant goneSince) {
+        this(stamp, generation, action, objects, goneSince, Map.of(), Set.of());
+    }
+
+    /** Returns whether the object is a Job that this inventory entry records as already created. */
+    public boolean hasCreatedJob(ObjectRef ref) {
+        return ref.kind().equals("Job") && ref.group().equals("batch") && jobs.containsKey(ref.name());
+    }
+
+    /** Returns a copy of the inventory entry with the given Jobs. */
+    public InventoryEntry withJobs(Map<String, CreatedJob> others) {
+        return new InventoryEntry(
+                stamp, generation, action, objects, goneSince, others, claimed, givenUp, orphaned, unproven);
+    }
+
+    /** Returns a copy of the inventory entry with the given objects. */
+    public InventoryEntry withObjects(List<ObjectRef> others) {
+        return new InventoryEntry(
+                stamp, generation, action, others, goneSince, jobs, claimed, givenUp, orphaned, unproven);
+    }
+
+    /** Returns a copy of the inventory entry with the given name prefixes of volume claims. */
+    public InventoryEntry withClaimed(Set<String> others) {
+        return new InventoryEntry(
+                stamp, generation, action, objects, goneSince, jobs, others, givenUp, orphaned, unproven);
+    }
+
+    /** Returns whether this inventory entry lists the object, in any API version. */
+    public boolean has(ObjectRef ref) {
+        return objects.stream().anyMatch(ref::isSameObjectAs);
+    }
+
+    /**
+     * Returns a copy of this inventory entry in which the given objects are moved to {@code givenUp}: they stay in the
+     * cluster but no longer belong to the component.
+     */
+    public InventoryEntry givingUp(Collection<ObjectRef> refs) {
+        List<ObjectRef> left = objects.stream()
+                .filter(ref -> refs.stream().noneMatch(ref::isSameObjectAs))
+                .toList();
+        Map<String, CreatedJob> leftJobs = new TreeMap<>(jobs);
+        refs.stream().filter(this::hasCreatedJob).forEach(job -> leftJobs.remove(job.name()));
+        return new InventoryEntry(
+                stamp,
+                generation,
+                action,
+                left,
+                goneSince,
+                leftJobs,
+                claimed,
+                Stream.concat(givenUp.stream(), refs.stream()).toList(),
+                orphaned,
+                unproven);
+    }
+
+    /**
+     * Returns whether a workload no longer belongs to the component. The component can count as gone even while pods of
+     * such a workload still run.
+     */
+    public boolean gaveUp(ObjectRef workload) {
+        return orphaned || givenUp.stream().anyMatch(workload::isOrIsRunOf);
+    }
+
+    /** Returns the inventory entry for a component that is gone and has left only the given volume claims. */
+    public InventoryEntry gone(Instant since, List<ObjectRef> claims) {
+        return new InventoryEntry(
+                stamp,
+                generation,
+                action,
+                claims,
+                goneSince == null ? since : goneSince,
+                Map.of(),
+                claims.isEmpty() ? Set.of() : claimed,
+                givenUp,
+                orphaned,
+                unproven);
+    }
+
+    /** Returns the volume claims that were kept when the component was removed. */
+    public List<ObjectRef> kept() {
+        return goneSince == null ? List.of() : objects;
+    }
+
+    /**
+     * Returns a copy of the inventory entry that records that a pod of this generation has been available, so the
+     * component may be scaled to zero.
+     */
+    public InventoryEntry withStartupVerified() {
+        return new InventoryEntry(
+                stamp, generation, action, objects, goneSince, jobs, claimed, givenUp, orphaned, false);
+    }
+}

@@ -1,0 +1,290 @@
+package io.qonnect.agent.kubernetes.watch;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.agent.drift.ObjectFingerprint;
+import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.kubernetes.client.ApiPathResolver;
+import io.qonnect.agent.kubernetes.client.KubeHttp;
+import io.qonnect.agent.kubernetes.views.KubeObjectViewMapper;
+import io.qonnect.agent.kubernetes.views.NonWorkloadViewMapper;
+import io.qonnect.agent.loop.AgentLoop;
+import io.qonnect.agent.loop.AgentTaskExecutor;
+import io.qonnect.agent.observe.NodeView;
+import io.qonnect.agent.observe.ObjectView;
+import io.qonnect.agent.observe.PodView;
+import io.qonnect.agent.observe.ReplicaSetView;
+import io.qonnect.agent.observe.WorkloadView;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Watches all collections that the agent needs, and passes the changes to the event loop in its thread. */
+public final class MemberClusterWatch implements AutoCloseable {
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
+
+    private final List<ListWatch<?>> watches = new ArrayList<>();
+    private final List<OnDemandWatch<?>> onDemandWatches = new ArrayList<>();
+    private final List<Thread> running = new ArrayList<>();
+    private final AgentTaskExecutor taskExecutor;
+    private final AgentLoop loop;
+    private final Runnable allListed;
+    private final Runnable clusterRestored;
+    private final ApiPathResolver kinds;
+    private final KubeHttp http;
+    private int unlisted;
+
+    /**
+     * Creates the watches without starting them.
+     *
+     * @param http client whose timeout is longer than a watch
+     * @param allListed called in the event loop's thread once every collection has been listed
+     * @param clusterRestored called when the API server has lost changes that it had sent; may be called from any
+     *     thread and several times
+     */
+    public MemberClusterWatch(
+            KubeHttp http,
+            AgentTaskExecutor taskExecutor,
+            AgentLoop loop,
+            Runnable allListed,
+            Runnable clusterRestored) {
+        this.clusterRestored = clusterRestored;
+        this.taskExecutor = taskExecutor;
+        this.loop = loop;
+        this.allListed = allListed;
+        this.http = http;
+        this.kinds = new ApiPathResolver(http);
+        workloads(http, "apps/v1", "Deployment", "/apis/apps/v1/deployments");
+        workloads(http, "apps/v1", "StatefulSet", "/apis/apps/v1/statefulsets");
+        workloads(http, "apps/v1", "DaemonSet", "/apis/apps/v1/daemonsets");
+        workloads(http, "batch/v1", "Job", "/apis/batch/v1/jobs");
+        collection(
+                http,
+                "/apis/apps/v1/replicasets" + OnDemandWatch.MANAGED_SELECTOR,
+                KubeObjectViewMapper::replicaSet,
+                ReplicaSetView::id,
+                this::replicaSet,
+                (id, version) -> replicaSetGone(id));
+        collection(
+                http, "/api/v1/pods", KubeObjectViewMapper::pod, PodView::id, this::pod, (id, version) -> podGone(id));
+        collection(
+                http,
+                "/api/v1/nodes",
+                KubeObjectViewMapper::node,
+                NodeView::name,
+                loop::node,
+                (id, version) -> loop.nodeGone(id));
+        unlisted = watches.size();
+        loop.watched().onKind(this::objects);
+    }
+
+    /**
+     * Starts the watches, each in a thread of its own. One request is sent beforehand to open the connection that the
+     * watches share. Otherwise each watch would open its own connection, which costs more than listing all collections
+     * of a small cluster.
+     */
+    public synchronized void start() {
+        var unused = http.isAlive(CONNECT_TIMEOUT);
+        for (ListWatch<?> watch : watches) {
+            Thread thread = new Thread(watch, "watch");
+            thread.setDaemon(true);
+            thread.start();
+            running.add(thread);
+        }
+    }
+
+    private void workloads(KubeHttp http, String apiVersion, String kind, String path) {
+        collection(
+                http,
+                path + OnDemandWatch.MANAGED_SELECTOR,
+                object -> new FingerprintedView<>(
+                        KubeObjectViewMapper.workload(object, apiVersion, kind), ObjectFingerprint.of(object)),
+                seen -> id(seen.view().ref()),
+                seen -> {
+                    WorkloadView before = loop.watched().workload(seen.view());
+                    loop.onObserved(seen.view().ref(), seen.mark());
+                    loop.changed(seen.view().owner());
+                    if (before != null && !before.owner().equals(seen.view().owner())) {
+                        loop.changed(before.owner());
+                    }
+                },
+                (id, version) -> workloadGone(ref(apiVersion, kind, id), version));
+    }
+
+    /**
+     * Starts watching a kind when an application first has an object of that kind. These watches start on demand
+     * because most clusters need none of them.
+     */
+    private synchronized void objects(String apiVersion, String kind) {
+        ChangeForwarder<FingerprintedView<ObjectView>> relay = new ChangeForwarder<>(
+                seen -> id(seen.view().ref()),
+                seen -> {
+                    loop.watched().object(seen.view());
+                    loop.onObserved(seen.view().ref(), seen.mark());
+                    loop.changed(seen.view().owner());
+                },
+                (id, version) -> objectGone(ref(apiVersion, kind, id), version));
+        relay.counts = false;
+        OnDemandWatch<FingerprintedView<ObjectView>> watch = new OnDemandWatch<>(
+                http,
+                kinds,
+                apiVersion,
+                kind,
+                object -> new FingerprintedView<>(
+                        NonWorkloadViewMapper.view(object, apiVersion, kind), ObjectFingerprint.of(object)),
+                relay);
+        onDemandWatches.add(watch);
+        Thread thread = new Thread(watch, "watch");
+        thread.setDaemon(true);
+        thread.start();
+        running.add(thread);
+    }
+
+    /** The fields that the agent keeps of a watched object, with the fingerprint that reveals changes by others. */
+    private record FingerprintedView<T>(T view, ObjectFingerprint mark) {}
+
+    /**
+     * Receives the id and resource version of each deleted object. The version is {@link Long#MAX_VALUE} if it is
+     * unknown.
+     */
+    private interface DeletionListener {
+        void onGone(String id, long version);
+    }
+
+    private static String id(ObjectRef ref) {
+        return ref.namespace() + "/" + ref.name();
+    }
+
+    private static ObjectRef ref(String apiVersion, String kind, String id) {
+        int slash = id.indexOf('/');
+        return new ObjectRef(apiVersion, kind, id.substring(0, slash), id.substring(slash + 1));
+    }
+
+    private void objectGone(ObjectRef ref, long version) {
+        ObjectView before = loop.watched().objectGone(ref);
+        loop.onDeleted(ref, version);
+        if (before != null) {
+            loop.changed(before.owner());
+        }
+    }
+
+    private void workloadGone(ObjectRef ref, long version) {
+        WorkloadView before = loop.watched().workloadGone(ref);
+        loop.onDeleted(ref, version);
+        if (before != null) {
+            loop.changed(before.owner());
+        }
+    }
+
+    private void replicaSet(ReplicaSetView set) {
+        loop.watched().replicaSet(set);
+    }
+
+    private void replicaSetGone(String id) {
+        loop.watched().replicaSetGone(id);
+    }
+
+    private void pod(PodView pod) {
+        PodView before = loop.watched().pod(pod);
+        podChanged(before, loop.watched().pod(pod.id()));
+    }
+
+    private void podGone(String id) {
+        podChanged(loop.watched().podGone(id), null);
+    }
+
+    private void podChanged(@Nullable PodView before, @Nullable PodView after) {
+        for (PodView pod : new PodView[] {before, after}) {
+            if (pod != null) {
+                loop.changed(pod.owner());
+                loop.nodeChanged(pod.node());
+            }
+        }
+    }
+
+    private <T> void collection(
+            KubeHttp http,
+            String path,
+            Function<JsonNode, T> view,
+            Function<T, String> id,
+            Consumer<T> seen,
+            DeletionListener gone) {
+        watches.add(new ListWatch<>(http, path, view, new ChangeForwarder<>(id, seen, gone)));
+    }
+
+    private void listedOnce() {
+        unlisted--;
+        if (unlisted == 0) {
+            allListed.run();
+        }
+    }
+
+    /**
+     * Passes the changes of one collection to the event loop's thread. After a new list it also reports the objects
+     * that have disappeared.
+     */
+    private final class ChangeForwarder<T> implements ListWatch.Sink<T> {
+        private final Function<T, String> id;
+        private final Consumer<T> seen;
+        private final DeletionListener gone;
+        private final Set<String> known = new HashSet<>();
+        private boolean listed;
+        private boolean counts = true;
+
+        ChangeForwarder(Function<T, String> id, Consumer<T> seen, DeletionListener gone) {
+            this.id = id;
+            this.seen = seen;
+            this.gone = gone;
+        }
+
+        @Override
+        public void listed(List<T> views) {
+            taskExecutor.runInLoop(() -> {
+                Set<String> missing = new HashSet<>(known);
+                views.forEach(v -> missing.remove(id.apply(v)));
+                missing.forEach(key -> forget(key, Long.MAX_VALUE));
+                views.forEach(this::recordObservation);
+                if (!listed && counts) {
+                    listed = true;
+                    listedOnce();
+                }
+            });
+        }
+
+        @Override
+        public void changed(T value) {
+            taskExecutor.runInLoop(() -> recordObservation(value));
+        }
+
+        @Override
+        public void deleted(T value, long version) {
+            taskExecutor.runInLoop(() -> forget(id.apply(value), version));
+        }
+
+        @Override
+        public void clusterRestored() {
+            clusterRestored.run();
+        }
+
+        private void recordObservation(T value) {
+            known.add(id.apply(value));
+            seen.accept(value);
+        }
+
+        private void forget(String key, long version) {
+            known.remove(key);
+            gone.onGone(key, version);
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        watches.forEach(ListWatch::close);
+        onDemandWatches.forEach(OnDemandWatch::close);
+        running.forEach(Thread::interrupt);
+    }
+}

@@ -1,0 +1,44 @@
+package io.qonnect.agent.reconcile;
+
+import io.qonnect.agent.inventory.InventoryEntry;
+import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.reconcile.claims.VolumeClaimManager;
+import io.qonnect.kb.application.reading.manifest.Kind;
+import io.qonnect.kb.command.Command;
+import java.util.List;
+
+/** Finds the objects that earlier commands created for a component and that its newest command no longer lists. */
+public final class ObsoleteObjectFinder {
+    private ObsoleteObjectFinder() {}
+
+    /**
+     * Returns the objects in the inventory entry that the command no longer lists. An object that is now listed in
+     * another API version counts as still listed. Objects that the command keeps for another component are not
+     * returned.
+     */
+    public static List<ObjectRef> of(Command command, InventoryEntry entry) {
+        List<ObjectRef> wanted = Reconciler.refs(command);
+        return entry.objects().stream()
+                .filter(ref -> wanted.stream().noneMatch(ref::isSameObjectAs)
+                        && !command.keep().contains(ref.id()))
+                .toList();
+    }
+
+    /** Returns whether the object is a workload, whose pods take resources while it exists. */
+    public static boolean isWorkload(ObjectRef ref) {
+        return Kind.of(ref.apiVersion(), ref.kind()).filter(Kind::isLongRunning).isPresent();
+    }
+
+    /**
+     * Returns whether a dropped object may keep serving next to its replacement. A Job may not, as its work would be
+     * done twice. An autoscaler may not, as it would work against the new command. A workload with volume claims may
+     * not, as two workloads must not write to one volume.
+     */
+    public static boolean mayKeepServing(ObjectRef ref, InventoryEntry entry) {
+        boolean claims = !entry.claimed().isEmpty() || entry.objects().stream().anyMatch(VolumeClaimManager::isClaim);
+        boolean needed = Kind.of(ref.apiVersion(), ref.kind())
+                .filter(Kind::isNeededToServe)
+                .isPresent();
+        return isWorkload(ref) ? !claims : needed;
+    }
+}

@@ -1,0 +1,84 @@
+package io.qonnect.agent.reconcile.api;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.kb.command.Command;
+import io.qonnect.kb.record.Json;
+import java.util.Optional;
+
+/**
+ * The mark with which the watchdog stops a workload of an exclusive component (allowed in only one cluster at a time):
+ * zero replicas, and an annotation with the workload's decision stamp. The workload stays stopped until the agent
+ * applies a higher stamp.
+ */
+public final class FencedWorkloadMarker {
+    public static final String FENCED = "qonnect.io/fenced";
+
+    /**
+     * Annotation of the watchdog's Lease, which shows that the watchdog also has the rights to stop objects that
+     * operators manage.
+     */
+    public static final String STOPS_OPERATED = "qonnect.io/stops-operated-kinds";
+
+    /** The Lease that the watchdog renews. */
+    public static final ObjectRef WATCHDOG_LEASE =
+            new ObjectRef("coordination.k8s.io/v1", "Lease", "qonnect-system", "qonnect-watchdog");
+
+    private static final String PREPARED = "prepared";
+
+    private FencedWorkloadMarker() {}
+
+    public static boolean isExclusive(JsonNode workload) {
+        return workload.path("metadata").path("labels").has(Command.EXCLUSIVE);
+    }
+
+    private static String annotation(JsonNode object, String name) {
+        return object.path("metadata").path("annotations").path(name).asText();
+    }
+
+    /** Returns whether the watchdog stopped the workload and no newer command has started it since. */
+    public static boolean isFenced(JsonNode live) {
+        String fenced = annotation(live, FENCED);
+        return !fenced.isEmpty() && fenced.startsWith(annotation(live, OwnershipLabeler.STAMP) + " ");
+    }
+
+    /** Returns whether the workload was created without replicas and has not been started since. */
+    public static boolean isPrepared(JsonNode live) {
+        return annotation(live, FENCED).equals(PREPARED);
+    }
+
+    /** Returns the workload as it is first created: without replicas. */
+    public static ObjectNode stopped(ObjectNode workload) {
+        ObjectNode stopped = workload.deepCopy();
+        stopped.withObject("/metadata").withObject("/annotations").put(FENCED, PREPARED);
+        stopped.withObject("/spec").put("replicas", 0);
+        return stopped;
+    }
+
+    /**
+     * Returns the merge patch that stops a workload; empty = the workload is already stopped. The patch is written once
+     * for each period in which the agent is silent, even if the workload has no replicas. The write changes the
+     * resource version, so an agent that read the workload earlier can no longer start it.
+     *
+     * @param live the workload as read; its version is a precondition
+     * @param silence identifies the silent period by the last renewal of the agent's Lease
+     */
+    public static Optional<ObjectNode> stop(JsonNode live, String silence) {
+        String mark = annotation(live, OwnershipLabeler.STAMP) + " " + silence;
+        boolean stopped = live.path("spec").path("replicas").asInt(1) == 0
+                && annotation(live, FENCED).equals(mark);
+        if (stopped) {
+            return Optional.empty();
+        }
+        ObjectNode patch = Json.mapper().createObjectNode();
+        patch.withObject("/metadata")
+                .put(
+                        "resourceVersion",
+                        live.path("metadata").path("resourceVersion").asText())
+                .withObject("/annotations")
+                .put(FENCED, mark);
+        patch.withObject("/spec").put("replicas", 0);
+        return Optional.of(patch);
+    }
+}

@@ -1,0 +1,155 @@
+package io.qonnect.agent.reconcile.handover;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.agent.inventory.AppInventory;
+import io.qonnect.agent.inventory.CreatedJob;
+import io.qonnect.agent.inventory.InventoryEntry;
+import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.reconcile.Reconciler;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.agent.reconcile.claims.VolumeClaimManager;
+import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.command.Command;
+import io.qonnect.kb.name.ComponentKey;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Moves objects between the components of one application in its inventory. Objects belong to the application, so a
+ * command takes the objects that it lists from the component that had them. The move is part of the inventory write
+ * that records the command. From then on the previous owner's command leaves these objects alone, even when that
+ * command is executed again or stops its component.
+ *
+ * <p>Configuration and service accounts are not moved: several components may share them, and the last of these
+ * components removes them.
+ */
+public final class ObjectOwnershipTransfer {
+    private ObjectOwnershipTransfer() {}
+
+    /**
+     * Returns the command with only the objects that the agent may apply, shared objects first. Objects that a newer
+     * command has transferred to another component are left out. An object in the command's {@code keep} list is
+     * included only if the component already owns the object.
+     */
+    public static Command effective(Command command, AppInventory inventory) {
+        InventoryEntry own = inventory.components().get(command.component().component());
+        // Skip objects that were handed over to other components only if this component already runs at the command's
+        // generation. A stopped component's inventory entry has the generation of its Stop command, so the hand-over
+        // may have happened in an earlier generation.
+        boolean keepsRunning =
+                own != null && own.action() == Command.Action.Run && own.generation() == command.generation();
+        List<ObjectRef> givenUp = own != null && keepsRunning ? own.givenUp() : List.of();
+        List<JsonNode> objects = Stream.concat(command.shared().stream(), command.objects().stream())
+                .filter(object -> {
+                    ObjectRef ref = ObjectRef.of(object);
+                    if (command.keep().contains(ref.id())) {
+                        return own != null && own.has(ref);
+                    }
+                    return isShareable(ref)
+                            || (givenUp.stream().noneMatch(ref::isSameObjectAs)
+                                    && !isOwnedByNewerComponent(ref, command, inventory));
+                })
+                .toList();
+        return command.withObjects(objects, command.shared(), command.keep());
+    }
+
+    /**
+     * Returns whether the object belongs to another component that has a higher generation than the command. For
+     * example, a late command of generation 5 must not take back a Service that generation 6 gave to another component.
+     *
+     * <p>Generations restart after a restore from a backup, so a higher generation may be a leftover from before the
+     * restore. The higher generation therefore counts only if the other component also has a later decision stamp, or
+     * if the command's component already runs here at the command's generation or a lower one.
+     */
+    private static boolean isOwnedByNewerComponent(ObjectRef ref, Command command, AppInventory inventory) {
+        InventoryEntry own = inventory.components().get(command.component().component());
+        boolean continues =
+                own != null && own.action() == Command.Action.Run && own.generation() <= command.generation();
+        return siblings(inventory, command.component())
+                .anyMatch(other -> (continues || other.stamp().isAbove(command.stamp()))
+                        && other.generation() > command.generation()
+                        && other.has(ref));
+    }
+
+    /**
+     * Returns the inventory entries of all components after the command's objects have been moved to the command's
+     * component. The records of moved Jobs and the volume claims of moved StatefulSets are moved too.
+     */
+    public static Map<String, InventoryEntry> take(Command command, InventoryEntry entry, AppInventory inventory) {
+        List<ObjectRef> wanted = Reconciler.refs(command);
+        Set<String> prefixes = VolumeClaimManager.createdNames(command);
+        Map<String, CreatedJob> jobs = new TreeMap<>(entry.jobs());
+        Map<String, InventoryEntry> entries = new TreeMap<>(inventory.components());
+        entries.remove(command.component().component());
+        entries.replaceAll((name, other) -> {
+            List<ObjectRef> taken = other.objects().stream()
+                    .filter(ref -> wanted.stream().anyMatch(ref::isSameObjectAs)
+                            ? !isShareable(ref)
+                            : VolumeClaimManager.isCreatedFrom(ref, other.claimed(), prefixes))
+                    .toList();
+            taken.stream()
+                    .filter(other::hasCreatedJob)
+                    .forEach(job -> jobs.putIfAbsent(job.name(), other.jobs().get(job.name())));
+            Set<String> claimed = new TreeSet<>(other.claimed());
+            claimed.removeAll(prefixes);
+            return other.givingUp(taken).withClaimed(claimed);
+        });
+        entries.put(command.component().component(), entry.withJobs(jobs));
+        return entries;
+    }
+
+    /** Returns whether another component of the application that runs here also uses the object. */
+    public static boolean isUsedByAnother(ObjectRef ref, ComponentKey component, AppInventory inventory) {
+        return siblings(inventory, component).anyMatch(other -> other.action() == Command.Action.Run && other.has(ref));
+    }
+
+    /** Returns whether a live object was last written by another component that still uses it. */
+    public static boolean isOwnedByOtherComponent(JsonNode live, ComponentKey component, AppInventory inventory) {
+        String writer = OwnershipLabeler.ownerOf(live).component();
+        InventoryEntry entry = inventory.components().get(writer);
+        return !writer.equals(component.component())
+                && entry != null
+                && entry.action() == Command.Action.Run
+                && entry.has(ObjectRef.of(live));
+    }
+
+    /** Returns whether a pod with a component's labels belongs to a workload that is not the component's any more. */
+    public static boolean isGivenUp(JsonNode pod, ComponentKey component, AppInventory inventory) {
+        ObjectRef workload = workloadOf(pod);
+        InventoryEntry own = inventory.components().get(component.component());
+        return (own != null && own.gaveUp(workload))
+                || siblings(inventory, component)
+                        .flatMap(other -> other.objects().stream())
+                        .anyMatch(workload::isOrIsRunOf);
+    }
+
+    /**
+     * Returns the workload that owns a pod. A Deployment is derived from the name of its ReplicaSet, which consists of
+     * the Deployment's name and the pod template hash.
+     */
+    private static ObjectRef workloadOf(JsonNode pod) {
+        JsonNode owner = pod.at("/metadata/ownerReferences/0");
+        String name = owner.path("name").asText();
+        String suffix = "-" + pod.at("/metadata/labels/pod-template-hash").asText();
+        boolean ofDeployment = owner.path("kind").asText().equals("ReplicaSet") && name.endsWith(suffix);
+        return new ObjectRef(
+                owner.path("apiVersion").asText(),
+                ofDeployment ? "Deployment" : owner.path("kind").asText(),
+                pod.at("/metadata/namespace").asText(),
+                ofDeployment ? name.substring(0, name.length() - suffix.length()) : name);
+    }
+
+    public static boolean isShareable(ObjectRef ref) {
+        return ObjectIds.isShareable(ref.id());
+    }
+
+    private static Stream<InventoryEntry> siblings(AppInventory inventory, ComponentKey component) {
+        return inventory.components().entrySet().stream()
+                .filter(each -> !each.getKey().equals(component.component()))
+                .map(Map.Entry::getValue);
+    }
+}

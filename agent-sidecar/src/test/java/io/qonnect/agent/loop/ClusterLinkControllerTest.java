@@ -1,0 +1,251 @@
+package io.qonnect.agent.loop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.link.ClusterLinkController;
+import io.qonnect.agent.reconcile.InMemoryMemberApi;
+import io.qonnect.agent.reconcile.Reconciler;
+import io.qonnect.agent.reconcile.api.ApiFailure;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.agent.reconcile.links.ClusterLinkApplier;
+import io.qonnect.agent.reconcile.links.ClusterLinkNamespaceManager;
+import io.qonnect.kb.command.Command;
+import io.qonnect.kb.link.Links;
+import io.qonnect.kb.link.Route;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.report.LinkReport;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.Lock;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ClusterLinkControllerTest {
+    private static final AppKey SHOP = AppKey.parse("shop");
+    private static final ObjectRef BACK = new ObjectRef("v1", "Service", "shop", "back");
+    private static final ObjectRef SLICE = new ObjectRef("discovery.k8s.io/v1", "EndpointSlice", "shop", "back-0");
+
+    private final InMemoryMemberApi api = new InMemoryMemberApi();
+    private final SimulatedThreads threads = new SimulatedThreads();
+    private final RecordedReports reports = new RecordedReports();
+    private final OwnershipLabeler labels = new OwnershipLabeler("qonnect");
+    private final Reconciler reconciler = new Reconciler(api, labels);
+    private final AgentLoop loop = new AgentLoop(reconciler, threads, reports, threads.clock(), Duration.ofMinutes(1));
+    private final ClusterLinkController controller = new ClusterLinkController(
+            loop,
+            threads,
+            reports,
+            reconciler.linkedServices(),
+            application -> new ClusterLinkApplier(api, labels, application),
+            new ClusterLinkNamespaceManager(api));
+    private long seq;
+
+    @BeforeEach
+    void frontCallsBackInAnotherCluster() {
+        loop.listed();
+        controller.listed(application -> Map.of());
+        links("far", link(SLICE), link(BACK));
+        command("front", Command.Action.Run, object(new ObjectRef("v1", "ConfigMap", "shop", "front")));
+    }
+
+    private static ObjectNode object(ObjectRef ref) {
+        ObjectNode object = Json.mapper()
+                .createObjectNode()
+                .put("apiVersion", ref.apiVersion())
+                .put("kind", ref.kind());
+        object.putObject("metadata").put("name", ref.name()).put("namespace", ref.namespace());
+        return object;
+    }
+
+    private static ObjectNode link(ObjectRef ref) {
+        ObjectNode object = object(ref);
+        object.withObject("/metadata/labels").put(Links.LINK, "back");
+        return object;
+    }
+
+    private void links(String to, JsonNode... objects) {
+        controller.accept(
+                new Links(SHOP, new Stamp(1, ++seq), List.of(new Route("back", "back", to, "way")), List.of(objects)));
+        threads.pass(1_000);
+    }
+
+    private void command(String component, Command.Action action, JsonNode... objects) {
+        loop.command(new Command(
+                SHOP.component(component), new Stamp(1, ++seq), 1, action, 1, null, List.of(objects), true));
+        threads.pass(1_000);
+    }
+
+    private JsonNode service() {
+        return api.find(BACK).orElseThrow();
+    }
+
+    private boolean isStandIn() {
+        return service().at("/metadata/labels").has(Links.LINK);
+    }
+
+    @Test
+    void serviceKeepsItsIdentityWhileProviderComesAndGoes() {
+        JsonNode uid = service().at("/metadata/uid");
+
+        command("back", Command.Action.Run, object(BACK));
+        assertThat(isStandIn()).isTrue();
+
+        links("here");
+        assertThat(isStandIn()).isFalse();
+        assertThat(api.find(SLICE)).isEmpty();
+
+        links("far", link(SLICE), link(BACK));
+        command("back", Command.Action.Stop);
+        assertThat(isStandIn()).isTrue();
+        assertThat(service().at("/metadata/uid")).isEqualTo(uid);
+    }
+
+    @Test
+    void keepsServiceForCommandThatComesAfterLinks() {
+        JsonNode uid = service().at("/metadata/uid");
+
+        links("here");
+        command("back", Command.Action.Run, object(BACK));
+
+        assertThat(isStandIn()).isFalse();
+        assertThat(service().at("/metadata/uid")).isEqualTo(uid);
+    }
+
+    @Test
+    void reportsOldRoutesUntilNewOnesAreApplied() {
+        api.refuse(new ApiFailure(
+                403, "Forbidden", "endpointslices is forbidden: User agent cannot patch resource endpointslices"));
+        links("other", link(SLICE).put("addressType", "IPv4"), link(BACK));
+        assertThat(reports.links.orElseThrow().routes())
+                .extracting(Route::cluster)
+                .containsExactly("far");
+        assertThat(reports.links.orElseThrow().problem()).contains("is forbidden", "rbac --connectivity");
+
+        api.refuse(null);
+        threads.pass(10_000);
+        assertThat(reports.links)
+                .contains(new LinkReport(SHOP, List.of(new Route("back", "back", "other", "way")), Map.of(), null));
+    }
+
+    @Test
+    void dropsLinksOfOlderDecision() {
+        controller.accept(new Links(SHOP, new Stamp(0, 9), List.of(), List.of()));
+        threads.pass(1_000);
+
+        assertThat(api.find(SLICE)).isPresent();
+    }
+
+    @Test
+    void removesLinksAndNamespaceWithLastComponent() throws ApiFailure {
+        command("front", Command.Action.Stop);
+        assertThat(api.find(BACK)).isEmpty();
+        assertThat(api.namespace("shop")).isEmpty();
+
+        controller.accept(Links.none(SHOP));
+        threads.pass(1_000);
+        assertThat(reports.links).isEmpty();
+    }
+
+    @Test
+    void putsBackDeletedSlice() throws ApiFailure {
+        api.delete(SLICE, api.find(SLICE).orElseThrow());
+
+        threads.pass(60_000);
+
+        assertThat(api.find(SLICE)).isPresent();
+    }
+
+    @Test
+    void removesWhatEarlierAgentLeft() {
+        ClusterLinkController next = new ClusterLinkController(
+                loop,
+                threads,
+                reports,
+                reconciler.linkedServices(),
+                application -> new ClusterLinkApplier(api, labels, application),
+                new ClusterLinkNamespaceManager(api));
+
+        next.found(SHOP, List.of(SLICE, BACK));
+        threads.pass(1_000);
+
+        assertThat(api.find(SLICE)).isEmpty();
+        assertThat(api.find(BACK)).isEmpty();
+    }
+
+    @Test
+    void touchesNeitherObjectsOfOthersNorOtherKinds() throws ApiFailure {
+        ObjectRef foreign = new ObjectRef("v1", "Service", "shop", "theirs");
+        ObjectRef secret = new ObjectRef("v1", "Secret", "shop", "key");
+        JsonNode theirs = api.apply(object(foreign), true);
+
+        links("far", link(foreign), link(secret));
+
+        assertThat(reports.links.orElseThrow().problem()).startsWith("Service shop/theirs exists and is not of");
+        assertThat(api.find(foreign)).contains(theirs);
+        assertThat(api.find(secret)).isEmpty();
+    }
+
+    @Test
+    void namesQuotaWithoutAdviceOnRights() {
+        api.refuse(new ApiFailure(403, "Forbidden", "services is forbidden: exceeded quota: services.nodeports=0"));
+        links("other", link(SLICE).put("addressType", "IPv4"), link(BACK));
+
+        assertThat(reports.links.orElseThrow().problem())
+                .contains("exceeded quota")
+                .doesNotContain("rights");
+    }
+
+    private ObjectRef linkForShopTo(String application) {
+        ObjectRef standIn = new ObjectRef("v1", "Service", application, "api");
+        controller.accept(new Links(
+                AppKey.parse(application), new Stamp(1, ++seq), List.of(), List.of(link(standIn)), List.of(SHOP)));
+        threads.pass(1_000);
+        return standIn;
+    }
+
+    @Test
+    void keepsServiceOfAnotherApplicationWhileItsCallerRuns() throws ApiFailure {
+        ObjectRef standIn = linkForShopTo("billing");
+        assertThat(api.find(standIn)).isPresent();
+
+        command("front", Command.Action.Stop);
+        threads.pass(10_000);
+        assertThat(api.find(standIn)).isEmpty();
+        assertThat(api.namespace("billing")).isEmpty();
+    }
+
+    /**
+     * Another application may share the namespace. If its command ran between the agent's last check and the
+     * namespace's deletion, the command's objects would be deleted too.
+     */
+    @Test
+    void keepsCommandsOutOfANamespaceWhileRemovingIt() {
+        linkForShopTo("billing");
+        List<Boolean> admitted = new ArrayList<>();
+        Lock ofCommands = loop.namespaceLocks().shared("billing");
+        api.beforeNamespaceDeletion = () -> admitted.add(
+                CompletableFuture.supplyAsync(() -> isFree(ofCommands)).join());
+
+        command("front", Command.Action.Stop);
+        threads.pass(10_000);
+
+        assertThat(api.namespace("billing")).isEmpty();
+        assertThat(admitted).contains(false);
+    }
+
+    private static boolean isFree(Lock lock) {
+        if (!lock.tryLock()) {
+            return false;
+        }
+        lock.unlock();
+        return true;
+    }
+}

@@ -1,0 +1,290 @@
+package io.qonnect.agent.loop;
+
+import static io.qonnect.kb.fixture.ShopObjects.claim;
+import static io.qonnect.kb.fixture.ShopObjects.configMap;
+import static io.qonnect.kb.fixture.ShopObjects.deployment;
+import static io.qonnect.kb.fixture.ShopObjects.job;
+import static io.qonnect.kb.fixture.ShopObjects.kept;
+import static io.qonnect.kb.fixture.ShopObjects.service;
+import static io.qonnect.kb.fixture.ShopObjects.statefulSet;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.reconcile.InMemoryMemberApi;
+import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.kb.command.Command;
+import io.qonnect.kb.fixture.ShopObjects;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyCondition;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Checks that objects belong to the application rather than to one component. An object may pass to another component,
+ * be shared by several components, or be left running.
+ */
+class ObjectOwnershipTransferTest {
+    private static final AppKey SHOP = AppKey.parse("shop");
+
+    private final InMemoryMemberApi api = new InMemoryMemberApi();
+    private final SimulatedThreads threads = new SimulatedThreads();
+    private final RecordedReports reports = new RecordedReports();
+    private AgentLoop loop = AgentFixture.started(api, threads, reports);
+
+    @Test
+    void handsObjectsOverWithTheirUidAndPods() {
+        Command old = run("old", 1, claim("data"), service("db"), deployment("db"));
+        loop.command(old);
+        JsonNode template = live(deployment("db")).at("/spec/template");
+        api.writes().clear();
+
+        loop.command(run("db", 2, claim("data"), service("db"), deployment("db")));
+        loop = AgentFixture.started(api, threads, reports);
+        loop.command(old);
+        loop.command(stop("old", 3, Command.Action.Stop, true));
+        threads.pass(60_000);
+
+        assertThat(api.writes()).noneMatch(write -> write.startsWith("delete"));
+        assertThat(OwnershipLabeler.ownerOf(live(claim("data"))).component()).isEqualTo("db");
+        assertThat(live(deployment("db")).at("/spec/template")).isEqualTo(template);
+        assertThat(last("old").condition()).isEqualTo(CopyCondition.Gone);
+    }
+
+    /**
+     * The lead sends an old copy a command with a new stamp and the old generation when it suspends the copy's
+     * CronJobCommandEditor.
+     */
+    @Test
+    void takesNothingBackForALaterStampOfTheOldGeneration() {
+        loop.command(run("old", 1, service("db")));
+        loop.command(run("db", 2, service("db")));
+
+        loop.command(
+                new Command(SHOP.component("old"), new Stamp(7, 3), 1, Command.Action.Run, 1, List.of(service("db"))));
+
+        assertThat(OwnershipLabeler.ownerOf(live(service("db"))).component()).isEqualTo("db");
+    }
+
+    /**
+     * The agent never saw generation 2, because its command was superseded before the agent read it. A later command
+     * with that generation must not take the Service back from its new component.
+     */
+    @Test
+    void takesNothingBackForALaterStampOfASkippedGeneration() {
+        loop.command(run("old", 1, service("db")));
+        loop.command(run("db", 3, service("db")));
+
+        loop.command(
+                new Command(SHOP.component("old"), new Stamp(7, 4), 2, Command.Action.Run, 1, List.of(service("db"))));
+
+        assertThat(OwnershipLabeler.ownerOf(live(service("db"))).component()).isEqualTo("db");
+    }
+
+    @Test
+    void createsWhatAComponentOnceGaveUpWhenItReturnsToTheCluster() {
+        loop.command(run("old", 1, service("db")));
+        loop.command(run("db", 2, service("db")));
+        loop.command(stop("db", 3, Command.Action.Stop, true));
+        loop.command(stop("old", 4, Command.Action.Stop, false));
+        threads.pass(5_000);
+
+        loop.command(
+                new Command(SHOP.component("old"), new Stamp(7, 5), 4, Command.Action.Run, 1, List.of(service("db"))));
+
+        assertThat(exists(service("db"))).isTrue();
+    }
+
+    /**
+     * The lead goes on listing a kept CronJob in the old component's command in order to suspend the CronJob. Such a
+     * command must not take the object back once its new component has it.
+     */
+    @Test
+    void changesAKeptObjectOnlyUntilItsNewComponentHasIt() {
+        ObjectNode changed = service("db");
+        changed.withObject("/metadata/annotations").put("changed", "true");
+        loop.command(run("old", 1, service("db")));
+        loop.command(run("old", 2).withObjects(List.of(changed), List.of(), List.of("Service/db")));
+        assertThat(live(changed).at("/metadata/annotations").has("changed")).isTrue();
+
+        loop.command(run("db", 3, service("db")));
+        loop.command(run("old", 4).withObjects(List.of(changed), List.of(), List.of("Service/db")));
+
+        assertThat(OwnershipLabeler.ownerOf(live(changed)).component()).isEqualTo("db");
+    }
+
+    @Test
+    void namesTheNewComponentInThePodsOnceTheyChangeAnyway() {
+        loop.command(run("old", 1, deployment("db")));
+
+        loop.command(run("db", 2, deployment("db", "settings")));
+
+        assertThat(live(deployment("db"))
+                        .at("/spec/template/metadata/labels")
+                        .path(OwnershipLabeler.COMPONENT)
+                        .asText())
+                .isEqualTo("db");
+    }
+
+    @Test
+    void doesNotWaitForThePodsOfAWorkloadThatWasHandedOver() {
+        loop.command(run("old", 1, deployment("db")));
+        ObjectNode pod = ShopObjects.object("v1", "Pod", "db-5d9-x");
+        pod.withObject("/metadata")
+                .set(
+                        "labels",
+                        live(deployment("db"))
+                                .withObject("/spec/template/metadata/labels")
+                                .put("pod-template-hash", "5d9"));
+        pod.withObject("/metadata")
+                .putArray("ownerReferences")
+                .addObject()
+                .put("apiVersion", "apps/v1")
+                .put("kind", "ReplicaSet")
+                .put("name", "db-5d9");
+        api.make(pod);
+
+        loop.command(run("db", 2, deployment("db")));
+        loop.command(stop("old", 3, Command.Action.Stop, true));
+        threads.pass(5_000);
+
+        assertThat(last("old").condition()).isEqualTo(CopyCondition.Gone);
+    }
+
+    @Test
+    void doesNotRunAHandedJobAgain() {
+        loop.command(run("old", 1, job("fill")));
+        api.deletedByOthers(ObjectRef.of(job("fill")));
+
+        loop.command(run("db", 2, job("fill")));
+
+        assertThat(exists(job("fill"))).isFalse();
+    }
+
+    @Test
+    void keepsWhatACommandHoldsForAnotherComponent() {
+        loop.command(run("shop", 1, configMap("own", "1"), claim("data")));
+
+        Command holding = run("shop", 2, configMap("own", "1"));
+        loop.command(holding.withObjects(holding.objects(), List.of(), List.of("PersistentVolumeClaim/data")));
+        threads.pass(700_000);
+
+        assertThat(exists(claim("data"))).isTrue();
+    }
+
+    @Test
+    void removesASharedObjectWithItsLastUser() {
+        loop.command(run("web", 1, configMap("settings", "1")));
+        loop.command(sharing("worker", 2, configMap("settings", "2")));
+        loop.command(run("web", 1, configMap("settings", "1")));
+        assertThat(live(configMap("settings", "")).at("/data/value").asText()).isEqualTo("2");
+
+        loop.command(stop("worker", 4, Command.Action.Stop, false));
+        threads.pass(5_000);
+        assertThat(OwnershipLabeler.ownerOf(live(configMap("settings", ""))).component())
+                .isEqualTo("web");
+
+        loop.command(stop("web", 3, Command.Action.Stop, false));
+        threads.pass(5_000);
+        assertThat(exists(configMap("settings", ""))).isFalse();
+    }
+
+    @Test
+    void usesASharedObjectThatTheClusterProvides() {
+        api.make(configMap("settings", "theirs"));
+
+        loop.command(sharing("worker", 1, configMap("settings", "ours")));
+
+        assertThat(last("worker").condition()).isEqualTo(CopyCondition.Available);
+        assertThat(live(configMap("settings", "")).at("/data/value").asText()).isEqualTo("theirs");
+    }
+
+    @Test
+    void leavesWhatHelmsResourcePolicyKeepsAndTakesItBack() {
+        loop.command(run("db", 1, kept(claim("data")), kept(claim("old")), statefulSet("db")));
+        api.make(kept(claim("data-db-0")));
+        JsonNode uid = live(claim("data")).at("/metadata/uid");
+
+        loop.command(run("db", 2, kept(claim("data")), statefulSet("db")));
+        loop.command(stop("db", 3, Command.Action.Stop, true));
+        threads.pass(60_000);
+        assertThat(List.of(claim("data"), claim("old"), claim("data-db-0"))).allMatch(this::exists);
+        assertThat(exists(statefulSet("db"))).isFalse();
+        assertThat(last("db").condition()).isEqualTo(CopyCondition.Gone);
+        assertThat(last("db").kept()).isNull();
+
+        loop.command(run("db", 4, kept(claim("data"))));
+        assertThat(live(claim("data")).at("/metadata/uid")).isEqualTo(uid);
+        assertThat(OwnershipLabeler.ownerOf(live(claim("data"))).component()).isEqualTo("db");
+    }
+
+    @Test
+    void removesAKeptWorkloadWhenItsComponentMoves() {
+        loop.command(run("web", 1, kept(deployment("web"))));
+
+        loop.command(stop("web", 2, Command.Action.Stop, false));
+
+        assertThat(exists(deployment("web"))).isFalse();
+    }
+
+    @Test
+    void leavesEverythingRunningWhenOrphaned() {
+        loop.command(run("db", 1, claim("data"), statefulSet("db")));
+        api.make(claim("data-db-0"));
+        api.writes().clear();
+
+        loop.command(stop("db", 2, Command.Action.Release, false));
+        threads.pass(120_000);
+
+        assertThat(api.writes()).noneMatch(write -> write.startsWith("delete"));
+        assertThat(live(statefulSet("db")).at("/metadata/labels")).isEmpty();
+        assertThat(last("db").condition()).isEqualTo(CopyCondition.Gone);
+        assertThat(last("db").kept()).isNull();
+    }
+
+    @Test
+    void saysThatNothingWasAdopted() {
+        loop.command(new Command(
+                SHOP.component("web"),
+                new Stamp(7, 1),
+                1,
+                Command.Action.Run,
+                1,
+                null,
+                List.of(service("web")),
+                false,
+                true));
+
+        assertThat(last("web").reason()).isEqualTo(Command.NOTHING_ADOPTED);
+    }
+
+    private static Command run(String component, long seq, JsonNode... objects) {
+        return new Command(SHOP.component(component), new Stamp(7, seq), seq, Command.Action.Run, 1, List.of(objects));
+    }
+
+    private static Command sharing(String component, long seq, JsonNode shared) {
+        return run(component, seq).withObjects(List.of(service(component)), List.of(shared), List.of());
+    }
+
+    private static Command stop(String component, long seq, Command.Action action, boolean forGood) {
+        return new Command(SHOP.component(component), new Stamp(7, seq), seq, action, 0, null, List.of(), forGood);
+    }
+
+    private boolean exists(JsonNode manifest) {
+        return api.find(ObjectRef.of(manifest)).isPresent();
+    }
+
+    private JsonNode live(JsonNode manifest) {
+        return api.find(ObjectRef.of(manifest)).orElseThrow();
+    }
+
+    private ComponentReport last(String component) {
+        return reports.components.stream()
+                .filter(report -> report.component().component().equals(component))
+                .reduce((earlier, later) -> later)
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,250 @@
+package io.qonnect.cli.command.application;
+
+import io.qonnect.cli.Console;
+import io.qonnect.cli.command.options.ArgumentParser;
+import io.qonnect.cli.command.options.ConnectionOptions;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.SuggestedCommandFormatter;
+import io.qonnect.client.publish.ApplicationFileReader;
+import io.qonnect.client.publish.ApplicationFileReader.PreparedApplication;
+import io.qonnect.client.publish.ClassifiedInputPath;
+import io.qonnect.client.publish.ClassifiedInputPath.InputType;
+import io.qonnect.client.publish.ExcludedKindFilter;
+import io.qonnect.client.publish.HelmHookFilter;
+import io.qonnect.client.publish.InputProblemFormatter;
+import io.qonnect.client.publish.ManifestApplicationFactory;
+import io.qonnect.client.publish.ManifestBundle;
+import io.qonnect.client.publish.rendering.Chart;
+import io.qonnect.client.publish.rendering.HelmTargetCluster;
+import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.reader.ReadResult;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/**
+ * The options that name the application to publish. The input is either an application document, or plain manifests
+ * with the options for building an application from them.
+ */
+final class PublishInputOptions {
+    private static final Path STANDARD_INPUT = Path.of("-");
+
+    @Option(
+            names = {"-f", "--file"},
+            required = true,
+            paramLabel = "FILE|FOLDER",
+            description = {
+                "The application (YAML or JSON), a folder with its application.yaml, or - for standard input.",
+                "Or manifests, a folder of them, a Helm chart, a Kustomization; repeatable."
+            })
+    List<Path> files = new ArrayList<>();
+
+    @Option(
+            names = "--name",
+            paramLabel = "APP",
+            description = "For manifests: the application's name or namespace/name. Default for a"
+                    + " chart or a Kustomization: its folder's name.")
+    @Nullable
+    String name;
+
+    @Option(
+            names = "--tier",
+            split = ",",
+            paramLabel = "TIER",
+            description = "For manifests: cloud, fog, edge, or several; a later one only where no earlier one fits.")
+    List<String> tiers = new ArrayList<>();
+
+    @Option(
+            names = "--cluster",
+            split = ",",
+            paramLabel = "NAME",
+            description =
+                    "For manifests: the only clusters that it may run in, such as the one whose objects --adopt is to take over.")
+    List<String> clusters = new ArrayList<>();
+
+    @Option(
+            names = "--entry",
+            paramLabel = "Stays|Follows",
+            description = "For manifests: whether its Ingresses and load balancers stay or follow when it moves.")
+    @Nullable
+    String entry;
+
+    @Option(
+            names = "--weight",
+            paramLabel = "OBJECTIVE=WEIGHT",
+            description = "For manifests: what matters, such as energy=1; repeatable.")
+    Map<String, String> weights = new LinkedHashMap<>();
+
+    @Mixin
+    ChartOptions chart = new ChartOptions();
+
+    @Option(
+            names = "--hooks",
+            paramLabel = "none|all",
+            description = "For a chart with install hooks: leave them out, or apply them with everything else.")
+    HelmHookFilter.@Nullable HookPolicy hooks;
+
+    @Option(
+            names = "--without",
+            split = ",",
+            paramLabel = "KIND",
+            description = "For manifests: kinds to leave out, such as ClusterRole.")
+    List<String> without = new ArrayList<>();
+
+    @Option(names = "--adopt", description = "Take over existing objects of the same names.")
+    boolean adopt;
+
+    private final ManifestBundle bundle = new ManifestBundle();
+
+    boolean isStandardInput() {
+        return files.contains(STANDARD_INPUT);
+    }
+
+    /** Returns the arguments that publish the same input again, without the first {@code -f}. */
+    String toArguments() {
+        List<String> words = new ArrayList<>();
+        files.forEach(file -> words.addAll(List.of("-f", SuggestedCommandFormatter.shellQuote(file.toString()))));
+        if (name != null) {
+            words.addAll(List.of("--name", SuggestedCommandFormatter.shellQuote(name)));
+        }
+        if (!tiers.isEmpty()) {
+            words.addAll(List.of("--tier", SuggestedCommandFormatter.shellQuote(String.join(",", tiers))));
+        }
+        if (!clusters.isEmpty()) {
+            words.addAll(List.of("--cluster", SuggestedCommandFormatter.shellQuote(String.join(",", clusters))));
+        }
+        if (entry != null) {
+            words.addAll(List.of("--entry", SuggestedCommandFormatter.shellQuote(entry)));
+        }
+        weights.forEach((objective, weight) ->
+                words.addAll(List.of("--weight", SuggestedCommandFormatter.shellQuote(objective + "=" + weight))));
+        words.addAll(chart.toArguments(bundle.secrets()));
+        if (hooks != null) {
+            words.addAll(List.of("--hooks", hooks.name()));
+        }
+        if (!without.isEmpty()) {
+            words.addAll(List.of("--without", SuggestedCommandFormatter.shellQuote(String.join(",", without))));
+        }
+        if (adopt) {
+            words.add("--adopt");
+        }
+        return String.join(" ", words.subList(1, words.size()));
+    }
+
+    /**
+     * Reads the application; fails with all of its problems.
+     *
+     * @param connection used to look up the member clusters if a chart is rendered; null = Kafka must not be used
+     */
+    PreparedApplication read(Console console, @Nullable ConnectionOptions connection) throws IOException {
+        List<ClassifiedInputPath> sources =
+                files.stream().map(ClassifiedInputPath::of).toList();
+        sources.forEach(source -> check(source, console));
+        boolean buildsApplication =
+                sources.size() > 1 || hasOptions() || sources.get(0).isRendered();
+        ReadResult<PreparedApplication> read =
+                buildsApplication ? buildApplication(sources, console, connection) : readDocument(sources.get(0));
+        if (read.isOk()) {
+            return adopt ? read.orElseThrow().adopting() : read.orElseThrow();
+        }
+        console.message("Refused; nothing was published. " + read.problems().size() + " to correct:");
+        List<String> sentences = new ArrayList<>(InputProblemFormatter.sentences(read.problems()));
+        if (InputProblemFormatter.isPlainManifests(read.problems())) {
+            sentences.add(missingNameHint(sources, console));
+        }
+        List<String> kinds = ExcludedKindFilter.refused(read.problems());
+        if (buildsApplication && !kinds.isEmpty()) {
+            without.addAll(kinds);
+            sentences.add("To leave out what only operators may apply: "
+                    + console.commands().of("publish -f " + toArguments()));
+        }
+        throw RequestFailed.refused(sentences);
+    }
+
+    boolean hasOptions() {
+        return name != null
+                || hooks != null
+                || entry != null
+                || chart.isAnySet()
+                || !(without.isEmpty() && tiers.isEmpty() && clusters.isEmpty() && weights.isEmpty());
+    }
+
+    /** Refuses a folder that has several applications, or nothing to publish. */
+    private void check(ClassifiedInputPath source, Console console) {
+        if (source.form() == InputType.Applications) {
+            List<String> sentences =
+                    new ArrayList<>(List.of(source.path() + " has several applications. Publish each:"));
+            ClassifiedInputPath.applications(source.path())
+                    .forEach(file -> sentences.add(console.commands()
+                            .of("publish -f " + SuggestedCommandFormatter.shellQuote(file.toString()))));
+            throw RequestFailed.refused(sentences);
+        }
+        if (source.form() == InputType.Folder && !source.hasManifests()) {
+            throw RequestFailed.refused(
+                    source.path() + " has nothing to publish, or cannot be read. Give a folder with an"
+                            + " application, manifests, a Chart.yaml or a kustomization.yaml in it.");
+        }
+        if (source.form() == InputType.Folder && files.size() == 1 && !hasOptions()) {
+            throw RequestFailed.refused(List.of(
+                    source.path() + " has manifests, and no application yet.",
+                    missingNameHint(List.of(source), console)));
+        }
+    }
+
+    private ReadResult<PreparedApplication> readDocument(ClassifiedInputPath source) throws IOException {
+        return isStandardInput()
+                ? ApplicationFileReader.read(System.in, Path.of("").toAbsolutePath(), "standard input")
+                : ApplicationFileReader.read(source.path());
+    }
+
+    private ReadResult<PreparedApplication> buildApplication(
+            List<ClassifiedInputPath> sources, Console console, @Nullable ConnectionOptions connection)
+            throws IOException {
+        boolean hasChart = sources.stream().anyMatch(s -> s.form() == InputType.Chart);
+        if (!hasChart && chart.isAnySet()) {
+            throw chart.withoutChart();
+        }
+        AppKey key = name != null
+                ? ArgumentParser.app(name)
+                : ownName(sources)
+                        .map(AppKey::parse)
+                        .orElseThrow(() -> RequestFailed.usage(missingNameHint(sources, console)));
+        Map<Objective, Double> weighed = weights.isEmpty() ? Map.of() : SetQosCommand.weights(weights);
+        HelmTargetCluster target = chart.target(hasChart ? connection : null, tiers, clusters);
+        for (ClassifiedInputPath source : sources) {
+            if (source.path().equals(STANDARD_INPUT)) {
+                bundle.add(System.in, "standard input");
+            } else {
+                bundle.add(source, key, path -> new Chart(path, chart.values, chart.settings, target));
+            }
+        }
+        return new ManifestApplicationFactory(key, tiers, weighed, without, hooks)
+                .withClusters(clusters)
+                .withEntry(entry)
+                .build(bundle);
+    }
+
+    /**
+     * Returns the default application name, which is the name of a chart or a Kustomization. File names are not used,
+     * because a file of manifests is rarely named after its application.
+     */
+    private static Optional<String> ownName(List<ClassifiedInputPath> sources) {
+        return sources.size() == 1 && sources.get(0).isRendered()
+                ? sources.get(0).name()
+                : Optional.empty();
+    }
+
+    private String missingNameHint(List<ClassifiedInputPath> sources, Console console) {
+        String suggested = sources.get(0).name().orElse("my-app");
+        return "To make an application of it, name it: "
+                + console.commands().of("publish -f " + toArguments() + " --name " + suggested);
+    }
+}

@@ -1,0 +1,106 @@
+package io.qonnect.cli.command.inspect;
+
+import io.qonnect.cli.Console;
+import io.qonnect.cli.ExitCode;
+import io.qonnect.cli.Spinner;
+import io.qonnect.cli.command.BaseCommand;
+import io.qonnect.cli.command.options.ArgumentParser;
+import io.qonnect.cli.command.options.ConnectionOptions;
+import io.qonnect.cli.command.options.NamespaceOption;
+import io.qonnect.cli.page.SavingsReportFormatter;
+import io.qonnect.client.history.Savings;
+import io.qonnect.client.kafka.UsageHistoryReader;
+import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.reader.SafeText;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "report",
+        description = {
+            "Estimates the money, energy and carbon that applications used and saved.",
+            "The baseline is that each component had stayed where it was first placed. The last 35 days are kept."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  qonnect report",
+            "  qonnect report bookinfo --since 7d",
+            "  qonnect report -n shop -o json"
+        })
+public final class SavingsReportCommand extends BaseCommand {
+    enum Output {
+        text,
+        json,
+        yaml
+    }
+
+    @Parameters(index = "0", arity = "0..1", paramLabel = "APP", description = "Only this application, with its moves.")
+    @Nullable
+    String name;
+
+    @Mixin
+    NamespaceOption namespace = new NamespaceOption();
+
+    @Option(
+            names = "--since",
+            paramLabel = "DURATION",
+            defaultValue = "24h",
+            description = "How far to look back; default ${DEFAULT-VALUE}.")
+    String since = "24h";
+
+    @Option(
+            names = {"-o", "--output"},
+            defaultValue = "text",
+            description = "One of ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}.")
+    Output output = Output.text;
+
+    @Mixin
+    ConnectionOptions connection = new ConnectionOptions();
+
+    @Override
+    public Integer call() {
+        Duration duration = ArgumentParser.parseDuration("--since", since);
+        Predicate<AppKey> wanted = name == null ? namespace::matches : namespace.app(name)::equals;
+        Savings savings = read(Instant.now().truncatedTo(ChronoUnit.SECONDS).minus(duration), wanted);
+        if (savings.applications().isEmpty()) {
+            String scopeSuffix = name != null
+                    ? " of " + namespace.app(name)
+                    : namespace.name == null ? "" : " in the namespace " + SafeText.quoted(namespace.name);
+            console()
+                    .message("The history has nothing" + scopeSuffix + " for the last " + since
+                            + ". Totals are written every five minutes.");
+            console().suggestNext("get apps");
+        }
+        console()
+                .raw(
+                        switch (output) {
+                            case text ->
+                                savings.applications().isEmpty()
+                                        ? ""
+                                        : SavingsReportFormatter.text(savings, name != null, Console.width());
+                            case json -> DisplayFormatter.json(savings);
+                            case yaml -> DisplayFormatter.yaml(savings);
+                        });
+        return ExitCode.OK;
+    }
+
+    private Savings read(Instant from, Predicate<AppKey> wanted) {
+        KafkaConnectionSettings kafka = connection.kafka();
+        Spinner spinner = console().spinner("reading from Kafka");
+        try {
+            return UsageHistoryReader.read(kafka, from, wanted);
+        } finally {
+            spinner.close();
+        }
+    }
+}

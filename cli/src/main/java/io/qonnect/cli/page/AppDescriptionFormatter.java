@@ -1,0 +1,179 @@
+package io.qonnect.cli.page;
+
+import io.qonnect.cli.render.Table;
+import io.qonnect.client.SuggestedCommandFormatter;
+import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.AppExplanation;
+import io.qonnect.client.view.AppStatus;
+import io.qonnect.client.view.ComponentStatus;
+import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.MoveCollector.Move;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.decision.ClusterChoice;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.record.Author;
+import io.qonnect.kb.report.CopyCondition;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Formats the output of {@code describe app}: the spec, the chosen clusters with reasons, moves and events. */
+public final class AppDescriptionFormatter {
+    private static final int MAX_MOVES = 10;
+
+    private final FederationView view;
+    private final AppKey key;
+    private final Optional<ApplicationSpec> spec;
+
+    private AppDescriptionFormatter(FederationView view, AppKey key) {
+        this.view = view;
+        this.key = key;
+        this.spec = Optional.ofNullable(view.wishes().get(key)).flatMap(Wish::wanted);
+    }
+
+    /**
+     * Returns the whole page.
+     *
+     * @param commands formats the commands that would end a wait
+     */
+    public static String text(FederationView view, AppKey key, SuggestedCommandFormatter commands) {
+        AppDescriptionFormatter description = new AppDescriptionFormatter(view, key);
+        List<String> waits = WaitReasonFormatter.lines(view, key, commands);
+        return new DescribePageBuilder(description.head())
+                .section("Wish", description.wish())
+                .section("Places", description.placementTable())
+                .section("Calls", ServiceCallsFormatter.lines(view, key))
+                .section("Noted", description.availableCopyMessages())
+                .section("Why there", description.reasons())
+                .section("Service levels", description.serviceLevels())
+                .section("Exclusive", FencingSectionFormatter.lines(view, key))
+                .section("Moves", description.moves())
+                .section("Left behind", description.dataLeftBehind())
+                .section("Waits for", waits.isEmpty() ? List.of("Nothing.") : waits)
+                .events(view, e -> key.toString().equals(e.application()))
+                .text();
+    }
+
+    private String head() {
+        AppStatus status = AppStatus.of(view, key);
+        long degradedCount = ComponentStatus.of(view, key).stream()
+                .filter(ComponentStatus::servesDegraded)
+                .count();
+        return DisplayFormatter.app(key)
+                + (key.namespace().equals(key.name()) ? "" : " in namespace " + key.namespace()) + ": "
+                + status.state() + ", " + status.serving() + " of " + status.components()
+                + " components serve"
+                + (degradedCount == 0 ? "" : ", " + degradedCount + " with fewer pods than wanted")
+                + ". Generation " + status.generation() + ".";
+    }
+
+    private List<String> wish() {
+        Wish wish = view.wishes().get(key);
+        Instant at = wish == null ? null : wish.at();
+        String origin = wish == null || at == null
+                ? ""
+                : Author.by(Author.of(wish.author())) + " at " + at.truncatedTo(ChronoUnit.SECONDS);
+        if (spec.isEmpty()) {
+            return List.of("Deleted" + origin + ".");
+        }
+        List<String> lines = new ArrayList<>(ApplicationSpecFormatter.lines(spec.get()));
+        if (!origin.isEmpty()) {
+            lines.add("Published" + origin + ".");
+        }
+        Optional.ofNullable(wish)
+                .map(Wish::owner)
+                .ifPresent(owner -> lines.add("Belongs to its Application resource in " + Author.of(owner) + "."));
+        return lines;
+    }
+
+    private List<String> placementTable() {
+        Table table = new Table(List.of("COMPONENT", "TIER", "STATE", "CLUSTER", "COPY", "READY", "GENERATION"));
+        for (ComponentStatus component : ComponentStatus.of(view, key)) {
+            String tiers = spec.flatMap(s -> s.component(component.component()))
+                    .map(AppDescriptionFormatter::tiers)
+                    .orElse("-");
+            ResourceListings.COMPONENTS.lines(component, false).forEach(cells -> {
+                List<String> row = new ArrayList<>(cells.subList(1, cells.size()));
+                row.add(1, tiers);
+                table.row(row);
+            });
+        }
+        return table.text().lines().toList();
+    }
+
+    private static String tiers(ComponentSpec component) {
+        return component.tiers().isEmpty()
+                ? "any"
+                : component.tiers().stream().map(Tier::name).collect(Collectors.joining(","));
+    }
+
+    /**
+     * Returns the agents' messages about component copies that are Available. Messages about other copies appear in the
+     * section on what the application waits for.
+     */
+    private List<String> availableCopyMessages() {
+        return ComponentStatus.of(view, key).stream()
+                .flatMap(component -> component.copies().stream()
+                        .filter(c -> c.seen() == CopyCondition.Available && c.message() != null)
+                        .map(c -> component.component() + " in " + c.cluster() + ": " + c.issue()))
+                .toList();
+    }
+
+    private List<String> reasons() {
+        return view.decisionState().decision(key).stream()
+                .flatMap(d -> d.choices().stream())
+                .flatMap(AppDescriptionFormatter::reasons)
+                .toList();
+    }
+
+    /**
+     * Returns the reasons why a cluster was chosen: the first sentence, followed by the other sentences with an indent.
+     */
+    private static Stream<String> reasons(ClusterChoice choice) {
+        return IntStream.range(0, choice.why().size())
+                .mapToObj(i -> (i == 0 ? "" : "  ")
+                        + DisplayFormatter.plain(choice.why().get(i)));
+    }
+
+    private List<String> serviceLevels() {
+        return view.decisionState().decision(key).stream()
+                .flatMap(d -> d.trials().values().stream())
+                .flatMap(trial -> trial.steps().stream())
+                .toList();
+    }
+
+    private List<String> moves() {
+        Table table = new Table(List.of("DECIDED", "COMPONENT", "FROM", "TO", "SERVED AFTER", "BECAUSE"));
+        List<Move> all = view.moves(key);
+        for (Move move : DescribePageBuilder.lastOf(MAX_MOVES, all)) {
+            table.row(List.of(
+                    move.at().truncatedTo(ChronoUnit.SECONDS).toString(),
+                    move.component(),
+                    Objects.requireNonNullElse(move.from(), "-"),
+                    move.to(),
+                    move.duration().map(DisplayFormatter::span).orElse("-"),
+                    DisplayFormatter.plain(move.why())));
+        }
+        return all.isEmpty() ? List.of() : table.text().lines().toList();
+    }
+
+    private List<String> dataLeftBehind() {
+        return view.decisionState().decision(key).stream()
+                .flatMap(d -> d.kept().stream())
+                .map(AppExplanation::describeDataLeft)
+                .toList();
+    }
+
+    static String indented(String block) {
+        return block.lines().map(l -> "  " + l + "\n").collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,147 @@
+package io.qonnect.cli.page;
+
+import io.qonnect.cli.render.Table;
+import io.qonnect.client.history.Savings;
+import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.text.EstimateFormat;
+import io.qonnect.kb.history.EstimatedConsumption;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Formats the output of {@code qonnect report}: what applications used and saved. */
+public final class SavingsReportFormatter {
+    static final String UNKNOWN = "unknown";
+    private static final int MAX_MOVES = 20;
+
+    private SavingsReportFormatter() {}
+
+    /** Returns the tables and remarks, followed by the most recent moves if requested. */
+    public static String text(Savings savings, boolean withMoves) {
+        return text(savings, withMoves, Integer.MAX_VALUE);
+    }
+
+    /** Returns the tables and remarks, with the tables fitted to a width. The most recent moves follow if requested. */
+    public static String text(Savings savings, boolean withMoves, int width) {
+        StringBuilder text = new StringBuilder();
+        Instant from = savings.countedFrom();
+        Instant until = savings.countedUntil();
+        text.append(
+                        from == null || until == null
+                                ? "No totals are written yet"
+                                : "Estimates from " + time(from) + " up to " + time(until))
+                .append(". A saving below 0 is a loss.\nBaseline: ")
+                .append(savings.baseline())
+                .append(".\n\n")
+                .append(table("APPLICATION", savings.applications()).text(width, 1));
+        if (savings.applications().size() > 1) {
+            text.append('\n')
+                    .append(table("NAMESPACE", savings.namespaces())
+                            .row(cells("(all)", savings.total()))
+                            .text(width, 1));
+        }
+        if (withMoves && !savings.moves().isEmpty()) {
+            text.append('\n').append(moves(savings.moves()));
+        }
+        String remarks = remarks(savings);
+        return text + (remarks.isEmpty() ? "" : "\n" + remarks);
+    }
+
+    private static Table table(String heading, List<Savings.Line> lines) {
+        Table table = new Table(List.of(heading, "MOVES", "MONEY", "SAVED", "ENERGY", "SAVED", "CARBON", "SAVED"));
+        lines.forEach(line -> table.row(cells(line.name(), line)));
+        return table;
+    }
+
+    private static List<String> cells(String name, Savings.Line line) {
+        EstimatedConsumption used = line.used();
+        EstimatedConsumption saved = line.saved();
+        EstimatedConsumption baseline = line.baseline();
+        // amounts of different currencies have no ratio
+        boolean oneCurrency = saved.money().size() == 1;
+        return List.of(
+                name,
+                Integer.toString(line.moves()),
+                money(used),
+                money(saved) + (oneCurrency ? share(onlyAmount(saved), onlyAmount(baseline)) : ""),
+                amount(used.wattHours(), "Wh"),
+                amount(saved.wattHours(), "Wh") + share(saved.wattHours(), baseline.wattHours()),
+                amount(used.grams(), "g"),
+                amount(saved.grams(), "g") + share(saved.grams(), baseline.grams()));
+    }
+
+    private static @Nullable Double onlyAmount(EstimatedConsumption amounts) {
+        return amounts.money().values().stream().findFirst().orElse(null);
+    }
+
+    private static String money(EstimatedConsumption amounts) {
+        return amounts.money().isEmpty()
+                ? UNKNOWN
+                : amounts.money().entrySet().stream()
+                        .map(amount -> EstimateFormat.rounded(amount.getValue()) + " "
+                                + DisplayFormatter.plain(amount.getKey()))
+                        .collect(Collectors.joining(", "));
+    }
+
+    static String amount(@Nullable Double value, String unit) {
+        if (value == null) {
+            return UNKNOWN;
+        }
+        return Math.abs(value) >= 1000
+                ? EstimateFormat.rounded(value / 1000) + " k" + unit
+                : EstimateFormat.rounded(value) + " " + unit;
+    }
+
+    static String share(@Nullable Double saved, @Nullable Double baseline) {
+        return saved == null || baseline == null || saved == 0 || baseline <= 0
+                ? ""
+                : " (" + EstimateFormat.percent(saved / baseline) + ")";
+    }
+
+    private static String moves(List<Savings.TimedMove> moves) {
+        Table table = new Table(List.of("MOVED AT", "COMPONENT", "FROM", "TO", "TOOK"));
+        int older = Math.max(0, moves.size() - MAX_MOVES);
+        moves.stream()
+                .skip(older)
+                .forEach(timed -> table.row(List.of(
+                        time(timed.at()),
+                        timed.move().component().component(),
+                        DisplayFormatter.plain(timed.move().from()),
+                        DisplayFormatter.plain(timed.move().to()),
+                        DisplayFormatter.span(
+                                Duration.ofMillis(Math.round(timed.move().seconds() * 1000))))));
+        return table.text()
+                + (older > 0 ? "-o json also lists " + DisplayFormatter.count(older, "earlier move") + ".\n" : "");
+    }
+
+    private static String remarks(Savings savings) {
+        StringBuilder text = new StringBuilder();
+        savings.unknown()
+                .forEach((quantity, clusters) -> text.append(DisplayFormatter.plain("Unknown, at least for a time: "
+                                + quantity + " in " + String.join(", ", clusters) + "."))
+                        .append('\n'));
+        if (!savings.unknown().isEmpty()) {
+            text.append(
+                    "What is unknown counts as neither used nor saved. Where only the power is unknown, money and carbon assume 10 W per core.\n");
+        }
+        if (savings.total().uncountedSeconds() > 0) {
+            text.append("Not counted: up to ")
+                    .append(DisplayFormatter.span(
+                            Duration.ofSeconds(savings.total().uncountedSeconds())))
+                    .append(" in which Streams did not run or an application was deleted.\n");
+        }
+        if (savings.unreadable() > 0) {
+            text.append("Left out: ")
+                    .append(DisplayFormatter.count(savings.unreadable(), "unreadable record"))
+                    .append(".\n");
+        }
+        return text.toString();
+    }
+
+    private static String time(Instant time) {
+        return time.truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+}

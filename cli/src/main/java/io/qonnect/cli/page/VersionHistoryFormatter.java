@@ -1,0 +1,27 @@
+package io.qonnect.cli.page;
+
+import io.qonnect.cli.render.Table;
+import io.qonnect.client.versions.HistoryEntry;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Objects;
+
+/** Formats an application's versions as the table that {@code qonnect history} prints. */
+public final class VersionHistoryFormatter {
+    private VersionHistoryFormatter() {}
+
+    public static String text(List<HistoryEntry> entries) {
+        Table table = new Table(List.of("GENERATION", "PUBLISHED", "AUTHOR", "STATUS", "CHANGE"));
+        for (HistoryEntry entry : entries) {
+            Instant at = entry.at();
+            table.row(List.of(
+                    Long.toString(entry.generation()),
+                    at == null ? "-" : at.truncatedTo(ChronoUnit.SECONDS).toString(),
+                    Objects.requireNonNullElse(entry.author(), "-"),
+                    entry.inForce() ? "in force" : "superseded",
+                    Objects.requireNonNullElse(entry.change(), "-")));
+        }
+        return table.text();
+    }
+}

@@ -1,0 +1,170 @@
+package io.qonnect.cli.page;
+
+import io.qonnect.cli.render.Table;
+import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.text.EstimateFormat;
+import io.qonnect.client.whatif.WhatIfAnswer;
+import io.qonnect.kb.history.EstimatedConsumption;
+import io.qonnect.kb.name.AppKey;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Formats the output of {@code qonnect whatif}. */
+public final class WhatIfAnswerFormatter {
+    private static final int WIDTH = 100;
+    private static final int MAX_LISTED = 20;
+
+    /** Minimum number of moves for which the page adds a table that counts them by source and target cluster. */
+    private static final int MANY_MOVES = 6;
+
+    private WhatIfAnswerFormatter() {}
+
+    /** Returns the text; long lists are cut short unless all entries are asked for. */
+    public static String text(WhatIfAnswer answer, boolean all) {
+        int max = all ? Integer.MAX_VALUE : MAX_LISTED;
+        return Stream.of(
+                        wrapped(summary(answer), ""),
+                        list(
+                                "No place",
+                                answer.unplaced(),
+                                max,
+                                one -> entry(
+                                        one.application(),
+                                        one.component(),
+                                        one.from() == null ? "" : ", from " + one.from(),
+                                        one.why())),
+                        list(
+                                "Holds up the drain",
+                                answer.blocked(),
+                                max,
+                                one -> entry(one.application(), one.component(), ", in " + one.cluster(), one.why())),
+                        answer.moves().size() < MANY_MOVES ? "" : countsByClusterPair(answer.moves()),
+                        list(
+                                "Moves",
+                                answer.moves(),
+                                max,
+                                one -> entry(
+                                        one.application(),
+                                        one.component(),
+                                        ": " + from(one) + " -> " + one.to(),
+                                        one.why())),
+                        sums(answer),
+                        answer.remarks().stream()
+                                .map(remark -> wrapped(remark, ""))
+                                .collect(Collectors.joining()))
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining("\n"));
+    }
+
+    private static String summary(WhatIfAnswer answer) {
+        int moves = answer.moves().size();
+        return (moves == 0 ? "Nothing" : DisplayFormatter.count(moves, "component")) + " would move."
+                + (answer.unplaced().isEmpty()
+                        ? ""
+                        : " " + DisplayFormatter.count(answer.unplaced().size(), "component") + " would find no place.")
+                + (answer.blocked().isEmpty()
+                        ? ""
+                        : " " + DisplayFormatter.count(answer.blocked().size(), "component")
+                                + " would hold up the drain.");
+    }
+
+    private static String from(WhatIfAnswer.Move move) {
+        return Objects.requireNonNullElse(move.from(), "(no place)");
+    }
+
+    private static String countsByClusterPair(List<WhatIfAnswer.Move> moves) {
+        Table table = new Table(List.of("FROM", "TO", "COMPONENTS"));
+        moves.stream()
+                .collect(Collectors.groupingBy(
+                        move -> List.of(from(move), move.to()), LinkedHashMap::new, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .sorted(Map.Entry.<List<String>, Long>comparingByValue().reversed())
+                .forEach(way -> table.row(List.of(
+                        way.getKey().get(0), way.getKey().get(1), way.getValue().toString())));
+        return table.text();
+    }
+
+    private static <T> String list(String title, List<T> entries, int max, Function<T, String> text) {
+        return entries.isEmpty()
+                ? ""
+                : title + "\n" + entries.stream().limit(max).map(text).collect(Collectors.joining())
+                        + (entries.size() > max ? "  and " + (entries.size() - max) + " more; --all lists them\n" : "");
+    }
+
+    private static String entry(AppKey application, String component, String where, String why) {
+        return wrapped(DisplayFormatter.app(application) + " " + component + where, "  ") + wrapped(why, "    ");
+    }
+
+    private static String sums(WhatIfAnswer answer) {
+        if (answer.before().equals(EstimatedConsumption.NONE) && answer.after().equals(EstimatedConsumption.NONE)) {
+            return "";
+        }
+        Table table = new Table(List.of("PER HOUR", "WITHOUT", "WITH", "CHANGE"));
+        Set<String> currencies = new TreeSet<>(answer.before().money().keySet());
+        currencies.addAll(answer.after().money().keySet());
+        currencies.forEach(currency -> table.row(row(
+                "money",
+                answer,
+                use -> use.money().getOrDefault(currency, 0.0),
+                amount -> EstimateFormat.rounded(amount) + " " + DisplayFormatter.plain(currency))));
+        if (currencies.isEmpty()) {
+            table.row(List.of(
+                    "money",
+                    SavingsReportFormatter.UNKNOWN,
+                    SavingsReportFormatter.UNKNOWN,
+                    SavingsReportFormatter.UNKNOWN));
+        }
+        return table.row(row(
+                        "energy",
+                        answer,
+                        EstimatedConsumption::wattHours,
+                        amount -> SavingsReportFormatter.amount(amount, "Wh")))
+                .row(row(
+                        "carbon",
+                        answer,
+                        EstimatedConsumption::grams,
+                        amount -> SavingsReportFormatter.amount(amount, "g")))
+                .text();
+    }
+
+    private static List<String> row(
+            String name,
+            WhatIfAnswer answer,
+            Function<EstimatedConsumption, @Nullable Double> part,
+            Function<Double, String> text) {
+        Function<@Nullable Double, String> cell =
+                amount -> amount == null ? SavingsReportFormatter.UNKNOWN : text.apply(amount);
+        Double before = part.apply(answer.before());
+        Double change = part.apply(answer.change());
+        String sign = change != null && change > 0 ? "+" : "";
+        return List.of(
+                name,
+                cell.apply(before),
+                cell.apply(part.apply(answer.after())),
+                sign
+                        + cell.apply(change)
+                        + SavingsReportFormatter.share(change, before).replace("(", "(" + sign));
+    }
+
+    private static String wrapped(String sentence, String indent) {
+        StringBuilder text = new StringBuilder();
+        StringBuilder line = new StringBuilder();
+        for (String word : DisplayFormatter.plain(sentence).split(" ", -1)) {
+            if (!line.isEmpty() && indent.length() + line.length() + 1 + word.length() > WIDTH) {
+                text.append(indent).append(line).append('\n');
+                line.setLength(0);
+            }
+            line.append(line.isEmpty() ? "" : " ").append(word);
+        }
+        return text.append(indent).append(line).append('\n').toString();
+    }
+}

@@ -1,0 +1,48 @@
+package io.qonnect.cli.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.client.view.ClusterStatus;
+import io.qonnect.kb.cluster.Capacity;
+import io.qonnect.kb.cluster.Fact;
+import io.qonnect.kb.cluster.FactState;
+import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.cluster.ValueTrend;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class ClusterMetricsFormatterTest {
+
+    private static final Instant NOW = Instant.parse("2026-05-04T10:00:00Z");
+
+    private static Fact reading(double value, String unit, @Nullable Double unconfirmed, ValueTrend.Step... steps) {
+        ValueTrend.Range exact = ValueTrend.Range.of(value);
+        ValueTrend trend = new ValueTrend(
+                NOW.plusSeconds(900), exact, exact, unconfirmed, ValueTrend.Outlook.Calendar, List.of(steps));
+        return new Fact(value, unit, FactState.Fresh, "grid", NOW.minusSeconds(30), null, trend, null);
+    }
+
+    @Test
+    void showsSourceAgeAndWhatComesNext() {
+        Map<String, Fact> facts = Map.of(
+                "energy.price", reading(0.12, "EUR/kWh", null, new ValueTrend.Step(NOW.plusSeconds(900), -0.01)),
+                "water.usage", reading(2, "l", 20.0),
+                "power.node",
+                        new Fact(90.0, "W", FactState.Fresh, "declared", null, null)
+                                .withOverriddenReading(reading(80, "W", null)));
+        ClusterStatus cluster = new ClusterStatus(
+                "a", Tier.edge, ClusterStatus.State.Ready, null, null, null, 0, Capacity.NONE, facts, Map.of(), null);
+
+        assertThat(ClusterMetricsFormatter.lines(cluster, NOW))
+                .containsExactly(
+                        "METRIC         VALUE          SOURCE     AGE      NEXT",
+                        "energy.price   0.12 EUR/kWh   grid       30.0 s   -0.01 at 10:15:00Z",
+                        "power.node     90.00 W        declared   -        -",
+                        "water.usage    2.00 l         grid       30.0 s   the same",
+                        "power.node: the declared value hides the reading 80.00 W of source grid.",
+                        "water.usage: the measurement 20.00 l differs so much that it waits for a second one.");
+    }
+}

@@ -1,0 +1,30 @@
+package io.qonnect.client;
+
+import java.util.regex.Matcher;
+
+/**
+ * Formats command lines that are suggested to the user. A suggested command acts on the same federation as the command
+ * that suggests it, so the options that selected the federation are repeated.
+ *
+ * @param program how this program is called
+ * @param connection the options that selected the federation, each with a leading space; empty when none were given
+ */
+public record SuggestedCommandFormatter(String program, String connection) {
+    /** The name of the program as the user typed it, such as {@code ./qonnect}. */
+    public static final String PROGRAM = System.getProperty("qonnect.program", "./qonnect");
+
+    /** Quotes an argument for a shell, if necessary. */
+    public static String shellQuote(String argument) {
+        return argument.matches("[\\w./:@%,=+-]+") ? argument : "'" + argument.replace("'", "'\\''") + "'";
+    }
+
+    /**
+     * Returns a complete command line.
+     *
+     * @param arguments without the program's name; a trailing {@code # comment} stays at the end
+     */
+    public String of(String arguments) {
+        String whole = arguments.replaceFirst("(?=\\s+#|$)", Matcher.quoteReplacement(connection));
+        return String.join(" ", program, whole);
+    }
+}

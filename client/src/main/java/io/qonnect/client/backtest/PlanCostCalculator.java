@@ -1,0 +1,94 @@
+package io.qonnect.client.backtest;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.stream.IntStream;
+
+/**
+ * Calculates the cost of a plan for one component of constant size. A plan assigns a zone to each step, and a step
+ * costs the value of its zone. A move starts at the beginning of a step, and the old copy keeps running for the
+ * duration of the move. The old copy is charged at its zone's value, but never less than 0, so that moving cannot earn
+ * money. The first placement is free.
+ */
+final class PlanCostCalculator {
+    /** Costs that differ by less than this count as equal, to allow for rounding errors. */
+    static final double ROUNDING = 1e-9;
+
+    private final MetricSeries series;
+    private final double stepsPerMove;
+
+    PlanCostCalculator(MetricSeries series, Duration moveTime) {
+        this.series = series;
+        this.stepsPerMove = (double) moveTime.toMillis() / series.step().toMillis();
+    }
+
+    /** Returns the cost of one step of a plan. If the zone changes at that step, the cost of the move is included. */
+    double cost(int[] plan, int step) {
+        boolean moves = step > 0 && plan[step] != plan[step - 1];
+        return series.value(step, plan[step]) + (moves ? moveCost(step, plan[step - 1]) : 0);
+    }
+
+    double mean(int[] plan) {
+        return IntStream.range(0, plan.length)
+                        .mapToDouble(step -> cost(plan, step))
+                        .sum()
+                / plan.length;
+    }
+
+    static int moves(int[] plan) {
+        return (int) IntStream.range(1, plan.length)
+                .filter(step -> plan[step] != plan[step - 1])
+                .count();
+    }
+
+    int[] fixed(int zone) {
+        int[] plan = new int[series.steps()];
+        Arrays.fill(plan, zone);
+        return plan;
+    }
+
+    int bestFixedZone() {
+        return indexOfMinimum(IntStream.range(0, series.zones().size())
+                .mapToDouble(zone -> mean(fixed(zone)))
+                .toArray());
+    }
+
+    /**
+     * Returns the cheapest of all plans, by dynamic programming. Where staying costs the same as moving, the plan
+     * stays.
+     */
+    int[] optimum() {
+        int zones = series.zones().size();
+        double[] cost = new double[zones];
+        double[] leaving = new double[zones];
+        int[][] predecessor = new int[series.steps()][zones];
+        for (int step = 0; step < series.steps(); step++) {
+            for (int zone = 0; zone < zones; zone++) {
+                leaving[zone] = cost[zone] + moveCost(step, zone);
+            }
+            int other = indexOfMinimum(leaving);
+            for (int zone = 0; zone < zones; zone++) {
+                predecessor[step][zone] = cost[zone] <= leaving[other] + ROUNDING ? zone : other;
+                cost[zone] = Math.min(cost[zone], leaving[other]) + series.value(step, zone);
+            }
+        }
+        int[] plan = new int[series.steps()];
+        plan[plan.length - 1] = indexOfMinimum(cost);
+        for (int step = plan.length - 1; step > 0; step--) {
+            plan[step - 1] = predecessor[step][plan[step]];
+        }
+        return plan;
+    }
+
+    private double moveCost(int step, int from) {
+        return Math.max(0, series.value(step, from)) * stepsPerMove;
+    }
+
+    private static int indexOfMinimum(double[] values) {
+        int least = 0;
+        for (int i = 1; i < values.length; i++) {
+            least = values[i] < values[least] ? i : least;
+        }
+        return least;
+    }
+}

@@ -1,0 +1,75 @@
+package io.qonnect.client.doctor;
+
+import io.qonnect.client.SuggestedCommandFormatter;
+import io.qonnect.client.publish.ClusterConnectivityEditor;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.link.Connectivity;
+import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.LoadBalancerSettings;
+import io.qonnect.kb.link.ServiceExposureMode;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Advice on the connectivity settings of a cluster, shared by {@code join}, {@code set} and {@code doctor}. */
+public final class ConnectivityHints {
+    private ConnectivityHints() {}
+
+    /**
+     * Returns a warning about load balancers that anybody can reach, with the remedy; empty = the cluster has no such
+     * load balancers.
+     */
+    public static Optional<String> warning(ClusterRegistration cluster, SuggestedCommandFormatter commands) {
+        return openBalancers(cluster).map(found -> "Warning: " + found + " " + limitSources(cluster, commands));
+    }
+
+    /**
+     * Returns a warning that anybody can reach a cluster's load balancers; empty = the cluster has no load balancers,
+     * or only restricted or internal ones.
+     */
+    static Optional<String> openBalancers(ClusterRegistration cluster) {
+        Connectivity declared = cluster.connectivityOrNone();
+        LoadBalancerSettings settings = declared.loadBalancerOrNone();
+        boolean limited = settings.limitsSources() || isInternal(settings);
+        return declared.effectiveDriver() != Driver.SERVICE
+                        || declared.expose() != ServiceExposureMode.LOAD_BALANCER
+                        || limited
+                ? Optional.empty()
+                : Optional.of("The load balancers of " + cluster.name() + " are open: anybody can reach the Services"
+                        + " that other clusters call there, in most clouds from the Internet.");
+    }
+
+    /**
+     * Whether the settings request an internal load balancer. Cloud providers use the word "internal" for this, either
+     * in a value or in a key whose value is true.
+     */
+    private static boolean isInternal(LoadBalancerSettings settings) {
+        Stream<String> words = settings.annotations().entrySet().stream()
+                .map(annotation -> annotation.getValue().equals("true") ? annotation.getKey() : annotation.getValue());
+        return Stream.concat(words, Stream.ofNullable(settings.className()))
+                .anyMatch(word -> word.toLowerCase(Locale.ROOT).contains("internal"));
+    }
+
+    static String limitSources(ClusterRegistration cluster, SuggestedCommandFormatter commands) {
+        return "Admit only the other clusters: `"
+                + commands.of(
+                        "set cluster " + cluster.name() + " " + ClusterConnectivityEditor.SOURCE_RANGES + "=CIDR,CIDR")
+                + "`.";
+    }
+
+    /**
+     * Returns a sentence that names the custom resource definitions that must be installed for a driver; empty =
+     * Kubernetes and Istio provide all kinds that the driver needs.
+     */
+    public static Optional<String> definitions(Connectivity declared) {
+        Driver driver = declared.effectiveDriver();
+        List<String> needed = driver.kinds().stream()
+                .flatMap(kind -> kind.definedBy().map(source -> kind.kind() + " from " + source).stream())
+                .toList();
+        return needed.isEmpty()
+                ? Optional.empty()
+                : Optional.of("The driver " + driver.id() + " needs the definition of " + String.join(" and ", needed)
+                        + " in the cluster; see docs/drivers.md.");
+    }
+}

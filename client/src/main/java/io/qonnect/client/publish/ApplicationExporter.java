@@ -1,0 +1,162 @@
+package io.qonnect.client.publish;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ClusterAffinity;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Constraint;
+import io.qonnect.kb.application.Dependency;
+import io.qonnect.kb.application.EntryPointFieldWriter;
+import io.qonnect.kb.application.EntryPointSplitter;
+import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.application.QosSpec;
+import io.qonnect.kb.application.ServiceLevel;
+import io.qonnect.kb.application.reading.ApplicationReader;
+import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.record.Json;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts an accepted application spec to an Application document. Reading the document gives the same spec, with
+ * bit-identical weights.
+ */
+public final class ApplicationExporter {
+    private ApplicationExporter() {}
+
+    /** Returns the application's document, with the objective weights of its spec. */
+    public static ObjectNode document(AppKey key, ApplicationSpec spec) {
+        return document(key, spec, spec.qos().weights());
+    }
+
+    /** Returns the application's document, with the given objective weights in place of its own. */
+    public static ObjectNode document(AppKey key, ApplicationSpec spec, Map<Objective, Double> weights) {
+        ObjectNode document = head(key);
+        ObjectNode body = document.putObject("spec");
+        ArrayNode components = body.putArray("components");
+        spec.components().stream()
+                .filter(c -> !EntryPointSplitter.isSplitOff(c))
+                .forEach(c -> {
+                    ObjectNode at = components.addObject();
+                    component(at, c);
+                    EntryPointFieldWriter.write(at, spec, c);
+                });
+        qos(body.putObject("qos"), spec.qos(), weights);
+        ObjectNode failover =
+                body.putObject("failover").put("fencing", spec.fencing().name());
+        failover.putObject("cluster").put("tolerationSeconds", spec.tolerationSeconds());
+        body.putObject("rescheduling")
+                .put("minImprovementPercent", spec.minImprovementPercent())
+                .put("cooldown", spec.cooldownSeconds() + "s");
+        return document;
+    }
+
+    /** Returns a document with only the API version, kind and metadata. */
+    public static ObjectNode head(AppKey key) {
+        ObjectNode document = Json.mapper().createObjectNode();
+        document.put("apiVersion", ApplicationReader.API_VERSION).put("kind", ApplicationReader.KIND);
+        ObjectNode metadata = document.putObject("metadata").put("name", key.name());
+        if (!key.namespace().equals(key.name())) {
+            metadata.put("namespace", key.namespace());
+        }
+        return document;
+    }
+
+    /** Writes a component. Replicas and requests are not written, since they are part of the workloads. */
+    private static void component(ObjectNode at, ComponentSpec component) {
+        at.put("name", component.name());
+        if (!component.tiers().isEmpty()) {
+            texts(at, "tier", component.tiers().stream().map(Tier::name).toList());
+        }
+        if (!component.connectivity().isEmpty()
+                || !component.foreignServices().isEmpty()
+                || !component.addresses().isEmpty()) {
+            ArrayNode edges = at.putArray("connectivity");
+            component.connectivity().forEach(e -> edge(edges.addObject(), e));
+            component
+                    .foreignServices()
+                    .forEach(service -> edges.addObject()
+                            .put("application", service.application().toString())
+                            .put("service", service.service()));
+            component
+                    .addresses()
+                    .forEach(called -> limit(edges.addObject().put("address", called.address()), called.maxLatency()));
+        }
+        if (!component.affinity().equals(ClusterAffinity.ANY)) {
+            affinity(at.putObject("placement").putObject("clusterAffinity"), component.affinity());
+        }
+        if (component.startDeadlineSeconds() != null) {
+            at.put("startDeadline", component.startDeadlineSeconds() + "s");
+        }
+        if (component.adopt()) {
+            at.put("adopt", true);
+        }
+        ServiceLevel level = component.serviceLevel();
+        if (level != null) {
+            serviceLevel(at.putObject("serviceLevel"), level);
+        }
+        ArrayNode manifests = at.putArray("manifests");
+        component.manifests().forEach(manifests::add);
+    }
+
+    private static void serviceLevel(ObjectNode at, ServiceLevel level) {
+        level.limits()
+                .forEach((metric, limit) ->
+                        at.put(ServiceLevel.FIELDS.get(metric), ServiceLevel.formatExact(metric, limit)));
+        at.put("window", level.window());
+    }
+
+    private static void edge(ObjectNode at, Dependency dependency) {
+        limit(
+                at.put("target", dependency.target())
+                        .put("service", dependency.service())
+                        .put("port", dependency.port()),
+                dependency.maxLatency());
+    }
+
+    private static void limit(ObjectNode at, Dependency.@Nullable Limit limit) {
+        if (limit != null) {
+            at.put("maxLatency", limit.text()).put("enforcement", limit.preferred() ? "Preferred" : "Required");
+        }
+    }
+
+    private static void affinity(ObjectNode at, ClusterAffinity affinity) {
+        texts(at, "clusterNames", affinity.clusterNames());
+        if (!affinity.matchLabels().isEmpty()) {
+            ObjectNode labels = at.putObject("labelSelector").putObject("matchLabels");
+            affinity.matchLabels().forEach(labels::put);
+        }
+        texts(at, "exclude", affinity.exclude());
+    }
+
+    private static void texts(ObjectNode at, String field, List<String> texts) {
+        if (!texts.isEmpty()) {
+            ArrayNode list = at.putArray(field);
+            texts.forEach(list::add);
+        }
+    }
+
+    private static void qos(ObjectNode at, QosSpec qos, Map<Objective, Double> weights) {
+        ObjectNode all = at.putObject("weights");
+        weights.forEach((objective, weight) -> all.put(objective.name(), weight));
+        at.put("algorithm", qos.algorithm().name());
+        if (!qos.constraints().isEmpty()) {
+            ArrayNode constraints = at.putArray("constraints");
+            qos.constraints().forEach(c -> constraint(constraints.addObject(), c));
+        }
+        if (!qos.moreIsBetter().isEmpty()) {
+            qos.moreIsBetter().forEach(at.putArray("moreIsBetter")::add);
+        }
+        at.put("whenUnknown", qos.whenUnknown().name());
+    }
+
+    private static void constraint(ObjectNode at, Constraint constraint) {
+        at.put("metric", constraint.metric())
+                .put("op", constraint.op().name())
+                .put("value", constraint.text())
+                .put("enforcement", constraint.preferred() ? "Preferred" : "Required");
+    }
+}

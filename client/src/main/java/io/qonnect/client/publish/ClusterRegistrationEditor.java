@@ -1,0 +1,173 @@
+package io.qonnect.client.publish;
+
+import io.qonnect.client.RequestFailed;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.Metric;
+import io.qonnect.kb.cluster.NodeAutoscalingLimits;
+import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.quantity.LenientMetricValueParser;
+import io.qonnect.kb.quantity.ParsedQuantity;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Applies changes of the form {@code field=value} to a cluster's registration. */
+public final class ClusterRegistrationEditor {
+    private static final String LABEL = "label.";
+    private static final String MAX_CPU = "max-cpu";
+    private static final String MAX_MEMORY = "max-memory";
+    private static final String NODE_CPU = "node-cpu";
+    private static final String NODE_MEMORY = "node-memory";
+
+    /** Fields that declare a cluster elastic: the limits up to which an autoscaler may add nodes. */
+    public static final List<String> ELASTIC = List.of(MAX_CPU, MAX_MEMORY, NODE_CPU, NODE_MEMORY);
+
+    /** Fields that say how a cluster is connected with the others. */
+    public static final List<String> CONNECTIVITY = List.of("connectivity", "network", "expose");
+
+    private Tier tier;
+    private @Nullable String region;
+    private @Nullable String gateway;
+    private boolean cordoned;
+    private final boolean draining;
+    private final boolean forgotten;
+    private final Map<String, String> labels;
+    private final Map<String, String> facts;
+
+    /** The cluster's autoscaling limits as text, keyed by the field names in {@link #ELASTIC}. */
+    private final Map<String, String> autoscalingLimits = new TreeMap<>();
+
+    private final List<String> problems = new ArrayList<>();
+
+    private final ClusterConnectivityEditor connectivity;
+
+    private ClusterRegistrationEditor(ClusterRegistration old) {
+        connectivity = new ClusterConnectivityEditor(old.connectivityOrNone(), problems);
+        tier = old.tier();
+        region = old.region();
+        gateway = old.gatewayAddress();
+        cordoned = old.cordoned();
+        draining = old.draining();
+        forgotten = old.forgotten();
+        labels = new TreeMap<>(old.labels());
+        facts = new TreeMap<>(old.facts());
+        NodeAutoscalingLimits limits = old.elastic();
+        if (limits != null) {
+            autoscalingLimits.put(MAX_CPU, limits.maxCpu());
+            autoscalingLimits.put(MAX_MEMORY, limits.maxMemory());
+            put(autoscalingLimits, NODE_CPU, limits.nodeCpu() == null ? "" : limits.nodeCpu());
+            put(autoscalingLimits, NODE_MEMORY, limits.nodeMemory() == null ? "" : limits.nodeMemory());
+        }
+    }
+
+    /** Returns the changed registration; fails with every problem. */
+    public static ClusterRegistration apply(ClusterRegistration old, Map<String, String> changes) {
+        ClusterRegistrationEditor change = new ClusterRegistrationEditor(old);
+        changes.forEach(change::setField);
+        NodeAutoscalingLimits limits = change.limits();
+        if (!change.problems.isEmpty()) {
+            throw RequestFailed.refused(change.problems);
+        }
+        return new ClusterRegistration(
+                        old.name(),
+                        change.tier,
+                        change.region,
+                        change.gateway,
+                        change.labels,
+                        change.facts,
+                        change.cordoned,
+                        change.draining,
+                        change.forgotten,
+                        old.forced(),
+                        limits,
+                        null,
+                        old.extra())
+                .withConnectivity(change.connectivity.result());
+    }
+
+    /** Returns the cluster's autoscaling limits; null = it has none, or both limits were removed. */
+    private @Nullable NodeAutoscalingLimits limits() {
+        String cpu = autoscalingLimits.get(MAX_CPU);
+        String memory = autoscalingLimits.get(MAX_MEMORY);
+        if (cpu != null && memory != null) {
+            return new NodeAutoscalingLimits(
+                    cpu, memory, autoscalingLimits.get(NODE_CPU), autoscalingLimits.get(NODE_MEMORY));
+        }
+        if (cpu != null || memory != null) {
+            problems.add((cpu == null ? MAX_CPU : MAX_MEMORY) + " is not declared, and "
+                    + (cpu == null ? MAX_MEMORY : MAX_CPU)
+                    + " is: an elastic cluster needs both. Declare both, or take both back with an empty value.");
+        }
+        return null;
+    }
+
+    private void setField(String field, String value) {
+        switch (field) {
+            case "tier" -> tier(value);
+            case "region" -> region = value.isBlank() ? null : value;
+            case "gateway", "gatewayAddress" -> gateway = value.isBlank() ? null : value;
+            case "cordoned" -> cordon(value);
+            case MAX_CPU, MAX_MEMORY, NODE_CPU, NODE_MEMORY -> put(autoscalingLimits, field, value);
+            default -> setOtherField(field, value);
+        }
+    }
+
+    private void tier(String value) {
+        Optional<Tier> known = Arrays.stream(Tier.values())
+                .filter(t -> t != Tier.UNKNOWN && t.name().equals(value))
+                .findFirst();
+        known.ifPresentOrElse(
+                t -> tier = t, () -> problems.add("tier is \"" + value + "\"; it must be cloud, fog or edge."));
+    }
+
+    private void cordon(String value) {
+        if (value.equals("true") || value.equals("false")) {
+            cordoned = value.equals("true");
+        } else {
+            problems.add("cordoned is \"" + value + "\"; it must be true or false.");
+        }
+    }
+
+    private void setOtherField(String field, String value) {
+        if (connectivity.setField(field, value)) {
+            return;
+        }
+        if (field.startsWith(LABEL)) {
+            put(labels, field.substring(LABEL.length()), value);
+            return;
+        }
+        Optional<Metric> metric = Metric.named(field);
+        String id = metric.map(Metric::id).orElse(field);
+        if (!Metric.isId(id) || !Metric.hint(id).isEmpty()) {
+            problems.add("Field is \"" + field + "\"; it must be tier, region, gateway, cordoned, label.NAME, "
+                    + String.join(", ", ELASTIC) + ", " + String.join(", ", CONNECTIVITY)
+                    + ", distance.CLUSTER, load-balancer.class, load-balancer.source-ranges, load-balancer.annotation.KEY, "
+                    + Arrays.stream(Metric.values())
+                            .flatMap(known -> known.shortNames().stream())
+                            .sorted()
+                            .collect(Collectors.joining(", "))
+                    + " or the id of a metric such as power.node."
+                    + (Metric.isId(id) ? " " + Metric.hint(id) + "." : ""));
+            return;
+        }
+        ParsedQuantity<String> parsed = LenientMetricValueParser.toStoredForm(id, value);
+        if (value.isBlank() || parsed.isOk()) {
+            put(facts, id, parsed.value().orElse(""));
+        } else {
+            problems.add(field + " " + parsed.problem() + ".");
+        }
+    }
+
+    private static void put(Map<String, String> target, String key, String value) {
+        if (value.isBlank()) {
+            target.remove(key);
+        } else {
+            target.put(key, value);
+        }
+    }
+}

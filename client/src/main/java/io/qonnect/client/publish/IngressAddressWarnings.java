@@ -1,0 +1,36 @@
+package io.qonnect.client.publish;
+
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.manifest.EntryPointObjectFinder;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Warns users when a move would change the address of a component's entry point, such as an Ingress or a load balancer.
+ */
+public final class IngressAddressWarnings {
+    private IngressAddressWarnings() {}
+
+    /**
+     * Returns one remark for each component that has an entry point and may move, but does not specify what happens to
+     * the entry point in a move.
+     */
+    public static List<String> of(ApplicationSpec spec) {
+        return spec.components().stream()
+                .filter(component -> component.entry() == null
+                        && component.affinity().clusterNames().size() != 1
+                        && component.manifests().stream().anyMatch(EntryPointObjectFinder::isEntryPoint))
+                .map(IngressAddressWarnings::warning)
+                .toList();
+    }
+
+    private static String warning(ComponentSpec component) {
+        String objects = component.manifests().stream()
+                .filter(EntryPointObjectFinder::isEntryPoint)
+                .map(EntryPointObjectFinder::title)
+                .collect(Collectors.joining(", "));
+        return "When " + component.name() + " moves, users lose the address of its entry (" + objects
+                + "). Give the component `entry: Stays` to keep the address, or `entry: Follows` to move its DNS name.";
+    }
+}

@@ -1,0 +1,169 @@
+package io.qonnect.client.publish;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.client.publish.ApplicationFileReader.PreparedApplication;
+import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.application.reading.ManifestFileInliner;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.reader.DocumentParseResult;
+import io.qonnect.kb.reader.LocatedValue;
+import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.reader.StrictDocumentParser;
+import io.qonnect.kb.record.Json;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds an application from plain manifests. The application has one component with all the manifests, so that the
+ * objects run in one cluster and find each other as they do without QONNECT.
+ *
+ * @param key namespace and name of the application
+ * @param tiers tiers that the application may run in; empty = all
+ * @param weights weights of the objectives; empty = the defaults
+ * @param without kinds of objects to leave out
+ * @param hooks what to do with Helm's hooks; null = refuse the hooks that depend on Helm's order of execution
+ * @param clusters the only clusters that the application may run in; empty = all
+ * @param entry what happens to the application's entry point (such as an Ingress) in a move; null = not specified
+ */
+public record ManifestApplicationFactory(
+        AppKey key,
+        List<String> tiers,
+        Map<Objective, Double> weights,
+        List<String> without,
+        HelmHookFilter.@Nullable HookPolicy hooks,
+        List<String> clusters,
+        @Nullable String entry) {
+
+    /** Maps paths in the generated document to the command line options that fill them. */
+    private static final Map<String, String> OPTIONS = Map.of(
+            "metadata.*",
+            "--name",
+            ".*\\.tier(\\[.*)?",
+            "--tier",
+            ".*\\.clusterNames(\\[.*)?",
+            "--cluster",
+            ".*\\.entry",
+            "--entry");
+
+    private static final Pattern OBJECT = Pattern.compile("^spec\\.components\\[0]\\.manifests\\[\\d+]\\.?");
+
+    /** Creates a factory for an application that may run in any cluster and has no {@code entry} setting. */
+    public ManifestApplicationFactory(
+            AppKey key,
+            List<String> tiers,
+            Map<Objective, Double> weights,
+            List<String> without,
+            HelmHookFilter.@Nullable HookPolicy hooks) {
+        this(key, tiers, weights, without, hooks, List.of(), null);
+    }
+
+    public ManifestApplicationFactory withClusters(List<String> names) {
+        return new ManifestApplicationFactory(key, tiers, weights, without, hooks, names, entry);
+    }
+
+    public ManifestApplicationFactory withEntry(@Nullable String policy) {
+        return new ManifestApplicationFactory(key, tiers, weights, without, hooks, clusters, policy);
+    }
+
+    /** Returns the application, or all of its problems. */
+    public ReadResult<PreparedApplication> build(ManifestBundle bundle) {
+        byte[] document = Json.bytes(document(bundle.files.keySet()));
+        DocumentParseResult whole = ManifestFileInliner.inline(
+                StrictDocumentParser.inspect(document), name -> Optional.ofNullable(bundle.files.get(name)));
+        NamespaceRewriter namespaces = new NamespaceRewriter(key.namespace());
+        HelmHookFilter hookFilter = new HelmHookFilter(hooks);
+        ExcludedKindFilter kinds = new ExcludedKindFilter(without);
+        LocatedValue application = whole.document()
+                .map(at -> at.with(
+                        "spec",
+                        spec(
+                                at.field("spec").orElseThrow(),
+                                object -> kinds.keeps(object) && hookFilter.keeps(object),
+                                namespaces)))
+                .orElseThrow();
+        List<Problem> problems = new ArrayList<>(bundle.problems);
+        problems.addAll(whole.problems());
+        problems.addAll(hookFilter.problems);
+        if (application.value().at("/spec/components/0/manifests").isEmpty()) {
+            if (problems.isEmpty()) {
+                problems.add(InputProblemFormatter.noObjectsProblem());
+            }
+            // report only the problems found so far; an error about the empty list of manifests would just be their
+            // consequence
+            return ApplicationFileReader.refused(problems, ManifestApplicationFactory::withUserLocation, bundle.sizes);
+        }
+        List<String> remarks = new ArrayList<>(bundle.remarks);
+        remarks.addAll(namespaces.remarks());
+        remarks.addAll(kinds.remarks());
+        remarks.addAll(hookFilter.remarks());
+        return ApplicationFileReader.parseInlined(
+                new DocumentParseResult(application, problems),
+                ManifestApplicationFactory::withUserLocation,
+                bundle.sizes,
+                remarks);
+    }
+
+    private ObjectNode document(Set<String> files) {
+        ObjectNode document = ApplicationExporter.head(key);
+        ObjectNode spec = document.putObject("spec");
+        if (!weights.isEmpty()) {
+            ObjectNode all = spec.putObject("qos").putObject("weights");
+            weights.forEach((objective, weight) -> all.put(objective.name(), weight));
+        }
+        ObjectNode component = spec.putArray("components").addObject().put("name", key.name());
+        if (!tiers.isEmpty()) {
+            ArrayNode list = component.putArray("tier");
+            tiers.forEach(list::add);
+        }
+        if (!clusters.isEmpty()) {
+            clusters.forEach(component.withObject("/placement/clusterAffinity").putArray("clusterNames")::add);
+        }
+        if (entry != null) {
+            component.put("entry", entry);
+        }
+        files.forEach(component.putArray("manifestFiles")::add);
+        return document;
+    }
+
+    private static LocatedValue spec(LocatedValue spec, Predicate<LocatedValue> kept, NamespaceRewriter namespaces) {
+        LocatedValue components = spec.field("components").orElseThrow();
+        LocatedValue component = components.items().get(0);
+        LocatedValue manifests = component.field("manifests").orElseThrow();
+        List<LocatedValue> objects = manifests.items().stream()
+                .flatMap(ManifestObjects::flat)
+                .filter(kept)
+                .toList();
+        return spec.with(
+                "components",
+                components.list(List.of(component.with("manifests", manifests.list(namespaces.rewrite(objects))))));
+    }
+
+    /**
+     * Rewrites the location of a problem: users know their manifests and the command line, but not the generated
+     * document.
+     */
+    private static Problem withUserLocation(Problem problem) {
+        if (problem.file() != null) {
+            return at(problem, OBJECT.matcher(problem.path()).replaceFirst(""), problem.line(), problem.column());
+        }
+        String option = OPTIONS.entrySet().stream()
+                .filter(each -> problem.path().matches(each.getKey()))
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .orElse("the application");
+        return at(problem, option, 0, 0);
+    }
+
+    private static Problem at(Problem problem, String path, int line, int column) {
+        return new Problem(
+                problem.code(), path, line, column, problem.found(), problem.allowed(), problem.fix(), problem.file());
+    }
+}

@@ -1,0 +1,309 @@
+package io.qonnect.client.rights;
+
+import io.qonnect.kb.application.reading.manifest.AllowedKind;
+import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.LinkObjectKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * The Kubernetes objects that grant the agent and the watchdog of a cluster their least privileges, as YAML for
+ * {@code kubectl apply}. The YAML contains a namespace. The agent and the watchdog each get a service account and a
+ * Role in that namespace, and a ClusterRole.
+ */
+public final class AgentRbacManifests {
+    /** The namespace in which the agent stores its state. */
+    public static final String NAMESPACE = "qonnect-system";
+
+    /** The agent's service account, which also names its roles. */
+    public static final String NAME = "qonnect-agent";
+
+    /** The Secret with the service account's token, for an agent that runs outside the cluster. */
+    public static final String TOKEN = "qonnect-agent-token";
+
+    /** The service account of the watchdog, which stops strictly fenced components when their agent is silent. */
+    public static final String WATCHDOG = "qonnect-watchdog";
+
+    /** The verbs for a kind that the agent applies and restores after drift. */
+    private static final List<String> WRITE = List.of("get", "create", "patch", "delete", "list", "watch");
+
+    private AgentRbacManifests() {}
+
+    /** One rule of a role. */
+    private record Rule(String why, List<String> groups, List<String> resources, List<String> verbs) {
+        String text() {
+            return "# " + why + "\n- apiGroups: " + list(groups) + "\n  resources: " + list(resources) + "\n  verbs: "
+                    + list(verbs) + "\n";
+        }
+
+        private static String list(List<String> items) {
+            return items.stream().map(i -> "\"" + i + "\"").collect(Collectors.joining(", ", "[", "]"));
+        }
+    }
+
+    /**
+     * Returns the rights that every cluster needs.
+     */
+    public static String yaml() {
+        return """
+            # The rights of QONNECT in a member cluster: kubectl apply -f FILE
+            apiVersion: v1
+            kind: Namespace
+            metadata:
+              name: %s
+              labels: {app.kubernetes.io/managed-by: qonnect}
+            """.formatted(NAMESPACE)
+                + "---\n# The agent.\n"
+                + account(NAME, clusterRules(), namespaceRules())
+                + "---\n"
+                + "# The watchdog, which stops exclusive components when the agent is not heard. Not needed without"
+                + " such.\n"
+                + account(WATCHDOG, watchdogRules(), List.of(leaseRule()));
+    }
+
+    /** Returns the role that the agent needs in addition for a connectivity driver; empty = it needs none. */
+    public static String yaml(Driver driver) {
+        if (driver == Driver.VALUES) {
+            return "";
+        }
+        List<Rule> rules = new ArrayList<>();
+        rules.add(new Rule(
+                "The endpoints that other clusters call.",
+                List.of(LinkObjectKind.ENDPOINT_SLICE.group()),
+                List.of(LinkObjectKind.ENDPOINT_SLICE.resource()),
+                List.of("list", "watch")));
+        driver.kinds()
+                .forEach(kind -> rules.add(
+                        new Rule("Objects of the driver.", List.of(kind.group()), List.of(kind.resource()), WRITE)));
+        if (driver == Driver.SERVICE) {
+            rules.add(new Rule(
+                    "The addresses of headless Services for kube-dns, which reads no EndpointSlices.",
+                    List.of(""),
+                    List.of("endpoints"),
+                    List.of("get", "create", "patch")));
+        }
+        if (driver == Driver.MCS) {
+            rules.add(new Rule(
+                    "The same on GKE, which has a group of its own.",
+                    List.of("net.gke.io"),
+                    List.of("serviceexports"),
+                    WRITE));
+            rules.add(new Rule(
+                    "A move waits until the import has the new cluster.",
+                    List.of("multicluster.x-k8s.io", "net.gke.io"),
+                    List.of("serviceimports"),
+                    List.of("list")));
+        }
+        if (driver == Driver.ISTIO || driver == Driver.ISTIO_MULTICLUSTER) {
+            String why = "The entry of an application for its users, which moves with its component.";
+            rules.add(new Rule(why, List.of("gateway.networking.k8s.io"), List.of("gateways", "httproutes"), WRITE));
+            rules.add(new Rule(why, List.of("networking.istio.io"), List.of("gateways", "virtualservices"), WRITE));
+        }
+        return addedRole("connectivity", "The connectivity driver " + driver.id(), rules);
+    }
+
+    /**
+     * Returns the role that the agent needs in addition for custom resources; empty = there are none.
+     *
+     * @param definitions names of their definitions, such as {@code externalsecrets.external-secrets.io}
+     */
+    public static String yaml(List<String> definitions) {
+        List<Rule> rules = definitions.stream()
+                .map(name -> name.split("\\.", 2))
+                .map(parts -> new Rule("Objects of applications.", List.of(parts[1]), List.of(parts[0]), WRITE))
+                .toList();
+        return rules.isEmpty() ? "" : addedRole("custom-resources", "Custom resources", rules);
+    }
+
+    private static String addedRole(String suffix, String title, List<Rule> rules) {
+        return """
+            ---
+            # %3$s.
+            apiVersion: rbac.authorization.k8s.io/v1
+            kind: ClusterRole
+            metadata: {name: %2$s-%5$s}
+            rules:
+            %4$s---
+            apiVersion: rbac.authorization.k8s.io/v1
+            kind: ClusterRoleBinding
+            metadata: {name: %2$s-%5$s}
+            roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: %2$s-%5$s}
+            subjects:
+            - {kind: ServiceAccount, name: %2$s, namespace: %1$s}
+            """.formatted(NAMESPACE, NAME, title, text(rules), suffix);
+    }
+
+    /** Returns a service account, its roles and its token. */
+    private static String account(String name, List<Rule> everywhere, List<Rule> own) {
+        return """
+            apiVersion: v1
+            kind: ServiceAccount
+            metadata: {name: %2$s, namespace: %1$s}
+            ---
+            apiVersion: rbac.authorization.k8s.io/v1
+            kind: ClusterRole
+            metadata: {name: %2$s}
+            rules:
+            %3$s---
+            apiVersion: rbac.authorization.k8s.io/v1
+            kind: ClusterRoleBinding
+            metadata: {name: %2$s}
+            roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: %2$s}
+            subjects:
+            - {kind: ServiceAccount, name: %2$s, namespace: %1$s}
+            ---
+            apiVersion: rbac.authorization.k8s.io/v1
+            kind: Role
+            metadata: {name: %2$s, namespace: %1$s}
+            rules:
+            %4$s---
+            apiVersion: rbac.authorization.k8s.io/v1
+            kind: RoleBinding
+            metadata: {name: %2$s, namespace: %1$s}
+            roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: %2$s}
+            subjects:
+            - {kind: ServiceAccount, name: %2$s, namespace: %1$s}
+            ---
+            # A token that does not expire, for a process outside the cluster; inside, it is not needed.
+            apiVersion: v1
+            kind: Secret
+            metadata:
+              name: %2$s-token
+              namespace: %1$s
+              annotations: {kubernetes.io/service-account.name: %2$s}
+            type: kubernetes.io/service-account-token
+            """.formatted(NAMESPACE, name, text(everywhere), text(own));
+    }
+
+    private static String text(List<Rule> rules) {
+        return rules.stream().map(Rule::text).collect(Collectors.joining());
+    }
+
+    private static List<Rule> namespaceRules() {
+        return List.of(
+                new Rule(
+                        "What it did last for each component, so that it never acts on an older command.",
+                        List.of(""),
+                        List.of("configmaps"),
+                        List.of("get", "list", "create", "update", "delete")),
+                leaseRule());
+    }
+
+    private static Rule leaseRule() {
+        return new Rule(
+                "By these, agent and watchdog know of each other.",
+                List.of("coordination.k8s.io"),
+                List.of("leases"),
+                List.of("get", "create", "update"));
+    }
+
+    private static List<Rule> watchdogRules() {
+        return List.of(
+                new Rule(
+                        "Exclusive components are found by their label, and scaled to nothing.",
+                        List.of("apps"),
+                        List.of("deployments", "statefulsets"),
+                        List.of("list", "patch")),
+                new Rule(
+                        "The same for integrations of Camel K.",
+                        List.of("camel.apache.org"),
+                        List.of("integrations", "pipes"),
+                        List.of("list", "patch")));
+    }
+
+    private static List<Rule> clusterRules() {
+        List<Rule> rules = new ArrayList<>();
+        rules.add(new Rule(
+                "Namespaces of applications: made when absent, removed when the agent made them and they are empty.",
+                List.of(""),
+                List.of("namespaces"),
+                List.of("get", "create", "delete")));
+        rules.add(new Rule(
+                "What a namespace still holds is looked at before it is removed. Without this rule it stays.",
+                List.of("*"),
+                List.of("*"),
+                List.of("list")));
+        rules.add(new Rule(
+                "Capacity, and how copies are.", List.of(""), List.of("nodes", "pods"), List.of("list", "watch")));
+        rules.add(new Rule(
+                "An old pod that is not ready keeps the newest revision of its StatefulSet from starting, and is"
+                        + " deleted.",
+                List.of(""),
+                List.of("pods"),
+                List.of("get", "delete")));
+        rules.add(new Rule(
+                "How roll-outs are.",
+                List.of("apps"),
+                List.of("daemonsets", "deployments", "replicasets", "statefulsets"),
+                List.of("list", "watch")));
+        rules.add(new Rule(
+                "Whether volumes are bound.",
+                List.of(""),
+                List.of("persistentvolumeclaims"),
+                List.of("list", "watch")));
+        rules.add(new Rule(
+                "Why copies are not as they should be: the words of probes, volumes and controllers.",
+                List.of(""),
+                List.of("events"),
+                List.of("list")));
+        rules.add(new Rule("How jobs are.", List.of("batch"), List.of("jobs"), List.of("list", "watch")));
+        rules.add(new Rule(
+                "A CronJob that moves here is told its last run, so that no run is doubled or skipped.",
+                List.of("batch"),
+                List.of("cronjobs/status"),
+                List.of("patch")));
+        rules.add(new Rule(
+                "Whether Camel K works here, to which registry it pushes, and what it has built.",
+                List.of("camel.apache.org"),
+                List.of("integrationkits", "integrationplatforms"),
+                List.of("get", "list")));
+        rules.add(new Rule(
+                "Why an integration has crashed, which only its log says. Without this rule the exit code is reported.",
+                List.of(""),
+                List.of("pods/log"),
+                List.of("get")));
+        rules.add(new Rule(
+                "What KEDA may put to sleep is held at one pod until that pod has proved itself.",
+                List.of("keda.sh"),
+                List.of("scaledobjects"),
+                List.of("get", "patch")));
+        pluralsByGroup()
+                .forEach((group, plurals) -> rules.add(new Rule(
+                        "The objects of applications, which are put back when others change them.",
+                        List.of(group),
+                        List.copyOf(plurals),
+                        WRITE)));
+        rules.addAll(leaderElectionRules());
+        return rules;
+    }
+
+    /**
+     * Returns the rights that application pods need for leader election. The agent needs these rights too, because
+     * Kubernetes lets it grant only rights that it has itself. Whoever installs the agent must add any other rights
+     * that applications grant.
+     */
+    private static List<Rule> leaderElectionRules() {
+        String why = "For Roles of applications, such as for leader election: an agent gives only what it has.";
+        return List.of(
+                new Rule(
+                        why,
+                        List.of("coordination.k8s.io"),
+                        List.of("leases"),
+                        List.of("get", "list", "watch", "create", "update", "patch", "delete")),
+                new Rule(why, List.of(""), List.of("configmaps"), List.of("update")),
+                new Rule(why, List.of("", "events.k8s.io"), List.of("events"), List.of("create", "patch")));
+    }
+
+    private static Map<String, Set<String>> pluralsByGroup() {
+        Map<String, Set<String>> plurals = new TreeMap<>();
+        AllowedKind.all()
+                .forEach(k ->
+                        plurals.computeIfAbsent(k.group(), g -> new TreeSet<>()).add(k.plural()));
+        return plurals;
+    }
+}

@@ -1,0 +1,80 @@
+package io.qonnect.client.versions;
+
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.name.AppKey;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The kept versions of one application. Requesting a version that is not kept fails with a message for the user. */
+public final class VersionHistory {
+    private final ApplicationVersionCollector collector;
+    private final AppKey application;
+    private final List<Version> all;
+
+    private VersionHistory(ApplicationVersionCollector collector, AppKey application) {
+        this.collector = collector;
+        this.application = application;
+        this.all = collector.of(application);
+    }
+
+    /** Returns the versions of an application, and fails for one that was never accepted. */
+    public static VersionHistory of(ApplicationVersionCollector collector, AppKey application) {
+        VersionHistory versions = new VersionHistory(collector, application);
+        if (versions.all.isEmpty()) {
+            throw RequestFailed.notAccepted("There is no application \"" + DisplayFormatter.app(application) + "\".");
+        }
+        return versions;
+    }
+
+    /** Returns all versions, newest first. */
+    public List<Version> all() {
+        return all;
+    }
+
+    public Version current() {
+        return all.get(0);
+    }
+
+    /** Returns the newest version before the current version, skipping deletions. */
+    public Version previous() {
+        return all.stream()
+                .skip(1)
+                .filter(version -> !version.deleted())
+                .findFirst()
+                .orElseThrow(() -> RequestFailed.notAccepted("No version of " + DisplayFormatter.app(application)
+                        + " before generation " + current().generation() + " is kept."));
+    }
+
+    public Version at(long generation) {
+        return all.stream()
+                .filter(version -> version.generation() == generation)
+                .findFirst()
+                .orElseThrow(() -> RequestFailed.notAccepted(
+                        "Generation " + generation + " of " + DisplayFormatter.app(application)
+                                + " is not kept. Those kept: "
+                                + all.stream()
+                                        .map(version -> Long.toString(version.generation()))
+                                        .collect(Collectors.joining(", "))
+                                + "."));
+    }
+
+    /** Returns the content of a version; empty for a deletion. */
+    public Optional<ApplicationSpec> spec(Version version) {
+        return collector.spec(application, version.generation());
+    }
+
+    /** Returns the content of a version, and fails for a deletion. */
+    public ApplicationSpec content(Version version) {
+        return spec(version)
+                .orElseThrow(
+                        () -> RequestFailed.notAccepted("Generation " + version.generation() + " is the deletion of "
+                                + DisplayFormatter.app(application) + ", and has no content. Choose another one."));
+    }
+
+    public SpecDiffGenerator.Side side(Version version) {
+        return SpecDiffGenerator.Side.of(version.generation(), spec(version).orElse(null));
+    }
+}

@@ -1,0 +1,246 @@
+package io.qonnect.client.view;
+
+import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.ComponentStatus.CopyStatus;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.name.AppKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The components that are placed on one cluster, and the progress of removing them. */
+public final class ClusterDrainStatus {
+    private final FederationView view;
+    private final String cluster;
+    private final List<PlacedCopy> entries = new ArrayList<>();
+
+    /** One line for each component that left volume claims on the cluster. */
+    private final List<String> retainedClaimLines = new ArrayList<>();
+
+    /** A component's copy in this cluster, and the placement decision that lists it. */
+    private record PlacedCopy(AppKey application, Decision decision, Copy copy) {
+        String name() {
+            return DisplayFormatter.app(application) + " " + copy.component();
+        }
+    }
+
+    private ClusterDrainStatus(FederationView view, String cluster) {
+        this.view = view;
+        this.cluster = cluster;
+        view.decisionState().decisions().forEach((application, decision) -> {
+            decision.copies().stream()
+                    .filter(c -> c.cluster().equals(cluster))
+                    .forEach(c -> entries.add(new PlacedCopy(application, decision, c)));
+            decision.kept().stream()
+                    .filter(k -> k.cluster().equals(cluster))
+                    .forEach(k -> retainedClaimLines.add(DisplayFormatter.app(application) + " " + k.component()
+                            + " left its data there, in its claims " + k.claims()));
+        });
+    }
+
+    public static ClusterDrainStatus of(FederationView view, String cluster) {
+        return new ClusterDrainStatus(view, cluster);
+    }
+
+    public boolean isEmpty() {
+        return entries.isEmpty() && retainedClaimLines.isEmpty();
+    }
+
+    /** Whether only data is left: no component copy runs or has to be removed. */
+    public boolean onlyData() {
+        return entries.isEmpty() && !retainedClaimLines.isEmpty();
+    }
+
+    /**
+     * Whether {@code remove --forget} may drop every copy in this cluster. A copy qualifies if it has been replaced or
+     * has finished its work. A Stranded copy also qualifies if it is strictly fenced, or if its component waits for the
+     * data in this cluster.
+     */
+    public boolean canAllBeForgotten() {
+        return entries.stream()
+                .allMatch(e -> isReplaced(e)
+                        || isDone(e)
+                        || (e.copy.state() == CopyState.Stranded
+                                && (e.copy.heard() != null
+                                        || pending(e)
+                                                .filter(PlacementBlockers::isPinnedByData)
+                                                .isPresent())));
+    }
+
+    /**
+     * Whether a copy has been replaced and only remains to be removed. The old copy of a component with an entry point
+     * counts as replaced even while it still forwards calls.
+     */
+    private static boolean isReplaced(PlacedCopy entry) {
+        return entry.copy.state() == CopyState.Retired
+                || (entry.copy.state() == CopyState.Draining && entry.copy.unannounced());
+    }
+
+    /** Whether the component copy had finished its work when its cluster was lost, so that it is not replaced. */
+    private static boolean isDone(PlacedCopy entry) {
+        return entry.copy.state() == CopyState.Stranded
+                && entry.decision.choices().stream()
+                        .anyMatch(c -> c.component().equals(entry.copy.component()) && c.done() != null);
+    }
+
+    /** Returns one line per component copy, such as {@code bookinfo reviews: Serving}. */
+    public List<String> lines() {
+        return Stream.concat(
+                        entries.stream().map(e -> e.name() + ": " + e.copy.state() + reasonText(e)),
+                        retainedClaimLines.stream())
+                .toList();
+    }
+
+    /** Returns the present problem of a component copy, in brackets; empty = none is known. */
+    private String reasonText(PlacedCopy entry) {
+        String problem = status(entry.application, entry.copy).issue();
+        return problem.isEmpty() ? "" : " (" + problem + ")";
+    }
+
+    private CopyStatus status(AppKey application, Copy copy) {
+        return ComponentStatus.copy(view, application, copy);
+    }
+
+    /** Returns the progress of a drain. */
+    public OperationProgress drainProgress() {
+        if (isEmpty()) {
+            return new OperationProgress(
+                    OperationProgress.Outcome.Done, List.of(cluster + " is empty: no copy is left there"));
+        }
+        List<String> sentences =
+                new ArrayList<>(entries.stream().map(this::drainProgress).toList());
+        if (entries.isEmpty()) {
+            sentences.add(cluster + " is not empty: nothing runs there any more, but data is there");
+        }
+        sentences.addAll(retainedClaimLines);
+        if (entries.isEmpty()) {
+            return new OperationProgress(OperationProgress.Outcome.DataLeft, sentences);
+        }
+        boolean ready = ready();
+        if (entries.stream().allMatch(this::stuck)) {
+            return new OperationProgress(OperationProgress.Outcome.Pending, sentences);
+        }
+        boolean open = !ready && entries.stream().allMatch(e -> stuck(e) || isDone(e) || isReplaced(e));
+        boolean held = ready
+                && entries.stream().anyMatch(e -> status(e.application, e.copy).blockedByFinalizer());
+        return new OperationProgress(
+                open ? OperationProgress.Outcome.OpenOnLostCluster : OperationProgress.Outcome.Waiting,
+                sentences,
+                held
+                        ? OperationProgress.FINALIZER_HELP
+                        : awaitsJob()
+                                ? "It goes on when the Job has finished; drain " + cluster + " --force ends the Job."
+                                : null);
+    }
+
+    /** Whether a drain waits for a running Job. */
+    private boolean awaitsJob() {
+        return entries.stream().anyMatch(this::awaitsJob);
+    }
+
+    private boolean awaitsJob(PlacedCopy entry) {
+        return awaitedJob(entry).isPresent();
+    }
+
+    /**
+     * Returns a sentence about the Jobs that keep a component copy in this cluster. A report for an older command
+     * counts too, because a new command does not end a Job.
+     */
+    private Optional<String> awaitedJob(PlacedCopy entry) {
+        return pending(entry)
+                .filter(p -> p.has(PendingComponent.JOB_RUNS))
+                .map(p -> DisplayFormatter.plain(p.message()))
+                .or(() -> view.report(cluster, entry.application.component(entry.copy.component()))
+                        .flatMap(report -> ComponentStatus.awaitedJobs(entry.copy, report))
+                        .map(DisplayFormatter::plain));
+    }
+
+    /** Whether no other cluster can take the component copy now. */
+    private boolean stuck(PlacedCopy entry) {
+        return entry.copy.state().runs()
+                && !entry.decision.deleted()
+                && pending(entry).filter(p -> !p.has(PendingComponent.JOB_RUNS)).isPresent()
+                && target(entry).map(cluster::equals).orElse(true);
+    }
+
+    private String drainProgress(PlacedCopy entry) {
+        if (entry.copy.state() == CopyState.Retired) {
+            return entry.name()
+                    + (ready()
+                            ? " is being removed" + reasonText(entry)
+                            : " is still to be removed: the cluster is not ready");
+        }
+        if (isDone(entry)) {
+            return entry.name() + " has done its work there, and waits for the cluster to return";
+        }
+        if (stuck(entry)) {
+            return entry.name() + " can go nowhere now: "
+                    + pending(entry)
+                            .map(p -> DisplayFormatter.plain(p.message())
+                                    + reasons(p)
+                                    + (PlacementBlockers.hasExhaustedRetries(p)
+                                            ? "; resume " + DisplayFormatter.app(entry.application) + " tries it again"
+                                            : ""))
+                            .orElse("");
+        }
+        Optional<String> job = awaitedJob(entry);
+        if (job.isPresent()) {
+            return entry.name() + " waits for a Job: " + job.get();
+        }
+        return target(entry)
+                .filter(t -> !t.equals(cluster))
+                .map(t -> entry.name() + " goes to " + t + arrival(entry, t))
+                .orElse(entry.name() + " waits for its turn");
+    }
+
+    private String arrival(PlacedCopy entry, String target) {
+        return entry.decision.copies().stream()
+                .filter(c -> c.component().equals(entry.copy.component())
+                        && c.cluster().equals(target))
+                .findFirst()
+                .map(c -> " (" + c.state() + " there" + issueSuffix(status(entry.application, c)) + ", "
+                        + entry.copy.state() + " here)")
+                .orElse("");
+    }
+
+    private static String issueSuffix(CopyStatus copy) {
+        String problem = copy.issue();
+        return problem.isEmpty() ? "" : ": " + problem;
+    }
+
+    private static String reasons(PendingComponent pending) {
+        Map<String, Integer> reasons = pending.reasons();
+        return reasons.isEmpty()
+                ? ""
+                : " ("
+                        + reasons.entrySet().stream()
+                                .map(e -> e.getValue() + " " + e.getKey())
+                                .collect(Collectors.joining(", "))
+                        + ")";
+    }
+
+    private static Optional<PendingComponent> pending(PlacedCopy entry) {
+        return entry.decision.pending().stream()
+                .filter(p -> p.component().equals(entry.copy.component()))
+                .findFirst();
+    }
+
+    private static Optional<String> target(PlacedCopy entry) {
+        return entry.decision.choices().stream()
+                .filter(c -> c.component().equals(entry.copy.component()))
+                .map(c -> c.cluster())
+                .findFirst();
+    }
+
+    /** Whether the cluster's agent reports and a node is ready; false for a cluster that has never reported. */
+    public boolean ready() {
+        var profile = view.profiles().get(cluster);
+        return profile != null && profile.ready();
+    }
+}

@@ -1,0 +1,111 @@
+package io.qonnect.client.view;
+
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.RankingAlgorithm;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.cluster.Fact;
+import io.qonnect.kb.decision.ClusterChoice;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.placement.Placement;
+import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.qos.explain.PlacementExplainer;
+import io.qonnect.qos.sheet.ScoreRequest;
+import io.qonnect.qos.sheet.Scorer;
+import io.qonnect.qos.sheet.ScoringTimeContext;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Scores clusters for an application with the current metric values, which may have changed since its clusters were
+ * chosen.
+ */
+final class CurrentScoreCalculator {
+
+    /** The reasons for choosing a cluster count as outdated when its total score has changed by more than this. */
+    private static final double CHANGED = 0.005;
+
+    private CurrentScoreCalculator() {}
+
+    /**
+     * Returns the scores recomputed with the metric readings at the given time, or unchanged if they use no readings.
+     */
+    static ScoreSheet of(FederationView view, ScoreSheet sheet, Instant now) {
+        AppKey key = sheet.application();
+        Wish wish = view.wishes().get(key);
+        ApplicationSpec spec = wish == null || wish.generation() != sheet.generation() ? null : wish.spec();
+        boolean readings = view.profiles().values().stream()
+                .flatMap(profile -> profile.facts().values().stream())
+                .anyMatch(Fact::isReading);
+        if (spec == null || !readings || sheet.components().stream().allMatch(scores -> scores.offers() == null)) {
+            return sheet;
+        }
+        Map<String, Set<String>> present = new HashMap<>();
+        Map<String, Duration> moveTimes = new HashMap<>();
+        for (ComponentSpec component : spec.components()) {
+            Placement placement = view.placements().get(key.component(component.name()));
+            if (placement != null) {
+                present.put(
+                        component.name(),
+                        placement.copies().stream()
+                                .filter(copy -> copy.state() != CopyState.Retired)
+                                .map(Placement.PlacedCopy::cluster)
+                                .collect(Collectors.toSet()));
+                Optional.ofNullable(placement.moveSeconds())
+                        .ifPresent(seconds -> moveTimes.put(component.name(), Duration.ofSeconds(seconds)));
+            }
+        }
+        return Scorer.score(new ScoreRequest(
+                key,
+                sheet.generation(),
+                spec,
+                view.profiles().values(),
+                sheet.profileOffset(),
+                present,
+                Map.of(),
+                new ScoringTimeContext(now, moveTimes, Map.of())));
+    }
+
+    /** Returns the remarks that the current scores add to the reasons why a cluster was chosen. */
+    static List<String> remarks(ClusterChoice choice, ComponentScores scores, RankingAlgorithm algorithm) {
+        List<String> sentences = new ArrayList<>();
+        boolean outdated = choice.total() > 0
+                && !choice.why().isEmpty()
+                && scores.candidates().size() > 1
+                && scores.candidates().stream()
+                        .anyMatch(c -> c.cluster().equals(choice.cluster())
+                                && !c.terms().isEmpty()
+                                && Math.abs(c.total() - choice.total()) > CHANGED);
+        if (outdated) {
+            sentences.add("The values have changed since this choice. Now "
+                    + PlacementExplainer.of(scores, choice.cluster()).get(0));
+        } else if (!choice.why().isEmpty() && isTied(scores, choice.cluster())) {
+            // the leader's reasons may not mention the tie: the other cluster may have caught up since, or may have
+            // been full when the leader chose
+            String present = PlacementExplainer.of(scores, choice.cluster()).get(0);
+            if (!choice.why().contains(present)) {
+                sentences.add("By the present scores, " + present);
+            }
+        }
+        sentences.addAll(PlacementExplainer.remarks(scores, choice.cluster(), algorithm));
+        return sentences;
+    }
+
+    /** Returns whether the best two clusters have the same total score, and the chosen cluster is one of them. */
+    private static boolean isTied(ComponentScores scores, String chosen) {
+        List<Candidate> best = scores.candidates().stream().limit(2).toList();
+        return best.size() == 2
+                && best.get(0).total() == best.get(1).total()
+                && best.stream().anyMatch(candidate -> candidate.cluster().equals(chosen));
+    }
+}

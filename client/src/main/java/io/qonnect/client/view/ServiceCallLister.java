@@ -1,0 +1,209 @@
+package io.qonnect.client.view;
+
+import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.CrossAppServiceRef;
+import io.qonnect.kb.application.Dependency;
+import io.qonnect.kb.decision.ClusterChoice;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.ProviderBinding;
+import io.qonnect.kb.link.Route;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.planner.connectivity.CallGraph;
+import io.qonnect.planner.connectivity.UnlinkedCallDetector;
+import io.qonnect.planner.connectivity.driver.ProvidedService;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the calls between the components of an application, each with its clusters and its route. */
+public final class ServiceCallLister {
+    private static final String PLACEHOLDER = "placeholder";
+
+    private final FederationView view;
+    private final ServiceReachabilityCheck own;
+
+    /**
+     * The calls from a component in one cluster to the pods of one component (the provider) behind a Service.
+     *
+     * @param to cluster of the copy that answers; null = no copy answers
+     * @param way the route, such as {@code node ports}; null = the calls do not arrive
+     * @param obstacle why the calls do not reach the cluster chosen for the provider; null = there is no obstacle
+     * @param fails whether the calls are known to fail: the caller serves and is known to make these calls, but no copy
+     *     receives them
+     */
+    public record Call(
+            String caller,
+            String from,
+            String service,
+            @Nullable String to,
+            @Nullable String way,
+            @Nullable String obstacle,
+            boolean fails) {
+
+        private String sentence() {
+            return "Calls from " + from + " to " + service + " " + obstacle + ".";
+        }
+    }
+
+    private ServiceCallLister(FederationView view, ServiceReachabilityCheck own) {
+        this.view = view;
+        this.own = own;
+    }
+
+    /**
+     * Returns the calls of the copies that serve or start. If none of the application's clusters has a connectivity
+     * driver, calls to a Service name are included only for components that declare {@code connectivity} or forward
+     * calls.
+     */
+    public static List<Call> of(FederationView view, AppKey key) {
+        return ServiceReachabilityCheck.of(view, key)
+                .map(own -> new ServiceCallLister(view, own).all())
+                .orElse(List.of());
+    }
+
+    /** Returns the calls that other applications make to this one. */
+    public static List<Call> fromOtherApplications(FederationView view, AppKey host) {
+        List<Call> calls = new ArrayList<>();
+        view.wishes().forEach((key, wish) -> {
+            boolean isExternalCaller = wish.wanted().stream()
+                    .flatMap(spec -> spec.components().stream())
+                    .flatMap(component -> component.foreignServices().stream())
+                    .anyMatch(service -> service.application().equals(host));
+            (isExternalCaller ? ServiceReachabilityCheck.of(view, key) : Optional.<ServiceReachabilityCheck>empty())
+                    .ifPresent(other -> other.activeCopies()
+                            .forEach(caller -> other.graph().foreignServices(caller.component()).stream()
+                                    .filter(service -> service.application().equals(host))
+                                    .flatMap(service -> new ServiceCallLister(view, other).foreign(caller, service))
+                                    .map(c -> new Call(
+                                            DisplayFormatter.app(key) + "/" + c.caller(),
+                                            c.from(),
+                                            c.service(),
+                                            c.to(),
+                                            c.way(),
+                                            null,
+                                            false))
+                                    .forEach(calls::add)));
+        });
+        return calls;
+    }
+
+    /**
+     * Returns sentences about the calls that cannot reach the cluster chosen for the called component. Failing calls
+     * come first.
+     */
+    public static List<String> obstacles(FederationView view, AppKey key) {
+        return of(view, key).stream()
+                .filter(call -> call.obstacle() != null)
+                .sorted(Comparator.comparing(call -> !call.fails()))
+                .map(Call::sentence)
+                .distinct()
+                .toList();
+    }
+
+    /** Returns sentences on the calls that are known to fail now. */
+    static List<String> failures(FederationView view, AppKey key) {
+        return of(view, key).stream()
+                .filter(Call::fails)
+                .map(Call::sentence)
+                .distinct()
+                .toList();
+    }
+
+    private List<Call> all() {
+        boolean linked = own.decision().copies().stream().anyMatch(copy -> own.hasDriver(copy.cluster()));
+        CallGraph graph = own.graph();
+        List<UnlinkedCallDetector.UnlinkedCall> unlinked =
+                linked ? UnlinkedCallDetector.find(own.key(), own.spec(), view.wishes()) : List.of();
+        List<Call> calls = new ArrayList<>();
+        for (Copy caller : own.activeCopies()) {
+            ComponentSpec component = own.spec().component(caller.component()).orElse(null);
+            if (component == null) {
+                continue;
+            }
+            for (ComponentSpec provider : own.spec().components()) {
+                List<ProvidedService> named = graph.servicesOf(provider.name()).stream()
+                        .filter(service -> graph.providers(service).contains(provider.name()))
+                        .filter(service -> !service.isAlias() && graph.calls(component.name(), service))
+                        .toList();
+                component.connectivity().stream()
+                        .filter(dependency -> dependency.target().equals(provider.name()))
+                        .filter(dependency -> graph.service(dependency.service())
+                                .filter(service -> !service.isAlias() && graph.calls(component.name(), service))
+                                .isEmpty())
+                        .filter(dependency -> unlinked.stream()
+                                .noneMatch(one -> one.caller().equals(component.name())
+                                        && one.host().equals(dependency.service())))
+                        .forEach(dependency -> calls.add(byPlaceholder(caller, dependency)));
+                named.stream()
+                        .filter(service ->
+                                linked || !component.connectivity().isEmpty() || own.forwardsCalls(component, service))
+                        .forEach(service -> calls.add(own.call(own, caller, service, provider)));
+            }
+            component
+                    .foreignServices()
+                    .forEach(service -> foreign(caller, service).forEach(calls::add));
+            unlinked.stream()
+                    .filter(call -> call.caller().equals(component.name()))
+                    .forEach(call -> unlinked(caller, call).ifPresent(calls::add));
+        }
+        return calls;
+    }
+
+    private static Call byPlaceholder(Copy caller, Dependency dependency) {
+        Optional<ProviderBinding> binding = caller.bindings().stream()
+                .filter(one -> one.provider().equals(dependency.target()))
+                .findFirst();
+        return new Call(
+                caller.component(),
+                caller.cluster(),
+                dependency.service(),
+                binding.map(ProviderBinding::cluster)
+                        .filter(cluster -> !cluster.isEmpty())
+                        .orElse(null),
+                PLACEHOLDER + binding.map(one -> ": " + one.host()).orElse(""),
+                null,
+                false);
+    }
+
+    /** Returns the calls that QONNECT routes to a Service of another application. */
+    private Stream<Call> foreign(Copy caller, CrossAppServiceRef foreign) {
+        return ServiceReachabilityCheck.of(view, foreign.application()).stream()
+                .flatMap(host -> host.graph().service(foreign.service()).stream()
+                        .filter(service -> !service.isAlias() && CallGraph.admits(service, own.key()))
+                        .flatMap(service -> host.graph().providers(service).stream()
+                                .flatMap(name -> host.spec().component(name).stream())
+                                .map(provider -> host.call(own, caller, service, provider))));
+    }
+
+    /** Returns a call that QONNECT does not route. It is blocked if caller and callee are in different clusters. */
+    private Optional<Call> unlinked(Copy caller, UnlinkedCallDetector.UnlinkedCall call) {
+        String from = caller.cluster();
+        List<String> places =
+                view.decisionState().decision(Objects.requireNonNullElse(call.application(), own.key())).stream()
+                        .flatMap(decision -> decision.choices().stream())
+                        .filter(choice -> call.providers().contains(choice.component()))
+                        .map(ClusterChoice::cluster)
+                        .toList();
+        if (places.contains(from)) {
+            return Optional.of(
+                    new Call(caller.component(), from, call.host(), from, Route.LOCAL + ", not linked", null, false));
+        }
+        if (places.isEmpty() && !call.providers().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Call(
+                caller.component(),
+                from,
+                call.host(),
+                places.isEmpty() ? null : places.get(0),
+                null,
+                "are not linked, because " + call.why(),
+                caller.state() == CopyState.Serving));
+    }
+}

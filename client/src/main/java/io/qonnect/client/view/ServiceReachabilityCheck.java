@@ -1,0 +1,186 @@
+package io.qonnect.client.view;
+
+import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.NetworkPolicyCheck.Direction;
+import io.qonnect.client.view.ServiceCallLister.Call;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.decision.ClusterChoice;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.link.Driver;
+import io.qonnect.kb.link.Route;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.report.LinkReport;
+import io.qonnect.planner.connectivity.CallGraph;
+import io.qonnect.planner.connectivity.ConnectivityDrivers;
+import io.qonnect.planner.connectivity.ReachabilityCheck;
+import io.qonnect.planner.connectivity.driver.ClusterNetwork;
+import io.qonnect.planner.connectivity.driver.NetworkPath;
+import io.qonnect.planner.connectivity.driver.ProvidedService;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Determines whether calls to an application's Services arrive, based on its newest spec and placement. */
+record ServiceReachabilityCheck(
+        FederationView view, AppKey key, Decision decision, ApplicationSpec spec, CallGraph graph) {
+
+    /**
+     * Returns a check of the application's newest spec and placement; empty = the application is deleted, or the leader
+     * has not decided on it yet.
+     */
+    static Optional<ServiceReachabilityCheck> of(FederationView view, AppKey key) {
+        Optional<ApplicationSpec> spec =
+                Optional.ofNullable(view.wishes().get(key)).flatMap(Wish::wanted);
+        return view.decisionState()
+                .decision(key)
+                .flatMap(decision -> spec.map(
+                        wanted -> new ServiceReachabilityCheck(view, key, decision, wanted, new CallGraph(wanted))));
+    }
+
+    /** Returns the component copies that are Serving or Preparing. */
+    List<Copy> activeCopies() {
+        return decision.copies().stream()
+                .filter(copy -> copy.state() == CopyState.Serving || copy.state() == CopyState.Preparing)
+                .toList();
+    }
+
+    boolean hasDriver(String cluster) {
+        return network(cluster).driver() != Driver.VALUES;
+    }
+
+    /**
+     * Whether a component may forward calls to the pods behind a Service. That is the case if the component has an
+     * entry point, such as an Ingress, or if its manifests contain the Service. Forwarding to another cluster requires
+     * a link.
+     */
+    boolean forwardsCalls(ComponentSpec component, ProvidedService service) {
+        return component.entry() != null || graph.lists(component.name(), service);
+    }
+
+    /** Returns the calls that a copy of this or another application makes to the pods of one component. */
+    Call call(ServiceReachabilityCheck calling, Copy caller, ProvidedService service, ComponentSpec provider) {
+        String from = caller.cluster();
+        String chosen = decision.choices().stream()
+                .filter(choice -> choice.component().equals(provider.name()))
+                .map(ClusterChoice::cluster)
+                .findFirst()
+                .orElse(null);
+        ReachabilityCheck reachability = routeCheck(from, provider);
+        Route route = reachability.routes(from, service.name()).stream()
+                .filter(one -> one.component().equals(provider.name()))
+                .findFirst()
+                .orElse(null);
+        boolean foreign = !calling.key.equals(key);
+        String name = service.name() + (foreign ? "." + key.namespace() : "");
+        String to = route == null ? chosen : route.cluster();
+        String way = route != null ? route.way() : from.equals(chosen) ? Route.LOCAL : null;
+        if (chosen == null || chosen.equals(from)) {
+            return new Call(caller.component(), from, name, to, way, null, false);
+        }
+        ComponentSpec own = calling.spec.component(caller.component()).orElseThrow();
+        // calls do not count as failing if neither cluster has a connectivity driver, because the clusters may be
+        // connected in a way that QONNECT does not know
+        boolean isCalling = caller.state() == CopyState.Serving
+                && (foreign || graph.isKnownToCall(own.name(), service))
+                && (hasDriver(from) || hasDriver(chosen) || (!foreign && forwardsCalls(own, service)));
+        Optional<String> noWay = reachability.whyNoPath(service, from, chosen);
+        Optional<String> dropped = dropped(provider, chosen, calling, own, from, service);
+        String obstacle = noWay.map(why -> "have no way to " + chosen + ": " + why)
+                .or(() -> dropped)
+                .or(() -> shadowed(service, from))
+                .orElseGet(() -> whyNotDelivered(reachability, service, from, chosen, provider));
+        boolean arrives = route == null
+                ? decision.copy(provider.name(), from) != null
+                : !(dropped.isPresent() && route.cluster().equals(chosen))
+                        && reachability.whyUnreachable(service, from, route, 1).isEmpty();
+        return new Call(caller.component(), from, name, to, way, obstacle, isCalling && obstacle != null && !arrives);
+    }
+
+    private Optional<String> dropped(
+            ComponentSpec provider,
+            String to,
+            ServiceReachabilityCheck calling,
+            ComponentSpec caller,
+            String from,
+            ProvidedService service) {
+        // skip calls through a cluster set, whose implementation may apply the selectors of a NetworkPolicy across
+        // clusters
+        return ConnectivityDrivers.pathBetween(network(from), network(to), service)
+                .filter(way -> way != NetworkPath.CLUSTER_SET)
+                .flatMap(way -> isolating(provider, to, Direction.Ingress)
+                        .or(() -> calling.isolating(caller, from, Direction.Egress)))
+                .map(policy ->
+                        "are dropped by " + policy + ", which admits only pods of that cluster: add an ipBlock to it");
+    }
+
+    /**
+     * Returns an obstacle if calls reach only the called component's pods in the caller's own cluster. With the driver
+     * {@code mcs}, the local name of a Service cannot include remote pods; only the Service's cluster set name reaches
+     * them.
+     */
+    private Optional<String> shadowed(ProvidedService service, String from) {
+        Set<String> providers = graph.providers(service);
+        boolean local = decision.choices().stream()
+                .anyMatch(choice -> providers.contains(choice.component())
+                        && choice.cluster().equals(from));
+        return local && network(from).driver() == Driver.MCS
+                ? Optional.of("reach only the pods in " + from + ": with the driver mcs, call " + service.name() + "."
+                        + service.namespace() + ".svc.clusterset.local to reach all")
+                : Optional.empty();
+    }
+
+    /**
+     * Returns why a declared route does not deliver calls; null = no known reason. Pods that are not ready are not
+     * reported here, but in the state of their component.
+     */
+    private @Nullable String whyNotDelivered(
+            ReachabilityCheck reachability, ProvidedService service, String from, String to, ComponentSpec provider) {
+        Optional<String> problem = reachability.problem(from).or(() -> reachability.problem(to));
+        if (problem.isPresent()) {
+            return "are not linked: " + DisplayFormatter.plain(problem.get());
+        }
+        int serving = (int) decision.copiesOf(provider.name()).stream()
+                .filter(copy -> copy.state() == CopyState.Serving)
+                .count();
+        boolean judged = reachability.findsEndpoints(from)
+                ? serving > 0
+                : !reachability.endpoints(to, service.name()).pods().isEmpty();
+        return reachability
+                .whyUnreachable(service, from, to, serving)
+                .filter(why -> judged)
+                .map(why -> "do not arrive in " + to + ": " + DisplayFormatter.plain(why))
+                .orElse(null);
+    }
+
+    /** Returns a route check based on what the clusters of caller and callee report about their Service links. */
+    private ReachabilityCheck routeCheck(String from, ComponentSpec provider) {
+        Set<String> clusters = new TreeSet<>(Set.of(from));
+        decision.copiesOf(provider.name()).forEach(copy -> clusters.add(copy.cluster()));
+        Map<String, LinkReport> reports = new TreeMap<>();
+        for (String cluster : clusters) {
+            Optional.ofNullable(view.network().links(cluster).get(key))
+                    .ifPresent(report -> reports.put(cluster, report));
+        }
+        return new ReachabilityCheck(reports, this::network);
+    }
+
+    private Optional<String> isolating(ComponentSpec component, String cluster, Direction direction) {
+        List<ComponentSpec> neighbours = spec.components().stream()
+                .filter(one -> one.name().equals(component.name()) || decision.copy(one.name(), cluster) != null)
+                .toList();
+        return NetworkPolicyCheck.isolating(component, neighbours, direction)
+                .map(name -> "NetworkPolicy " + DisplayFormatter.plain(name) + " in " + cluster);
+    }
+
+    private ClusterNetwork network(String cluster) {
+        return ClusterNetwork.unknown(cluster).with(view.clusters().get(cluster));
+    }
+}

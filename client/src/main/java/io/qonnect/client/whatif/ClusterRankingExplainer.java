@@ -1,0 +1,132 @@
+package io.qonnect.client.whatif;
+
+import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.decision.ClusterChoice;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.TrialMove;
+import io.qonnect.kb.quantity.Amount;
+import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.kb.score.Offers;
+import io.qonnect.qos.explain.PlacementExplainer;
+import io.qonnect.qos.explain.RelativeGainCalculator;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Explains for each feasible cluster why a component runs there, or why not. */
+final class ClusterRankingExplainer {
+    private final ApplicationSpec spec;
+    private final ComponentSpec component;
+    private final ComponentScores scores;
+    private final @Nullable Decision decision;
+    private final @Nullable String place;
+    private final Instant now;
+
+    ClusterRankingExplainer(
+            ApplicationSpec spec,
+            ComponentSpec component,
+            ComponentScores scores,
+            @Nullable Decision decision,
+            Instant now) {
+        this.spec = spec;
+        this.component = component;
+        this.scores = scores;
+        this.decision = decision;
+        this.place = PlacementComparison.place(decision, component.name());
+        this.now = now;
+    }
+
+    String of(Candidate other) {
+        String name = component.name();
+        if (decision == null) {
+            return "The lead has not decided on " + name + " yet.";
+        }
+        ClusterChoice choice = decision.choice(name);
+        if (other.cluster().equals(place)) {
+            return choice != null
+                            && choice.cluster().equals(place)
+                            && !choice.why().isEmpty()
+                    ? "It runs here. " + MoveExplainer.withoutHead(choice.why().get(0), name, other.cluster())
+                    : "It runs here.";
+        }
+        if (choice != null && choice.cluster().equals(other.cluster()) && decision.pending(name) == null) {
+            return "It is moving here.";
+        }
+        return whyExcluded(decision, other.cluster())
+                .orElseGet(() -> compared(other, Objects.requireNonNull(decision)));
+    }
+
+    private Optional<String> whyExcluded(Decision last, String cluster) {
+        String failure =
+                last.failures().getOrDefault(component.name(), Map.of()).get(cluster);
+        TrialMove trial = last.trials().get(component.name());
+        if (failure != null) {
+            return Optional.of("It failed here: " + failure);
+        }
+        return trial != null && trial.slow().containsKey(cluster)
+                ? Optional.of("It missed its service level here.")
+                : Optional.empty();
+    }
+
+    private String compared(Candidate other, Decision last) {
+        String name = component.name();
+        Candidate present = scores.candidates().stream()
+                .filter(one -> one.cluster().equals(place))
+                .findFirst()
+                .orElse(null);
+        PendingComponent pending = last.pending(name);
+        if (present == null) {
+            return pending != null
+                    ? pending.message()
+                    : place == null
+                            ? "The lead has not chosen a cluster yet."
+                            : "It could take the component, which runs in " + place + ".";
+        }
+        if (scores.candidates().indexOf(present) < scores.candidates().indexOf(other)) {
+            String sentence = PlacementExplainer.of(scores, present.cluster(), other.cluster()::equals)
+                    .get(0);
+            return present.cluster() + " ranks higher. " + MoveExplainer.withoutHead(sentence, name, present.cluster());
+        }
+        return "It ranks higher, but " + whyNotMoved(other, present, last);
+    }
+
+    private String whyNotMoved(Candidate offer, Candidate present, Decision last) {
+        String name = component.name();
+        ClusterChoice choice = last.choice(name);
+        if (last.homes().containsKey(name)) {
+            return "the data of " + name + " is in " + last.homes().get(name) + ".";
+        }
+        if (component.entry() != null) {
+            return "an entry has no pods, and is not placed by scores.";
+        }
+        if (choice != null && choice.done() != null) {
+            return name + " has done its work.";
+        }
+        boolean sameRank = Candidate.RANK.compare(offer, present) == 0;
+        double gain = RelativeGainCalculator.percent(offer, present);
+        if (sameRank && gain < spec.minImprovementPercent()) {
+            return "a move would bring " + RelativeGainCalculator.text(gain) + ", and needs "
+                    + new Amount(spec.minImprovementPercent(), "%").text() + ".";
+        }
+        Offers offers = scores.offers();
+        if (sameRank && offers != null && offers.worthwhile().isEmpty()) {
+            return "a move does not pay now." + (offers.heldBack() == null ? "" : " " + offers.heldBack());
+        }
+        if (sameRank && offers == null && offer.total() == present.total()) {
+            return "the totals are equal, and no value has changed since the choice.";
+        }
+        if (choice != null && choice.byDistance()) {
+            return "the distances to what " + name + " is connected with count too.";
+        }
+        return MoveExplainer.cooldownLeft(last, last.generation(), spec, name, now)
+                .map(left -> "the cooldown of " + name + " lasts another " + DisplayFormatter.span(left) + ".")
+                .orElse("the lead has not moved it yet: a move needs a healthy copy, no running Job, room, a way for"
+                        + " its calls and its turn.");
+    }
+}

@@ -1,0 +1,109 @@
+package io.qonnect.client.whatif;
+
+import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.planner.dryrun.ClusterRecords;
+import io.qonnect.planner.dryrun.DryRunInput;
+import io.qonnect.qos.filter.ClusterFilterChain;
+import io.qonnect.qos.filter.Feasibility;
+import io.qonnect.qos.filter.FilterInput;
+import io.qonnect.qos.filter.RejectionCode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Explains why a component would leave its cluster, and why the leader would choose the new cluster. */
+final class MoveExplainer {
+    private final DryRunInput present;
+    private final DryRunInput changed;
+    private final Instant now;
+
+    MoveExplainer(DryRunInput present, DryRunInput changed, Instant now) {
+        this.present = present;
+        this.changed = changed;
+        this.now = now;
+    }
+
+    /**
+     * Returns the reason for a move.
+     *
+     * @param today the component's cluster now; null = none
+     * @param from the component's cluster without the change; null = none
+     */
+    String of(
+            AppKey key,
+            ApplicationSpec spec,
+            ComponentSpec component,
+            Decision decision,
+            @Nullable String today,
+            @Nullable String from,
+            String to) {
+        if (to.equals(today)) {
+            return "It stays in " + today + ". Without the change it would "
+                    + (from == null ? "end" : "move to " + from) + ".";
+        }
+        List<String> sentences = new ArrayList<>();
+        Optional<String> forced = today == null ? Optional.empty() : mustLeave(spec, component, today);
+        forced.ifPresent(sentences::add);
+        Optional.ofNullable(decision.choice(component.name()))
+                .flatMap(choice -> choice.why().stream().findFirst())
+                .ifPresent(why -> sentences.add(withoutHead(why, component.name(), to)));
+        if (today != null && forced.isEmpty()) {
+            cooldownLeft(present.decisions().get(key), decision.generation(), spec, component.name(), now)
+                    .ifPresent(left ->
+                            sentences.add("It moves in " + DisplayFormatter.span(left) + ", after its cooldown."));
+        }
+        if (today != null && !today.equals(from)) {
+            sentences.add("It runs in " + today + " now, which it leaves in any case.");
+        }
+        return String.join(" ", sentences);
+    }
+
+    private Optional<String> mustLeave(ApplicationSpec spec, ComponentSpec component, String name) {
+        ClusterRecords cluster = changed.clusters().get(name);
+        if (changed.lost().contains(name)) {
+            return Optional.of(name + " is lost.");
+        }
+        if (cluster == null || cluster.profile() == null) {
+            return Optional.empty();
+        }
+        if (cluster.registration() != null && cluster.registration().draining()) {
+            return Optional.of(name + " is drained.");
+        }
+        FilterInput input =
+                new FilterInput(component, spec.qos(), cluster.profile().at(now), true);
+        return ClusterFilterChain.check(input).feasibility() instanceof Feasibility.Infeasible no
+                        && !RejectionCode.isOnlyForNew(no.code().text())
+                ? Optional.of(no.text())
+                : Optional.empty();
+    }
+
+    /**
+     * Returns how long a component must still wait before it may move to a better cluster. Returns empty if the
+     * cooldown is over, or if the leader has not decided on this generation yet.
+     */
+    static Optional<Duration> cooldownLeft(
+            @Nullable Decision decision, long generation, ApplicationSpec spec, String component, Instant now) {
+        return decision == null || decision.generation() != generation
+                ? Optional.empty()
+                : Optional.of(Duration.between(now, decision.lastMove(component).at())
+                                .plusSeconds(spec.cooldownSeconds()))
+                        .filter(left -> left.toSeconds() > 0);
+    }
+
+    /**
+     * Removes the leading component and cluster names from a sentence of an explanation, because they are already shown
+     * beside it.
+     */
+    static String withoutHead(String sentence, String component, String cluster) {
+        String head = component + " -> " + cluster + ": ";
+        String rest = sentence.startsWith(head) ? sentence.substring(head.length()) : sentence;
+        return rest.isEmpty() ? rest : Character.toUpperCase(rest.charAt(0)) + rest.substring(1);
+    }
+}

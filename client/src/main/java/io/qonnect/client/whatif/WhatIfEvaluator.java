@@ -1,0 +1,77 @@
+package io.qonnect.client.whatif;
+
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.dryrun.FederationState;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.planner.dryrun.ClusterRecords;
+import io.qonnect.planner.dryrun.DryRunFinalState;
+import io.qonnect.planner.dryrun.DryRunInput;
+import io.qonnect.planner.dryrun.DryRunLead;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Answers a what-if question by two dry runs of all applications, one with the change and one without it. Only their
+ * difference counts, so moves that are under way or due are not blamed on the change.
+ */
+public final class WhatIfEvaluator {
+    private WhatIfEvaluator() {}
+
+    /** Returns the answer; fails with a {@link RequestFailed} if the question is invalid, or no dry run is possible. */
+    public static WhatIfAnswer answer(FederationState state, WhatIfQuestion question, Instant now) {
+        state.requireUsable();
+        WhatIfScenarioBuilder scenario = new WhatIfScenarioBuilder(state, question, now);
+        return compare(
+                state.situation(),
+                scenario.dryRunInput(),
+                question.drained(),
+                scenario.remarks(),
+                scenario.commands(),
+                now);
+    }
+
+    /**
+     * Answers what happens if the registration of a cluster is replaced.
+     *
+     * @throws RequestFailed if the cluster is not registered, or no dry run is possible
+     */
+    public static WhatIfAnswer ifRegistered(FederationState state, ClusterRegistration changed, Instant now) {
+        state.requireUsable();
+        ClusterRecords cluster = state.members().get(changed.name());
+        if (cluster == null) {
+            throw RequestFailed.refused("There is no cluster " + changed.name() + ".");
+        }
+        ClusterRecords next = cluster.with(changed);
+        List<String> remarks = cluster.facts().keySet().stream()
+                .filter(metric -> !next.facts().containsKey(metric))
+                .map(metric ->
+                        metric + " of " + changed.name() + " is taken as unknown, although its nodes may report it.")
+                .toList();
+        List<String> drained = changed.draining() ? List.of(changed.name()) : List.of();
+        return compare(state.situation(), state.situation().with(next), drained, remarks, List.of(), now);
+    }
+
+    private static WhatIfAnswer compare(
+            DryRunInput input,
+            DryRunInput changed,
+            List<String> drained,
+            List<String> given,
+            List<String> commands,
+            Instant now) {
+        DryRunLead lead = new DryRunLead(input, now);
+        DryRunFinalState without = lead.settle(input);
+        DryRunFinalState with = lead.settle(changed);
+        List<String> remarks = new ArrayList<>(given);
+        if (with.massFailure()) {
+            remarks.add(
+                    "More than half of the clusters would be silent at once, so nothing would move until an operator"
+                            + " runs resume. The answer shows what happens then.");
+        }
+        if (!with.atRest() || !without.atRest()) {
+            remarks.add("The decisions did not come to rest in the dry run, so more may move than is listed.");
+        }
+        PlacementComparison comparison = new PlacementComparison(input, changed, without, with, drained, now);
+        return WhatIfAnswer.of(new WhatIfAnswer.SourceData(comparison.outcomes(), remarks), commands);
+    }
+}

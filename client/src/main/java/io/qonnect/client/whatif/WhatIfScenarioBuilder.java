@@ -1,0 +1,276 @@
+package io.qonnect.client.whatif;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.SuggestedCommandFormatter;
+import io.qonnect.client.dryrun.FederationState;
+import io.qonnect.client.publish.ApplicationExporter;
+import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.kb.application.Application;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.application.reading.ApplicationReader;
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.Fact;
+import io.qonnect.kb.cluster.Metric;
+import io.qonnect.kb.cluster.reading.FactConverter;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.DnsLabel;
+import io.qonnect.kb.quantity.Amount;
+import io.qonnect.kb.quantity.LenientMetricValueParser;
+import io.qonnect.kb.quantity.ParsedQuantity;
+import io.qonnect.kb.reader.DidYouMean;
+import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.reader.ReadResult;
+import io.qonnect.kb.reader.SafeText;
+import io.qonnect.kb.record.Json;
+import io.qonnect.planner.dryrun.ClusterRecords;
+import io.qonnect.planner.dryrun.DryRunInput;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies hypothetical changes to the input of a dry run, and collects the commands that would do the same to the
+ * federation.
+ */
+final class WhatIfScenarioBuilder {
+    private static final int MAX_CHANGES = 200;
+    private static final double MAX_FACTOR = 1e6;
+
+    private final FederationState state;
+    private final Instant now;
+    private final Set<String> members;
+    private final List<String> problems = new ArrayList<>();
+    private final List<String> commands = new ArrayList<>();
+    private final Set<String> remarks = new LinkedHashSet<>();
+    private final Set<String> asked = new HashSet<>();
+    private DryRunInput dryRunInput;
+
+    /**
+     * Applies the changes of a what-if question to the state.
+     *
+     * @throws RequestFailed with every problem of the question
+     */
+    WhatIfScenarioBuilder(FederationState state, WhatIfQuestion question, Instant now) {
+        this.state = state;
+        this.now = now;
+        dryRunInput = state.situation();
+        members = new TreeSet<>(state.members().keySet());
+        int changes = Stream.of(
+                        question.lost(),
+                        question.drained(),
+                        question.cordoned(),
+                        question.values(),
+                        question.added(),
+                        question.weights())
+                .mapToInt(List::size)
+                .sum();
+        if (changes == 0 || changes > MAX_CHANGES) {
+            throw RequestFailed.refused("The question names " + changes + " changes; it must name 1 to " + MAX_CHANGES
+                    + ": clusters that are lost, drained, cordoned or added, values, or weights.");
+        }
+        question.added().forEach(this::add);
+        question.values().forEach(this::value);
+        question.cordoned().forEach(name -> close(name, ClusterRegistration::asCordoned, "cordon"));
+        question.drained().forEach(name -> close(name, ClusterRegistration::asDraining, "drain"));
+        question.lost().forEach(this::member);
+        dryRunInput = dryRunInput.withLostClusters(Set.copyOf(question.lost()));
+        question.weights().forEach(this::weights);
+        if (!problems.isEmpty()) {
+            throw RequestFailed.refused(problems.stream().distinct().toList());
+        }
+    }
+
+    DryRunInput dryRunInput() {
+        return dryRunInput;
+    }
+
+    List<String> commands() {
+        return commands.stream().distinct().toList();
+    }
+
+    List<String> remarks() {
+        return List.copyOf(remarks);
+    }
+
+    private Optional<ClusterRecords> member(@Nullable String name) {
+        if (name != null && members.contains(name)) {
+            return Optional.ofNullable(dryRunInput.clusters().get(name));
+        }
+        problems.add(
+                name == null
+                        ? "A change names no cluster."
+                        : "There is no cluster " + SafeText.quoted(name) + "." + hint(name, members));
+        return Optional.empty();
+    }
+
+    private static String hint(String written, Collection<String> known) {
+        return DidYouMean.nearest(written, known)
+                .map(name -> " Did you mean " + name + "?")
+                .orElse("");
+    }
+
+    private void close(String name, UnaryOperator<ClusterRegistration> change, String verb) {
+        member(name).ifPresent(cluster -> {
+            ClusterRegistration before = Objects.requireNonNull(cluster.registration());
+            ClusterRegistration after = change.apply(before);
+            if (after.equals(before)) {
+                remarks.add(name + " is " + verb + "ed already, so that changes nothing.");
+            }
+            dryRunInput = dryRunInput.with(cluster.with(after, cluster.facts()));
+            command(verb, name);
+        });
+    }
+
+    private void add(WhatIfQuestion.AddedCluster added) {
+        String name = added.name();
+        if (name == null || !DnsLabel.is(name)) {
+            problems.add("The name of the added cluster is " + (name == null ? "missing" : SafeText.quoted(name))
+                    + "; it must be at most 63 lower-case letters, digits and '-', such as edge-2.");
+            return;
+        }
+        if (members.contains(name)) {
+            problems.add("The cluster " + name + " exists already; give the added one another name.");
+            return;
+        }
+        member(added.like()).ifPresent(template -> {
+            ClusterProfile profile = template.profile();
+            if (profile == null
+                    || (profile.capacity().nodes() == 0 && profile.capacity().growth() == null)) {
+                problems.add("No ready node of " + template.name() + " is known, so " + name + " cannot be like it.");
+                return;
+            }
+            dryRunInput = dryRunInput.withAddedCluster(name, template, now);
+            members.add(name);
+            List<String> words = new ArrayList<>(
+                    List.of("join", name, "--tier", profile.tier().name()));
+            ClusterRegistration declared = Objects.requireNonNull(template.registration());
+            Optional.ofNullable(declared.region()).ifPresent(region -> words.addAll(List.of("--region", region)));
+            declared.labels().forEach((key, value) -> words.addAll(List.of("--label", key + "=" + value)));
+            declared.facts().forEach((key, value) -> words.addAll(List.of("--fact", key + "=" + value)));
+            Optional.ofNullable(declared.elastic())
+                    .ifPresent(limits ->
+                            words.addAll(List.of("--max-cpu", limits.maxCpu(), "--max-memory", limits.maxMemory())));
+            command(words.toArray(String[]::new));
+        });
+    }
+
+    private void value(WhatIfQuestion.Value value) {
+        Optional<ClusterRecords> cluster = member(value.cluster());
+        String name = String.valueOf(value.metric());
+        String id = Metric.named(name).map(Metric::id).orElse(name);
+        if (!Metric.isId(id) || !Metric.hint(id).isEmpty()) {
+            List<String> known = Arrays.stream(Metric.values())
+                    .filter(metric -> metric != Metric.EXCHANGE_RATE)
+                    .map(metric -> metric.shortNames().get(0))
+                    .toList();
+            problems.add("The metric is " + (value.metric() == null ? "missing" : SafeText.quoted(name))
+                    + "; it must be " + String.join(", ", known) + ", or the id of a metric such as water.usage.");
+        } else if (id.equals(Metric.EXCHANGE_RATE.id())) {
+            problems.add("An exchange rate cannot be asked about. Multiply price and electricity by a factor instead.");
+        } else if ((value.factor() == null) == (value.value() == null)) {
+            problems.add("The change of " + name + " needs either a factor or a value.");
+        } else if (!asked.add(value.cluster() + " " + id)) {
+            problems.add("The question changes " + id + " of " + value.cluster() + " twice.");
+        } else {
+            cluster.ifPresent(one -> change(one, id, name, value));
+        }
+    }
+
+    private void change(ClusterRecords cluster, String id, String name, WhatIfQuestion.Value value) {
+        Map<String, Fact> facts = new TreeMap<>(cluster.facts());
+        Fact before = facts.get(id);
+        Double factor = value.factor();
+        String text = value.value();
+        if (factor != null) {
+            if (!(factor >= 0 && factor <= MAX_FACTOR)) {
+                problems.add("The factor of " + name + " is " + factor + "; it must be from 0 to 1000000.");
+                return;
+            }
+            if (before == null || before.value() == null) {
+                problems.add(
+                        name + " of " + cluster.name() + " is not known, so no factor applies. Give a value instead.");
+                return;
+            }
+            text = new Amount(before.value() * factor, before.unit()).text();
+            facts.put(id, before.converted(factor, before.unit()));
+        } else {
+            ParsedQuantity<Amount> parsed = LenientMetricValueParser.parse(id, Objects.requireNonNull(text));
+            if (!parsed.isOk()) {
+                problems.add(name + " " + parsed.problem() + ".");
+                return;
+            }
+            facts.put(id, FactConverter.declared(id, text));
+            FactConverter.convert(facts);
+        }
+        dryRunInput = dryRunInput.with(cluster.with(Objects.requireNonNull(cluster.registration()), facts));
+        command("set", "cluster", cluster.name(), name + "=" + text);
+        if (before != null && before.isReading()) {
+            remarks.add(name + " of " + cluster.name() + " comes from readings of " + before.source()
+                    + ". A declared value would hide them until it is taken back.");
+        }
+    }
+
+    private void weights(WhatIfQuestion.Weights weights) {
+        String name = String.valueOf(weights.application());
+        Optional<Wish> inForce = state.situation().wishes().values().stream()
+                .filter(wish -> !wish.deleted())
+                .filter(wish -> name.equals(wish.application().toString())
+                        || name.equals(DisplayFormatter.app(wish.application())))
+                .findFirst();
+        if (inForce.isEmpty()) {
+            problems.add(
+                    weights.application() == null
+                            ? "Weights name no application."
+                            : "There is no application " + SafeText.quoted(name) + ".");
+            return;
+        }
+        AppKey key = inForce.get().application();
+        if (!asked.add(key.toString())) {
+            problems.add("The question changes the weights of " + name + " twice.");
+            return;
+        }
+        ObjectNode document =
+                ApplicationExporter.document(key, inForce.get().wanted().orElseThrow(), Map.of());
+        Map<String, Double> rawWeights = Objects.requireNonNullElse(weights.weights(), Map.of());
+        rawWeights.forEach(document.withObject("/spec/qos/weights")::put);
+        ReadResult<Application> read = ApplicationReader.read(Json.bytes(document));
+        if (!read.isOk()) {
+            read.problems().forEach(problem -> problems.add(name + ": " + withoutPosition(problem)));
+            return;
+        }
+        dryRunInput =
+                dryRunInput.with(dryRunInput.accepted(key, read.orElseThrow().spec()));
+        List<String> words = new ArrayList<>(List.of("set", "qos", DisplayFormatter.app(key)));
+        rawWeights.forEach((objective, weight) -> words.add(objective + "=" + new Amount(weight, "").text()));
+        command(words.toArray(String[]::new));
+    }
+
+    /** Returns a problem without its line number, because the document was generated and not written by the user. */
+    private static String withoutPosition(Problem problem) {
+        String path = problem.path().replace("spec.qos.", "");
+        return new Problem(problem.code(), path, 0, 0, problem.found(), problem.allowed(), problem.fix()).sentence();
+    }
+
+    private void command(String... words) {
+        commands.add(SuggestedCommandFormatter.PROGRAM + " "
+                + Arrays.stream(words)
+                        .map(SuggestedCommandFormatter::shellQuote)
+                        .collect(Collectors.joining(" ")));
+    }
+}

@@ -1,0 +1,96 @@
+package io.qonnect.client.publish;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.kb.application.Application;
+import io.qonnect.kb.application.ApplicationSpecHasher;
+import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.application.reading.ApplicationReader;
+import io.qonnect.kb.record.Json;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ApplicationExporterTest {
+    private static final String FULL = """
+        apiVersion: qonnect.io/v1alpha1
+        kind: Application
+        metadata: {name: shop, namespace: team}
+        spec:
+          placement: {clusterAffinity: {exclude: [cloud-9]}}
+          components:
+          - name: web
+            tier: [fog, cloud]
+            replicas: 2
+            startDeadline: 12m
+            adopt: true
+            serviceLevel: {latencyP95: 0.12345s, errorRate: 0.07%, window: 90s}
+            connectivity: [{target: store, port: 6379, maxLatency: 20 ms, enforcement: Preferred}]
+            manifests:
+            - apiVersion: apps/v1
+              kind: Deployment
+              metadata: {name: web}
+              spec:
+                selector: {matchLabels: {app: web}}
+                template:
+                  metadata: {labels: {app: web}}
+                  spec:
+                    containers:
+                    - {name: web, image: "web:1", env: [{name: STORE, value: "${store.address}"}]}
+          - name: store
+            tier: any
+            placement:
+              clusterAffinity: {clusterNames: [edge-1], labelSelector: {matchLabels: {zone: b}}}
+            manifests:
+            - apiVersion: v1
+              kind: Service
+              metadata: {name: store}
+              spec: {ports: [{port: 6379}, {port: 9121}]}
+          qos:
+            weights: {energy: 3, pricing: 1}
+            algorithm: WeightedSum
+            constraints: [{metric: power.node, op: lte, value: "0.003 kWh/h"}]
+            whenUnknown: Exclude
+          failover: {cluster: {tolerationSeconds: 30}}
+          rescheduling: {minImprovementPercent: 7.5, cooldown: 10m}
+        """;
+
+    @Test
+    void parsesToTheSameWish() {
+        Application before = read(FULL.getBytes(StandardCharsets.UTF_8));
+        assertThat(again(before).key()).isEqualTo(before.key());
+        assertThat(ApplicationSpecHasher.of(again(before).spec())).isEqualTo(ApplicationSpecHasher.of(before.spec()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"application.yaml", "application-cost.yaml", "application-performance.yaml"})
+    void parsesToTheSameWishForAllExamples(String file) {
+        Application before = ApplicationFileReader.read(Path.of("../examples/bookinfo", file))
+                .orElseThrow()
+                .application();
+        assertThat(ApplicationSpecHasher.of(again(before).spec())).isEqualTo(ApplicationSpecHasher.of(before.spec()));
+    }
+
+    @Test
+    void changesNothingButTheWeights() {
+        Application before = read(FULL.getBytes(StandardCharsets.UTF_8));
+        Application after = read(Json.bytes(
+                ApplicationExporter.document(before.key(), before.spec(), Map.of(Objective.performance, 2.0))));
+        assertThat(after.spec().qos().weight(Objective.performance)).isEqualTo(1);
+        assertThat(after.spec().qos().weight(Objective.energy)).isZero();
+        assertThat(after.spec().components()).isEqualTo(before.spec().components());
+        assertThat(after.spec().qos().constraints())
+                .isEqualTo(before.spec().qos().constraints());
+    }
+
+    private static Application again(Application application) {
+        return read(Json.bytes(ApplicationExporter.document(application.key(), application.spec())));
+    }
+
+    private static Application read(byte[] bytes) {
+        return ApplicationReader.read(bytes).orElseThrow();
+    }
+}

@@ -1,0 +1,259 @@
+package io.qonnect.gateway.api;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.dryrun.FederationState;
+import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.versions.SecretValueMasker;
+import io.qonnect.client.versions.SpecDiffGenerator;
+import io.qonnect.client.versions.Version;
+import io.qonnect.client.versions.VersionHistory;
+import io.qonnect.client.view.AppExplanation;
+import io.qonnect.client.view.AppState;
+import io.qonnect.client.view.AppStatus;
+import io.qonnect.client.view.ComponentStatus;
+import io.qonnect.client.view.ServiceCallLister;
+import io.qonnect.client.whatif.CurrentClusterRanking;
+import io.qonnect.gateway.model.CachedApplicationStatus;
+import io.qonnect.gateway.model.CurrentFederationState;
+import io.qonnect.gateway.model.GatewayModels;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.planner.connectivity.CallGraph;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The operations that read applications and their components. */
+final class ApplicationQueryHandlers {
+    private final GatewayModels models;
+
+    /**
+     * An application in a list.
+     *
+     * @param author who published the current version; null = not specified
+     */
+    record ApplicationSummary(
+            @JsonUnwrapped AppStatus status, @Nullable String author) {}
+
+    /**
+     * An application with all that its page shows.
+     *
+     * @param author who published the current version; null = not specified
+     * @param publishedAt null = not known
+     * @param owner the hub cluster whose resource owns the application; null = anybody may change it
+     */
+    record ApplicationDetail(
+            AppStatus status,
+            @Nullable String author,
+            @Nullable Instant publishedAt,
+            @Nullable String owner,
+            List<ComponentStatus> components,
+            List<ComponentCall> calls,
+            List<MoveTimelineBuilder.Lane> timeline) {}
+
+    /**
+     * The calls of a component to a Service.
+     *
+     * @param to the component that answers, or else the name that is called
+     * @param toCluster null = no copy answers
+     * @param detail the route that the calls take, or the obstacle that blocks them
+     */
+    record ComponentCall(
+            String from,
+            String to,
+            String service,
+            String fromCluster,
+            @Nullable String toCluster,
+            CallState state,
+            String detail) {}
+
+    /** Whether calls arrive. {@code Obstructed} calls do not reach the chosen cluster, but are not known to fail. */
+    enum CallState {
+        Working,
+        Obstructed,
+        Failing
+    }
+
+    /** A unified diff of two versions, in which the values of Secrets are masked; empty = they are the same. */
+    record VersionDiff(long from, long to, String diff) {}
+
+    ApplicationQueryHandlers(GatewayModels models) {
+        this.models = models;
+    }
+
+    /** Returns the applications that the user may view and that pass the filter by namespace. */
+    static Stream<CachedApplicationStatus> visibleApplications(CurrentFederationState state, ApiRequest request) {
+        return state.applications().values().stream()
+                .filter(one -> request.includes(one.status().application()));
+    }
+
+    ApiReply list(ApiRequest request) {
+        Predicate<AppState> wanted = request.oneOf("state", AppState.class);
+        return ApiReply.json(models.present().read(state -> {
+            Stream<AppStatus> found = visibleApplications(state, request)
+                    .filter(one -> request.text("cluster").isEmpty()
+                            || one.components().stream().anyMatch(component -> isIn(request, component)))
+                    .map(CachedApplicationStatus::status)
+                    .filter(one -> wanted.test(one.state())
+                            && request.matchesSearch(one.application().toString()));
+            return ResultPage.of(request, found, one -> one.application().toString())
+                    .map(one -> new ApplicationSummary(
+                            one,
+                            wish(state, one.application()).map(Wish::author).orElse(null)));
+        }));
+    }
+
+    ApiReply components(ApiRequest request) {
+        Predicate<AppState> wanted = request.oneOf("state", AppState.class);
+        Function<ComponentStatus, String> key = one -> one.application() + "/" + one.component();
+        Stream<ComponentStatus> found =
+                models
+                        .present()
+                        .read(state -> visibleApplications(state, request).toList())
+                        .stream()
+                        .flatMap(one -> one.components().stream())
+                        .filter(one -> wanted.test(one.state())
+                                && (request.text("cluster").isEmpty() || isIn(request, one))
+                                && request.matchesSearch(key.apply(one)));
+        return ApiReply.json(ResultPage.of(request, found, key));
+    }
+
+    private static boolean isIn(ApiRequest request, ComponentStatus component) {
+        return component.copies().stream().anyMatch(copy -> request.matchesFilter("cluster", copy.cluster()));
+    }
+
+    ApiReply get(ApiRequest request) {
+        AppKey key = request.application();
+        ApplicationDetail detail = models.present().read(state -> {
+            CachedApplicationStatus entry = existing(state, key);
+            Optional<Wish> wish = wish(state, key);
+            List<MoveTimelineBuilder.Move> moves = MoveTimelineBuilder.of(state.view(), models.past(), key);
+            return new ApplicationDetail(
+                    entry.status(),
+                    wish.map(Wish::author).orElse(null),
+                    wish.map(Wish::at).orElse(null),
+                    wish.map(Wish::owner).orElse(null),
+                    entry.components(),
+                    wish.flatMap(Wish::wanted)
+                            .map(spec -> calls(ServiceCallLister.of(state.view(), key), spec))
+                            .orElse(List.of()),
+                    entry.components().stream()
+                            .map(component -> MoveTimelineBuilder.lane(component, moves))
+                            .toList());
+        });
+        return ApiReply.json(detail).withEtag(detail.status().generation());
+    }
+
+    private static List<ComponentCall> calls(List<ServiceCallLister.Call> calls, ApplicationSpec spec) {
+        CallGraph graph = new CallGraph(spec);
+        return calls.stream()
+                .map(call -> new ComponentCall(
+                        call.caller(),
+                        graph.service(call.service())
+                                .flatMap(service ->
+                                        graph.providers(service).stream().findFirst())
+                                .orElse(call.service()),
+                        call.service(),
+                        call.from(),
+                        call.to(),
+                        call.fails()
+                                ? CallState.Failing
+                                : call.obstacle() == null ? CallState.Working : CallState.Obstructed,
+                        call.obstacle() == null
+                                ? Objects.requireNonNullElse(call.way(), "")
+                                : "The calls " + call.obstacle() + "."))
+                .toList();
+    }
+
+    ApiReply explanation(ApiRequest request) {
+        AppKey key = request.application();
+        return ApiReply.json(models.present().read(state -> {
+            existing(state, key);
+            return AppExplanation.at(request.now(), state.view(), key, Optional.empty());
+        }));
+    }
+
+    ApiReply ranking(ApiRequest request) {
+        AppKey key = request.application();
+        String component = request.name("component");
+        FederationState federation = models.present().read(state -> {
+            if (wish(state, key)
+                    .flatMap(Wish::wanted)
+                    .flatMap(spec -> spec.component(component))
+                    .isEmpty()) {
+                throw new ApiError(404, "There is no component " + key.component(component) + ".");
+            }
+            return FederationState.of(state.view());
+        });
+        return ApiReply.json(CurrentClusterRanking.of(federation, key.component(component), request.now()));
+    }
+
+    ApiReply versions(ApiRequest request) {
+        List<Version> all = queryVersions(request, VersionHistory::all);
+        return ApiReply.json(new ResultPage<>(all, all.size(), null));
+    }
+
+    ApiReply spec(ApiRequest request) {
+        AppKey key = request.application();
+        return queryVersions(request, versions -> {
+            Version version = version(request, "generation", versions).orElseGet(versions::current);
+            ApplicationSpec spec = versions.spec(version)
+                    .orElseThrow(() -> new ApiError(
+                            404, "Generation " + version.generation() + " is the deletion of " + key + "."));
+            return ApiReply.text("application/yaml", DisplayFormatter.yaml(SecretValueMasker.of(key, spec)))
+                    .withEtag(version.generation());
+        });
+    }
+
+    ApiReply diff(ApiRequest request) {
+        record ComparedVersions(
+                Version from, Version to, SpecDiffGenerator.Side before, SpecDiffGenerator.Side after) {}
+        ComparedVersions sides = queryVersions(request, versions -> {
+            Version from = version(request, "from", versions).orElseGet(versions::previous);
+            Version to = version(request, "to", versions).orElseGet(versions::current);
+            return new ComparedVersions(from, to, versions.side(from), versions.side(to));
+        });
+        return ApiReply.json(new VersionDiff(
+                sides.from().generation(),
+                sides.to().generation(),
+                SpecDiffGenerator.of(request.application(), sides.before(), sides.after())));
+    }
+
+    private static Optional<Version> version(ApiRequest request, String parameter, VersionHistory versions) {
+        return request.number(parameter, 0, Long.MAX_VALUE).stream()
+                .mapToObj(versions::at)
+                .findFirst();
+    }
+
+    /**
+     * Runs a query on the kept versions of the request's application. These versions remain after the application is
+     * deleted.
+     */
+    private <T> T queryVersions(ApiRequest request, Function<VersionHistory, T> query) {
+        AppKey key = request.application();
+        try {
+            return models.present().read(state -> query.apply(VersionHistory.of(state.versions(), key)));
+        } catch (RequestFailed missing) {
+            throw new ApiError(404, String.join(" ", missing.sentences()));
+        }
+    }
+
+    static Optional<Wish> wish(CurrentFederationState state, AppKey application) {
+        return Optional.ofNullable(state.view().wishes().get(application));
+    }
+
+    private static CachedApplicationStatus existing(CurrentFederationState state, AppKey application) {
+        return Optional.ofNullable(state.applications().get(application)).orElseThrow(() -> missing(application));
+    }
+
+    static ApiError missing(AppKey application) {
+        return new ApiError(404, "There is no application " + application + ".");
+    }
+}

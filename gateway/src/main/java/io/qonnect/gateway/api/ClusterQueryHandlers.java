@@ -1,0 +1,135 @@
+package io.qonnect.gateway.api;
+
+import io.qonnect.client.view.ClusterStatus;
+import io.qonnect.client.view.FederationView;
+import io.qonnect.gateway.access.Rights;
+import io.qonnect.gateway.model.ClusterMetricHistory;
+import io.qonnect.gateway.model.CurrentFederationState;
+import io.qonnect.gateway.model.GatewayModels;
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.Fact;
+import io.qonnect.kb.cluster.FactState;
+import io.qonnect.kb.cluster.Metric;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.cluster.Tier;
+import io.qonnect.qos.objective.AmountFormatter;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The operations that read clusters. Every user sees all clusters, and in them only the components that the user may view. */
+final class ClusterQueryHandlers {
+    private static final List<Metric> SUMMARY_METRICS =
+            List.of(Metric.COST, Metric.ENERGY_PRICE, Metric.POWER, Metric.CARBON);
+
+    private final GatewayModels models;
+
+    /**
+     * The summary of a cluster.
+     *
+     * @param region null = not known
+     * @param reason why the cluster is not Ready; null = the cluster is Ready
+     * @param components the number of copies in the cluster that the user may view
+     * @param values price, power and carbon by metric, as far as they are known
+     */
+    record ClusterCard(
+            String cluster,
+            Tier tier,
+            @Nullable String region,
+            ClusterStatus.State state,
+            @Nullable String reason,
+            int components,
+            ReservedShare reserved,
+            Map<String, ShownValue> values) {}
+
+    /** The shares of a cluster's CPU and memory that pods request, from 0 to 1. */
+    record ReservedShare(double cpu, double memory) {}
+
+    /** A cluster's metric value with its display text. */
+    record ShownValue(double value, String unit, String text, FactState state) {}
+
+    /** A cluster with all its metric values, their sources and their ages. */
+    record ClusterDetail(ClusterStatus status, ClusterCard card) {}
+
+    /** The past and forecast metric values of a cluster. */
+    record Curves(List<ClusterMetricHistory.MetricCurve> curves) {}
+
+    ClusterQueryHandlers(GatewayModels models) {
+        this.models = models;
+    }
+
+    ApiReply list(ApiRequest request) {
+        Predicate<Tier> tier = request.oneOf("tier", Tier.class);
+        Predicate<ClusterStatus.State> state = request.oneOf("state", ClusterStatus.State.class);
+        Stream<ClusterStatus> found = models.present().read(present -> all(present, request.rights())).stream()
+                .filter(one ->
+                        tier.test(one.tier()) && state.test(one.state()) && request.matchesSearch(one.cluster()));
+        return ApiReply.json(
+                ResultPage.of(request, found, ClusterStatus::cluster).map(ClusterQueryHandlers::card));
+    }
+
+    ApiReply get(ApiRequest request) {
+        String name = request.name("cluster");
+        ClusterStatus status = models.present().read(present -> all(present, request.rights())).stream()
+                .filter(one -> one.cluster().equals(name))
+                .findFirst()
+                .orElseThrow(() -> missing(name));
+        return ApiReply.json(new ClusterDetail(status, card(status)));
+    }
+
+    ApiReply curves(ApiRequest request) {
+        String name = request.name("cluster");
+        Optional<ClusterProfile> profile = models.present().read(present -> {
+            FederationView view = present.view();
+            if (!view.clusters().containsKey(name) && !view.profiles().containsKey(name)) {
+                throw missing(name);
+            }
+            return Optional.ofNullable(view.profiles().get(name));
+        });
+        return ApiReply.json(new Curves(
+                profile.map(known -> models.past().curves(known, request.now())).orElse(List.of())));
+    }
+
+    static ApiError missing(String cluster) {
+        return new ApiError(404, "There is no cluster " + cluster + ".");
+    }
+
+    /** Returns the status of all clusters, counting only the component copies that the user may view. */
+    static List<ClusterStatus> all(CurrentFederationState state, Rights rights) {
+        return ClusterStatus.all(state.view(), application -> rights.mayView(application.namespace()));
+    }
+
+    static ClusterCard card(ClusterStatus status) {
+        Map<String, ShownValue> values = new LinkedHashMap<>();
+        for (Metric metric : SUMMARY_METRICS) {
+            Fact fact = status.facts().get(metric.id());
+            Double value = fact == null ? null : fact.value();
+            if (fact != null && value != null) {
+                values.put(
+                        metric.id(),
+                        new ShownValue(value, fact.unit(), AmountFormatter.text(value, fact.unit()), fact.state()));
+            }
+        }
+        Resources all = status.capacity().allocatable();
+        Resources requested = status.capacity().requested();
+        return new ClusterCard(
+                status.cluster(),
+                status.tier(),
+                status.region(),
+                status.state(),
+                status.reason(),
+                status.copies(),
+                new ReservedShare(
+                        share(requested.cpuMillis(), all.cpuMillis()),
+                        share(requested.memoryBytes(), all.memoryBytes())),
+                values);
+    }
+
+    private static double share(long part, long whole) {
+        return whole <= 0 ? 0 : Math.min(1, Math.round(1000.0 * part / whole) / 1000.0);
+    }
+}

@@ -1,0 +1,203 @@
+package io.qonnect.gateway.api;
+
+import io.qonnect.client.history.Savings;
+import io.qonnect.client.view.AppState;
+import io.qonnect.client.view.ComponentStatus;
+import io.qonnect.gateway.model.CachedApplicationStatus;
+import io.qonnect.gateway.model.CurrentFederationState;
+import io.qonnect.gateway.model.GatewayModels;
+import io.qonnect.gateway.model.HistoryModel;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.event.Event;
+import io.qonnect.kb.name.AppKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The operations that read across applications and clusters. */
+final class FederationQueryHandlers {
+    private static final Duration DAY = Duration.ofDays(1);
+    private static final int MAX_LISTED = 20;
+
+    /** The states that a component leaves only if somebody intervenes or the clusters change. */
+    private static final Set<AppState> NEEDS_ATTENTION =
+            Set.of(AppState.Pending, AppState.NotAvailable, AppState.Stalled);
+
+    private final GatewayModels models;
+    private final SavingsQueryHandlers savings;
+
+    /**
+     * The data of the console's overview page.
+     *
+     * @param serving the number of components that serve or have finished their work
+     * @param needAttention the number of components that are Pending, NotAvailable or Stalled, and of applications that
+     *     are Disconnected
+     * @param moves the newest groups of moves
+     * @param moving the first few components whose new copy starts now
+     * @param savings the savings of the last 24 hours
+     */
+    record Overview(
+            int applications,
+            int components,
+            int serving,
+            int needAttention,
+            List<FindingGrouper.FindingGroup> findings,
+            List<ClusterQueryHandlers.ClusterCard> clusters,
+            List<MoveTimelineBuilder.MoveGroup> moves,
+            List<RunningMove> moving,
+            Savings.Line savings) {}
+
+    /**
+     * A move in progress: a component's old copy is still in one cluster while its new copy starts in another cluster.
+     */
+    record RunningMove(AppKey application, String component, String from, String to) {}
+
+    /**
+     * Something whose name contains the text of a search.
+     *
+     * @param kind {@code application}, {@code component} or {@code cluster}
+     * @param application null for a cluster
+     */
+    record SearchHit(String kind, String name, @Nullable AppKey application) {}
+
+    FederationQueryHandlers(GatewayModels models, SavingsQueryHandlers savings) {
+        this.models = models;
+        this.savings = savings;
+    }
+
+    ApiReply overview(ApiRequest request) {
+        Instant since = request.since(DAY);
+        Savings.Line saved = savings.since(request.now().minus(DAY), request).total();
+        return ApiReply.json(models.present().read(state -> {
+            List<CachedApplicationStatus> shown =
+                    ApplicationQueryHandlers.visibleApplications(state, request).toList();
+            return new Overview(
+                    shown.size(),
+                    shown.stream().mapToInt(one -> one.status().components()).sum(),
+                    shown.stream().mapToInt(one -> one.status().serving()).sum(),
+                    shown.stream()
+                            .mapToInt(FederationQueryHandlers::countNeedingAttention)
+                            .sum(),
+                    FindingGrouper.of(state, models.checkup(), request),
+                    ClusterQueryHandlers.all(state, request.rights()).stream()
+                            .map(ClusterQueryHandlers::card)
+                            .toList(),
+                    MoveTimelineBuilder.groups(moves(state, request, since)).stream()
+                            .limit(MAX_LISTED)
+                            .toList(),
+                    shown.stream()
+                            .flatMap(one -> one.components().stream())
+                            .flatMap(FederationQueryHandlers::runningMove)
+                            .limit(MAX_LISTED)
+                            .toList(),
+                    saved);
+        }));
+    }
+
+    private static int countNeedingAttention(CachedApplicationStatus application) {
+        long components = application.components().stream()
+                .filter(component -> NEEDS_ATTENTION.contains(component.state()))
+                .count();
+        return application.status().state() == AppState.Disconnected ? 1 : (int) components;
+    }
+
+    private static Stream<RunningMove> runningMove(ComponentStatus component) {
+        return component.copies().size() < 2
+                ? Stream.empty()
+                : clusterWith(component, Set.of(CopyState.Preparing)).stream()
+                        .flatMap(to -> clusterWith(component, Set.of(CopyState.Serving, CopyState.Stranded)).stream()
+                                .map(from ->
+                                        new RunningMove(component.application(), component.component(), from, to)));
+    }
+
+    private static Optional<String> clusterWith(ComponentStatus component, Set<CopyState> states) {
+        return component.copies().stream()
+                .filter(copy -> states.contains(copy.state()))
+                .map(ComponentStatus.CopyStatus::cluster)
+                .findFirst();
+    }
+
+    private Stream<MoveTimelineBuilder.Move> moves(CurrentFederationState state, ApiRequest request, Instant since) {
+        return state.applications().keySet().stream()
+                .filter(key -> request.includes(key) && request.matchesFilter("application", key.toString()))
+                .flatMap(key -> MoveTimelineBuilder.of(state.view(), models.past(), key).stream())
+                .filter(move -> move.from() != null && move.at().isAfter(since));
+    }
+
+    ApiReply moves(ApiRequest request) {
+        Instant since = request.since(HistoryModel.KEPT);
+        return ApiReply.json(models.present()
+                .read(state -> ResultPage.of(
+                        request,
+                        moves(state, request, since)
+                                .filter(move -> request.matchesFilter("cluster", move.from())
+                                        || request.matchesFilter("cluster", move.to())),
+                        move -> ResultPage.newestFirst(move.at(), move.application() + "/" + move.component()))));
+    }
+
+    ApiReply findings(ApiRequest request) {
+        List<FindingGrouper.FindingGroup> groups =
+                models.present().read(state -> FindingGrouper.of(state, models.checkup(), request));
+        return ApiReply.json(new ResultPage<>(groups, groups.size(), null));
+    }
+
+    ApiReply events(ApiRequest request) {
+        Instant since = request.since(HistoryModel.KEPT);
+        Predicate<Event.Severity> severity = request.oneOf("severity", Event.Severity.class);
+        Stream<Event> events = models
+                .present()
+                .read(state -> List.copyOf(state.view().events()))
+                .stream()
+                .filter(event -> event.at().isAfter(since)
+                        && severity.test(event.severity())
+                        && request.matchesFilter("application", event.application())
+                        && request.matchesFilter("cluster", event.cluster())
+                        && isVisible(request, event));
+        return ApiReply.json(ResultPage.of(
+                request,
+                events,
+                event -> ResultPage.newestFirst(
+                        event.at(), event.reason() + event.application() + event.component() + event.message())));
+    }
+
+    /**
+     * Whether a request may show an event. An event without an application needs the right to view all namespaces,
+     * because its message may name any application.
+     */
+    private static boolean isVisible(ApiRequest request, Event event) {
+        String application = event.application();
+        if (application == null) {
+            return request.rights().view().all() && request.text("namespace").isEmpty();
+        }
+        String namespace = application.split("/", 2)[0];
+        return request.rights().mayView(namespace) && request.matchesFilter("namespace", namespace);
+    }
+
+    ApiReply search(ApiRequest request) {
+        List<SearchHit> hits = models.present().read(state -> {
+            List<CachedApplicationStatus> shown =
+                    ApplicationQueryHandlers.visibleApplications(state, request).toList();
+            Stream<SearchHit> applications = shown.stream()
+                    .map(one -> one.status().application())
+                    .filter(key -> request.matchesSearch(key.toString()))
+                    .map(key -> new SearchHit("application", key.name(), key));
+            Stream<SearchHit> clusters = state.view().clusters().keySet().stream()
+                    .filter(request::matchesSearch)
+                    .map(name -> new SearchHit("cluster", name, null));
+            Stream<SearchHit> components = shown.stream()
+                    .flatMap(one -> one.components().stream())
+                    .filter(component -> request.matchesSearch(component.component()))
+                    .map(component -> new SearchHit("component", component.component(), component.application()));
+            return Stream.of(applications, clusters, components)
+                    .flatMap(Function.identity())
+                    .toList();
+        });
+        return ApiReply.json(new ResultPage<>(hits.stream().limit(MAX_LISTED).toList(), hits.size(), null));
+    }
+}

@@ -1,0 +1,206 @@
+package io.qonnect.gateway.api;
+
+import io.qonnect.client.history.Savings;
+import io.qonnect.client.view.ComponentStatus;
+import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.MoveCollector;
+import io.qonnect.gateway.model.HistoryModel;
+import io.qonnect.kb.history.HistoryRecord;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.planner.copies.draft.DecisionCause;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The moves of components. Recent moves come from the decision log, with their causes; moves that the leader has
+ * trimmed from that log come from the topic {@code history}.
+ */
+final class MoveTimelineBuilder {
+    /** The longest pause between two moves of one group. */
+    private static final Duration GROUP_GAP = Duration.ofMinutes(2);
+
+    private static final int MOVES_PER_GROUP = 5;
+
+    /** The causes of a move that concern the cluster which the component left. */
+    private static final Set<String> CLUSTER_CAUSES =
+            Set.of(DecisionCause.ClusterLost.name(), DecisionCause.ClusterDrained.name());
+
+    /** The cause that is shown for moves that are recorded only in {@code history}. */
+    private static final String NO_CAUSE = "Unknown";
+
+    private MoveTimelineBuilder() {}
+
+    /**
+     * A component was placed in a cluster.
+     *
+     * @param at when the leader decided it
+     * @param from null = this is the first placement
+     * @param cause such as {@code ClusterLost}, {@code BetterOffer} or {@code WishChanged}; {@code Unknown} for old
+     *     moves
+     * @param arrived when the new copy served; null = not yet, or never
+     */
+    record Move(
+            AppKey application,
+            String component,
+            Instant at,
+            @Nullable String from,
+            String to,
+            String cause,
+            String why,
+            @Nullable Instant arrived) {}
+
+    /**
+     * Moves that followed each other closely, for one cause.
+     *
+     * @param at the time of the first move
+     * @param cluster the cluster that was lost or drained; null = the moves have another cause
+     * @param served the number of moves whose new component copy has served
+     * @param longestSeconds the longest time until a new copy served; null = none has served
+     * @param moves the first few moves
+     */
+    record MoveGroup(
+            Instant at,
+            String cause,
+            @Nullable String cluster,
+            int count,
+            int served,
+            @Nullable Double longestSeconds,
+            List<Move> moves) {}
+
+    /** The clusters of a component over time, oldest first. */
+    record Lane(String component, List<Stay> stays) {}
+
+    /**
+     * The time of a component in one cluster. Stays overlap while the new copy starts.
+     *
+     * @param from null = since before the oldest record
+     * @param until null = the stay goes on
+     * @param cause null = not known
+     * @param why empty = not known
+     */
+    record Stay(
+            String cluster,
+            @Nullable Instant from,
+            @Nullable Instant until,
+            @Nullable String cause,
+            String why) {}
+
+    /** Returns the moves and first placements of an application, oldest first. */
+    static List<Move> of(FederationView view, HistoryModel historyModel, AppKey application) {
+        List<Move> moves = new ArrayList<>();
+        Map<String, Instant> oldest = new HashMap<>();
+        for (MoveCollector.Move move : view.moves(application)) {
+            oldest.putIfAbsent(move.component(), move.at());
+            String cause = Objects.requireNonNullElse(move.cause(), NO_CAUSE);
+            moves.add(new Move(
+                    application,
+                    move.component(),
+                    move.at(),
+                    move.from(),
+                    move.to(),
+                    cause,
+                    move.why(),
+                    move.arrived()));
+        }
+        for (Savings.TimedMove finished : historyModel.history(history -> history.moves(application))) {
+            HistoryRecord.Move move = finished.move();
+            String component = move.component().component();
+            if (finished.at().isBefore(oldest.getOrDefault(component, Instant.MAX))) {
+                Instant startedAt = finished.at().minusMillis(Math.round(move.seconds() * 1000));
+                moves.add(new Move(
+                        application,
+                        component,
+                        startedAt,
+                        move.from(),
+                        move.to(),
+                        NO_CAUSE,
+                        move.reason(),
+                        finished.at()));
+            }
+        }
+        moves.sort(Comparator.comparing(Move::at));
+        return moves;
+    }
+
+    /** Groups moves by cause, the newest group first. */
+    static List<MoveGroup> groups(Stream<Move> moves) {
+        List<List<Move>> groups = new ArrayList<>();
+        Map<String, List<Move>> open = new HashMap<>();
+        moves.sorted(Comparator.comparing(Move::at)).forEach(move -> {
+            String cause = move.cause() + "/" + causingCluster(move);
+            List<Move> group = open.get(cause);
+            if (group == null
+                    || group.get(group.size() - 1).at().plus(GROUP_GAP).isBefore(move.at())) {
+                group = new ArrayList<>();
+                groups.add(group);
+                open.put(cause, group);
+            }
+            group.add(move);
+        });
+        Collections.reverse(groups);
+        return groups.stream().map(MoveTimelineBuilder::group).toList();
+    }
+
+    private static @Nullable String causingCluster(Move move) {
+        return CLUSTER_CAUSES.contains(move.cause()) ? move.from() : null;
+    }
+
+    private static MoveGroup group(List<Move> moves) {
+        Move first = moves.get(0);
+        List<Double> seconds = moves.stream()
+                .flatMap(move -> Stream.ofNullable(move.arrived())
+                        .map(arrived -> Duration.between(move.at(), arrived).toMillis() / 1000.0))
+                .toList();
+        return new MoveGroup(
+                first.at(),
+                first.cause(),
+                causingCluster(first),
+                moves.size(),
+                seconds.size(),
+                seconds.stream().max(Double::compare).orElse(null),
+                moves.stream().limit(MOVES_PER_GROUP).toList());
+    }
+
+    /** Returns the clusters of a component over time, given the moves of its application. */
+    static Lane lane(ComponentStatus component, List<Move> ofApplication) {
+        List<Move> moves = ofApplication.stream()
+                .filter(move -> move.component().equals(component.component()))
+                .toList();
+        List<Stay> stays = new ArrayList<>();
+        String first = moves.isEmpty() ? component.cluster() : moves.get(0).from();
+        if (first != null) {
+            stays.add(new Stay(first, null, end(moves, 0), null, ""));
+        }
+        for (int i = 0; i < moves.size(); i++) {
+            Move move = moves.get(i);
+            stays.add(new Stay(move.to(), move.at(), end(moves, i + 1), move.cause(), move.why()));
+        }
+        return new Lane(component.component(), stays);
+    }
+
+    /**
+     * Returns when a component's stay in a cluster ended, given the index of the move that follows the stay. The stay
+     * lasts until the new copy serves, or until the move is decided if the old cluster was lost.
+     */
+    private static @Nullable Instant end(List<Move> moves, int next) {
+        if (next >= moves.size()) {
+            return null;
+        }
+        Move move = moves.get(next);
+        if (move.cause().equals(DecisionCause.ClusterLost.name())) {
+            return move.at();
+        }
+        boolean givenUp = move.arrived() == null && next + 1 < moves.size();
+        return givenUp ? moves.get(next + 1).at() : move.arrived();
+    }
+}

@@ -1,0 +1,138 @@
+package io.qonnect.gateway.api;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.dataformat.csv.CsvMapper;
+import com.fasterxml.jackson.dataformat.csv.CsvSchema;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.qonnect.client.history.Savings;
+import io.qonnect.client.history.UsageHistoryAggregator;
+import io.qonnect.gateway.access.NamespaceSet;
+import io.qonnect.gateway.model.HistoryModel;
+import io.qonnect.kb.history.EstimatedConsumption;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The API operations that report what applications have used and saved. */
+final class SavingsQueryHandlers {
+    private static final Duration DEFAULT_SPAN = Duration.ofDays(7);
+    private static final int CACHED_SUMS = 8;
+
+    private final HistoryModel historyModel;
+
+    /**
+     * Caches the computed savings. Every open overview page requests them repeatedly, although the history changes only
+     * every five minutes.
+     */
+    private final Cache<SumKey, Savings> sums =
+            Caffeine.newBuilder().maximumSize(CACHED_SUMS).build();
+
+    private record SumKey(Instant since, NamespaceSet viewed, Optional<String> namespace, long historyOffset) {}
+
+    /**
+     * The estimated consumption and savings of applications.
+     *
+     * @param baseline what the consumption is compared with
+     * @param countedFrom start of the first usage total that is included; null = none is included
+     * @param countedUntil end of the last usage total that is included; null = none is included
+     * @param period the length of each item of {@code periods}: {@code hour} or {@code day}
+     * @param unknown for each of {@code money}, {@code energy} and {@code carbon}, the clusters whose value was missing
+     *     at some time
+     */
+    record SavingsReport(
+            boolean estimates,
+            String baseline,
+            Instant since,
+            @Nullable Instant countedFrom,
+            @Nullable Instant countedUntil,
+            Savings.Line total,
+            List<Savings.Line> namespaces,
+            ResultPage<Savings.Line> applications,
+            String period,
+            List<UsageHistoryAggregator.Period> periods,
+            Map<String, Set<String>> unknown) {}
+
+    SavingsQueryHandlers(HistoryModel historyModel) {
+        this.historyModel = historyModel;
+    }
+
+    /**
+     * Returns the summed savings of the applications that a request selects. The start time is rounded down to a
+     * minute.
+     */
+    Savings since(Instant time, ApiRequest request) {
+        SumKey key = new SumKey(
+                time.truncatedTo(ChronoUnit.MINUTES),
+                request.rights().view(),
+                request.text("namespace"),
+                historyModel.historyOffset());
+        return sums.get(
+                key, absent -> historyModel.history(history -> history.savings(key.since(), request::includes)));
+    }
+
+    ApiReply report(ApiRequest request) {
+        Instant since = request.since(DEFAULT_SPAN);
+        Savings savings = since(since, request);
+        boolean hourly = !since.isBefore(request.now().minus(UsageHistoryAggregator.HOURLY));
+        return ApiReply.json(new SavingsReport(
+                savings.estimates(),
+                savings.baseline(),
+                savings.since(),
+                savings.countedFrom(),
+                savings.countedUntil(),
+                savings.total(),
+                savings.namespaces(),
+                ResultPage.of(request, savings.applications().stream(), Savings.Line::name),
+                hourly ? "hour" : "day",
+                historyModel.history(history -> history.periods(
+                        savings.since(), request::includes, hourly ? ChronoUnit.HOURS : ChronoUnit.DAYS)),
+                savings.unknown()));
+    }
+
+    /** Returns the savings as CSV, with a row for each application and quantity. */
+    ApiReply csv(ApiRequest request) {
+        List<List<Object>> rows = new ArrayList<>();
+        rows.add(List.of("application", "quantity", "unit", "used", "baseline", "saved"));
+        for (Savings.Line line : since(request.since(DEFAULT_SPAN), request).applications()) {
+            line.used()
+                    .money()
+                    .keySet()
+                    .forEach(currency -> row(
+                                    line, "money", currency, sum -> sum.money().get(currency))
+                            .ifPresent(rows::add));
+            row(line, "energy", "Wh", EstimatedConsumption::wattHours).ifPresent(rows::add);
+            row(line, "carbon", "gCO2eq", EstimatedConsumption::grams).ifPresent(rows::add);
+        }
+        try {
+            String text = new CsvMapper()
+                    .writer(CsvSchema.emptySchema().withLineSeparator("\r\n"))
+                    .writeValueAsString(rows);
+            return ApiReply.text("text/csv", text).with("Content-Disposition", "attachment; filename=\"savings.csv\"");
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("cannot write the savings as CSV", e);
+        }
+    }
+
+    private static Optional<List<Object>> row(
+            Savings.Line line, String quantity, String unit, Function<EstimatedConsumption, @Nullable Double> amount) {
+        List<Object> cells = new ArrayList<>(List.of(line.name(), quantity, asText(unit)));
+        for (EstimatedConsumption sum : List.of(line.used(), line.baseline(), line.saved())) {
+            cells.add(Objects.requireNonNullElse(amount.apply(sum), ""));
+        }
+        return amount.apply(line.used()) == null ? Optional.empty() : Optional.of(cells);
+    }
+
+    /** Escapes a cell so that a spreadsheet does not interpret it as a formula. */
+    private static String asText(String cell) {
+        return cell.isEmpty() || Character.isLetterOrDigit(cell.charAt(0)) ? cell : "'" + cell;
+    }
+}

@@ -1,0 +1,22 @@
+package io.qonnect.gateway.api;
+
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.order.OperatorOrder;
+import io.qonnect.kb.record.ChangeHeaders;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the changes of users to the topics. Each method returns the offset of its record once the brokers have confirmed
+ * it, and throws {@link ApiError} if they have not.
+ */
+public interface UserChangeWriter {
+    /** Writes an application, or its deletion if the value is null, to {@code specs}. */
+    long spec(AppKey application, byte @Nullable [] value, ChangeHeaders headers);
+
+    /** Changes the newest registration of a cluster. */
+    long cluster(String name, UnaryOperator<ClusterRegistration> change, String author);
+
+    long order(OperatorOrder order, String author);
+}

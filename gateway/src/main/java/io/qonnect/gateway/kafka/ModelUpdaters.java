@@ -1,0 +1,116 @@
+package io.qonnect.gateway.kafka;
+
+import io.qonnect.client.doctor.Diagnosis;
+import io.qonnect.client.doctor.FederationSnapshot;
+import io.qonnect.client.kafka.KafkaInspector;
+import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.TopicRecord;
+import io.qonnect.gateway.model.ClusterMetricHistory;
+import io.qonnect.gateway.model.FederationModel;
+import io.qonnect.gateway.model.GatewayModels;
+import io.qonnect.gateway.model.HistoryModel;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.kb.topic.Topics;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The threads that keep the models of a gateway up to date. */
+public final class ModelUpdaters implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ModelUpdaters.class);
+    private static final Duration CHECKUP_INTERVAL = Duration.ofSeconds(30);
+    private static final Duration TRIM_INTERVAL = Duration.ofMinutes(15);
+
+    private final KafkaConnectionSettings kafka;
+    private final GatewayModels models;
+    private final List<TopicConsumerThread> feeds;
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "checkup"));
+
+    public ModelUpdaters(KafkaConnectionSettings kafka, GatewayModels models) {
+        this.kafka = kafka;
+        this.models = models;
+        feeds = List.of(
+                new TopicConsumerThread(
+                        "present", kafka, FederationModel::needsTopic, follower -> {}, present(models.present())),
+                new TopicConsumerThread(
+                        "past",
+                        kafka,
+                        HistoryModel::needsTopic,
+                        follower -> follower.skipBefore(
+                                Topics.READINGS, Instant.now().minus(ClusterMetricHistory.KEPT)),
+                        records -> records.forEach(record -> models.past().accept(record, Instant.now()))));
+    }
+
+    private static TopicConsumerThread.Sink present(FederationModel model) {
+        return new TopicConsumerThread.Sink() {
+            @Override
+            public void accept(List<TopicRecord> records) {
+                model.accept(records);
+            }
+
+            @Override
+            public void recordsLost(String topic) {
+                model.recordsLost(topic);
+            }
+
+            @Override
+            public void caughtUp(Instant at) {
+                model.caughtUp(at);
+            }
+        };
+    }
+
+    public void start() {
+        feeds.forEach(TopicConsumerThread::start);
+        every(CHECKUP_INTERVAL, this::runDoctorChecks);
+        every(TRIM_INTERVAL, () -> models.past().trimExpired(Instant.now()));
+    }
+
+    private void every(Duration interval, Runnable task) {
+        Runnable logged = () -> {
+            try {
+                task.run();
+            } catch (RuntimeException e) {
+                LOG.error("A periodic task failed, and runs again in {} s.", interval.toSeconds(), e);
+            }
+        };
+        var unused =
+                timer.scheduleWithFixedDelay(logged, interval.toSeconds() / 6, interval.toSeconds(), TimeUnit.SECONDS);
+    }
+
+    /**
+     * Runs the checks of {@code doctor}. One check verifies that the decision log contains the newest decision that any
+     * placement or report refers to. That decision's stamp is read before the brokers are inspected, so that a decision
+     * written in between is not reported as missing.
+     */
+    private void runDoctorChecks() {
+        FederationModel model = models.present();
+        if (model.currentAt().isEmpty()) {
+            return;
+        }
+        model.refreshAndTrim(Instant.now());
+        FederationView.ReferencedStamp cited = model.read(state -> state.view().highestReferencedStamp());
+        FederationSnapshot.Kafka brokers = KafkaInspector.inspect(
+                kafka, model.read(state -> List.copyOf(state.view().clusters().keySet())));
+        models.checkup()
+                .update(model.read(
+                        state -> Diagnosis.of(models.checkup().snapshot(state.view(), cited, brokers, Instant.now()))));
+    }
+
+    /** Whether all threads run. */
+    public boolean isAlive() {
+        return feeds.stream().allMatch(TopicConsumerThread::isAlive);
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+        feeds.forEach(TopicConsumerThread::close);
+    }
+}

@@ -1,0 +1,148 @@
+package io.qonnect.gateway.model;
+
+import io.qonnect.client.versions.ApplicationVersionCollector;
+import io.qonnect.client.view.AppState;
+import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.TopicRecord;
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.DnsLabel;
+import io.qonnect.kb.order.OperatorOrder;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.report.Report;
+import io.qonnect.kb.topic.Topics;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The present state of a federation. Not thread safe: {@link FederationModel} guards it. */
+public final class CurrentFederationState {
+    private static final int MAX_EVENTS = 10_000;
+
+    private final FederationView view = new FederationView();
+    private final ApplicationVersionCollector versions = new ApplicationVersionCollector();
+    private final NavigableMap<AppKey, CachedApplicationStatus> applications = new TreeMap<>();
+
+    /** Applications whose cached status may be outdated. */
+    private final Set<AppKey> dirty = new HashSet<>();
+
+    private @Nullable Instant deletionsResumedAt;
+
+    /** Returns when an operator last resumed the deletions that were held back; empty = not recently. */
+    public Optional<Instant> deletionsResumedAt() {
+        return Optional.ofNullable(deletionsResumedAt);
+    }
+
+    public FederationView view() {
+        return view;
+    }
+
+    public ApplicationVersionCollector versions() {
+        return versions;
+    }
+
+    /** Returns the applications that are not deleted or still have a component copy, ordered by key. */
+    public Map<AppKey, CachedApplicationStatus> applications() {
+        return Collections.unmodifiableMap(applications);
+    }
+
+    /**
+     * Adds a record, and reports the applications and clusters that change visibly for users. Most reports and profiles
+     * only repeat known values.
+     */
+    void accept(TopicRecord record, Consumer<AppKey> changedApplication, Consumer<String> changedCluster) {
+        String key = Objects.requireNonNullElse(record.key(), "");
+        List<?> before = visibleState(key);
+        view.accept(record);
+        versions.accept(record);
+        switch (record.topic()) {
+            case Topics.APPLICATIONS, Topics.DECISIONS ->
+                application(key).ifPresent(changedApplication.andThen(dirty::add));
+            case Topics.SCORE_SHEETS, Topics.EVENTS -> application(key).ifPresent(changedApplication);
+            case Topics.ORDERS -> acceptOrder(record);
+            default -> applicationOfReport(record.topic(), key).ifPresent(dirty::add);
+        }
+        if (record.topic().equals(Topics.deadLetters(Topics.SPECS))) {
+            application(key).ifPresent(changedApplication);
+        }
+        boolean eventOfCluster =
+                record.topic().equals(Topics.EVENTS) && view.clusters().containsKey(key);
+        if (eventOfCluster || !before.equals(visibleState(key))) {
+            changedCluster.accept(key);
+        }
+    }
+
+    private void acceptOrder(TopicRecord record) {
+        Optional.ofNullable(record.value())
+                .flatMap(value -> Json.tryRead(value, OperatorOrder.class))
+                .filter(order -> order.kind() == OperatorOrder.Kind.ResumeDeletions)
+                .ifPresent(order -> deletionsResumedAt = Instant.ofEpochMilli(record.timestamp()));
+    }
+
+    /** Returns the data that the console shows for a cluster, without the timestamps that change with every report. */
+    private List<?> visibleState(String cluster) {
+        Optional<ClusterProfile> profile = Optional.ofNullable(view.profiles().get(cluster));
+        return List.of(
+                Optional.ofNullable(view.clusters().get(cluster)),
+                profile.map(ClusterProfile::withoutVolatileFields),
+                profile.map(ClusterProfile::capacity),
+                profile.stream()
+                        .flatMap(known -> known.facts().values().stream())
+                        .map(fact -> Arrays.asList(fact.value(), fact.state()))
+                        .toList());
+    }
+
+    private static Optional<AppKey> applicationOfReport(String topic, String key) {
+        return Topics.clusterOfReports(topic).isEmpty()
+                ? Optional.empty()
+                : Stream.of(Report.COMPONENT_KEY, Report.LINKS_KEY)
+                        .filter(key::startsWith)
+                        .findFirst()
+                        .flatMap(prefix -> application(key.substring(prefix.length())));
+    }
+
+    /** Returns the application of a key that begins with {@code namespace/name}. */
+    private static Optional<AppKey> application(String key) {
+        String[] parts = key.split("/", 3);
+        return parts.length >= 2 && DnsLabel.is(parts[0]) && DnsLabel.is(parts[1])
+                ? Optional.of(new AppKey(parts[0], parts[1]))
+                : Optional.empty();
+    }
+
+    /**
+     * Marks the cached statuses of applications for recomputation. An application's status can change without a record
+     * of its own, because the state of its calls also depends on clusters and other applications.
+     */
+    void markDirty(Collection<AppKey> keys) {
+        dirty.addAll(keys);
+    }
+
+    /** Recomputes the outdated application statuses, and reports those that have changed. */
+    void refresh(Consumer<AppKey> changed) {
+        for (AppKey key : dirty) {
+            CachedApplicationStatus entry = CachedApplicationStatus.of(view, key);
+            boolean gone = entry.status().state() == AppState.Deleted;
+            CachedApplicationStatus before = gone ? applications.remove(key) : applications.put(key, entry);
+            if (!Objects.equals(before, gone ? null : entry)) {
+                changed.accept(key);
+            }
+        }
+        dirty.clear();
+    }
+
+    void trim(Instant before) {
+        view.trim(before, MAX_EVENTS);
+    }
+}

@@ -1,0 +1,68 @@
+package io.qonnect.gateway.model;
+
+import io.qonnect.client.SuggestedCommandFormatter;
+import io.qonnect.client.doctor.Diagnosis;
+import io.qonnect.client.doctor.FederationSnapshot;
+import io.qonnect.client.doctor.Finding;
+import io.qonnect.client.view.FederationView;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The findings of {@code doctor} that require inspecting the brokers or all applications, and are therefore refreshed
+ * periodically instead of for each request. Thread safe.
+ */
+public final class DoctorFindingsCache {
+    private static final SuggestedCommandFormatter COMMANDS = new SuggestedCommandFormatter("qonnect", "");
+
+    /** The areas of findings that this class does not store, because the API checks them anew for each request. */
+    private static final Set<Finding.Area> LIVE = Set.of(Finding.Area.clusters, Finding.Area.applications);
+
+    private static final FederationSnapshot.Kafka NOT_INSPECTED =
+            new FederationSnapshot.Kafka("", null, false, 0, List.of(), -1, null, List.of());
+
+    private final boolean startedByUp;
+    private List<Finding> previousFindings = List.of();
+    private List<Finding> confirmed = List.of();
+
+    public DoctorFindingsCache(boolean startedByUp) {
+        this.startedByUp = startedByUp;
+    }
+
+    /**
+     * Returns the input for those {@code doctor} checks that need only the topics' records, and no inspection of the
+     * brokers.
+     */
+    public FederationSnapshot snapshot(FederationView view, Instant now) {
+        return snapshot(view, view.highestReferencedStamp(), NOT_INSPECTED, now);
+    }
+
+    /**
+     * Returns the input for all {@code doctor} checks except the checks of etcd, to which the gateway has no access.
+     */
+    public FederationSnapshot snapshot(
+            FederationView view, FederationView.ReferencedStamp cited, FederationSnapshot.Kafka kafka, Instant now) {
+        return new FederationSnapshot(COMMANDS, startedByUp, now, kafka, List.of(), view, cited);
+    }
+
+    /**
+     * Records a new diagnosis. A finding is confirmed only when it appears in two consecutive diagnoses, because a
+     * single diagnosis may catch a change in progress.
+     */
+    public synchronized void update(Diagnosis diagnosis) {
+        List<Finding> newFindings = diagnosis.findings().stream()
+                .filter(finding -> finding.level() != Finding.Level.ok && !LIVE.contains(finding.area()))
+                .toList();
+        confirmed = newFindings.stream()
+                .filter(finding -> previousFindings.stream()
+                        .anyMatch(
+                                earlier -> earlier.area() == finding.area() && earlier.runbook() == finding.runbook()))
+                .toList();
+        previousFindings = newFindings;
+    }
+
+    public synchronized List<Finding> findings() {
+        return confirmed;
+    }
+}

@@ -1,0 +1,30 @@
+package io.qonnect.gateway.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.qonnect.client.doctor.Diagnosis;
+import io.qonnect.client.doctor.Finding;
+import io.qonnect.client.doctor.Runbook;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class DoctorFindingsCacheTest {
+    private final DoctorFindingsCache checkup = new DoctorFindingsCache(false);
+
+    @Test
+    void showsAFindingFromItsSecondLookUntilItIsGone() {
+        checkup.update(waiting("for 31 s"));
+        assertThat(checkup.findings()).isEmpty();
+
+        checkup.update(waiting("for 61 s"));
+        assertThat(checkup.findings()).extracting(Finding::found).containsExactly("for 61 s");
+
+        checkup.update(new Diagnosis(List.of()));
+        assertThat(checkup.findings()).isEmpty();
+    }
+
+    private static Diagnosis waiting(String text) {
+        return new Diagnosis(
+                List.of(new Finding(Finding.Area.scoring, Finding.Level.problem, text, null, Runbook.NOTHING_SCORED)));
+    }
+}

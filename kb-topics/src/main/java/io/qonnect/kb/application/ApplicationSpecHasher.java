@@ -1,0 +1,25 @@
+package io.qonnect.kb.application;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.record.JsonHash;
+import java.util.List;
+
+/** Computes the {@link JsonHash} of a normalised specification. Equal hashes mean equal specifications. */
+public final class ApplicationSpecHasher {
+    /** The hash of every {@link Wish} that records the deletion of an application. */
+    public static final String DELETED = "deleted";
+
+    private static final List<String> DERIVED = List.of("largestPod", "requestOnce", "shared");
+
+    private ApplicationSpecHasher() {}
+
+    public static String of(ApplicationSpec spec) {
+        JsonNode tree = Json.mapper().valueToTree(spec);
+        // Leave out the fields that are derived from the manifests. They add no information, and the hash must match
+        // the hashes that QONNECT versions without these fields have stored.
+        tree.path("components").forEach(component -> ((ObjectNode) component).remove(DERIVED));
+        return JsonHash.of(tree);
+    }
+}

@@ -1,0 +1,30 @@
+package io.qonnect.kb.application;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Marks a component that holds the users' entry point: Ingresses, routes, gateways and load balancers, but no pods. The
+ * application reader splits such a component off every component that has the field {@code entry}, so that the entry
+ * point and the pods can be in different clusters.
+ *
+ * @param policy what the entry point does when the pods behind it move
+ * @param of the component that the entry point was split from; null = the user wrote the entry point as a separate
+ *     component
+ * @param overlapSeconds with the policy Follows, how long the old entry point forwards calls; null = derived from the
+ *     entry point's DNS time-to-live
+ */
+public record EntryPointSpec(
+        Policy policy, @Nullable String of, @Nullable Integer overlapSeconds) {
+    /** The behaviour of an entry point when the pods behind it move. */
+    public enum Policy {
+        /** The entry point keeps its cluster and its address, and routes calls to the pods wherever they run. */
+        Stays,
+        /** The entry point moves with the pods. The old entry point forwards calls until DNS points to the new one. */
+        Follows
+    }
+
+    /** Returns the name of the separate component that holds the entry point of the given component. */
+    public static String nameFor(String component) {
+        return component + "-entry";
+    }
+}

@@ -1,0 +1,70 @@
+package io.qonnect.kb.application;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.application.manifest.EntryPointObjectFinder;
+import io.qonnect.kb.cluster.Resources;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Splits the entry point off a component, and finds it again. */
+public final class EntryPointSplitter {
+    private EntryPointSplitter() {}
+
+    /**
+     * Splits a component in two: the component without its entry point, and the entry point as a separate component.
+     * The entry point does not inherit tiers and affinity, because users change those settings to move only the pods.
+     *
+     * @param affinity the clusters in which the entry point may be placed
+     */
+    public static List<ComponentSpec> of(ComponentSpec whole, EntryPointSpec entry, ClusterAffinity affinity) {
+        List<JsonNode> taken = entryPointObjects(whole.manifests());
+        ComponentSpec split = new ComponentSpec(
+                EntryPointSpec.nameFor(whole.name()),
+                List.of(),
+                1,
+                Resources.ZERO,
+                null,
+                null,
+                affinity,
+                List.of(),
+                whole.manifests().stream().filter(taken::contains).toList(),
+                whole.startDeadlineSeconds(),
+                whole.adopt());
+        List<JsonNode> rest = whole.manifests().stream()
+                .filter(Predicate.not(taken::contains))
+                .toList();
+        return List.of(whole.withManifests(rest), split.withEntry(entry));
+    }
+
+    /**
+     * Returns the entry point objects among these manifests, plus all objects that the entry point objects need
+     * directly or indirectly.
+     */
+    public static List<JsonNode> entryPointObjects(List<JsonNode> manifests) {
+        List<JsonNode> taken = new ArrayList<>(
+                manifests.stream().filter(EntryPointObjectFinder::isEntryPoint).toList());
+        for (int i = 0; i < taken.size(); i++) {
+            for (JsonNode object : manifests) {
+                if (EntryPointObjectFinder.isNeededBy(object, taken.get(i)) && !taken.contains(object)) {
+                    taken.add(object);
+                }
+            }
+        }
+        return taken;
+    }
+
+    /**
+     * Whether the application reader created the component by splitting off an entry point, so that no document names
+     * it.
+     */
+    public static boolean isSplitOff(ComponentSpec component) {
+        return component.entry() != null && component.entry().of() != null;
+    }
+
+    /** Returns the entry point that was split off a component; empty = none was. */
+    public static Optional<ComponentSpec> entryPointOf(ApplicationSpec spec, String component) {
+        return spec.component(EntryPointSpec.nameFor(component)).filter(EntryPointSplitter::isSplitOff);
+    }
+}

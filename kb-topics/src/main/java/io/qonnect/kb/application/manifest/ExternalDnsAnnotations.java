@@ -1,0 +1,62 @@
+package io.qonnect.kb.application.manifest;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.quantity.DurationParser;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reads and writes the annotations from which external-dns creates the DNS records of an Ingress, route or load
+ * balancer.
+ */
+public final class ExternalDnsAnnotations {
+    /**
+     * The annotation prefixes of external-dns. It reads the first prefix up to version 0.21, and the second prefix
+     * since 0.22.
+     */
+    private static final List<String> PREFIXES =
+            List.of("external-dns.alpha.kubernetes.io/", "external-dns.kubernetes.io/");
+
+    /** The time-to-live that most DNS providers give a record if the Kubernetes object specifies none. */
+    private static final Duration DEFAULT_TTL = Duration.ofMinutes(5);
+
+    /**
+     * Two polling intervals of external-dns, which polls once a minute. Two are needed because one external-dns
+     * instance may have to release a DNS name before another instance can take it.
+     */
+    private static final Duration TWO_INTERVALS = Duration.ofMinutes(2);
+
+    private ExternalDnsAnnotations() {}
+
+    /**
+     * Makes external-dns ignore an entry point object, by annotating the object with the name of a different
+     * controller.
+     */
+    public static void hide(ObjectNode object) {
+        if (EntryPointObjectFinder.isEntryPoint(object)) {
+            PREFIXES.forEach(
+                    prefix -> object.withObject("/metadata/annotations").put(prefix + "controller", "qonnect"));
+        }
+    }
+
+    /**
+     * Returns how long DNS may still send users to the entry point objects among these manifests after the objects were
+     * hidden.
+     */
+    public static Duration propagationTime(List<JsonNode> manifests) {
+        return manifests.stream()
+                .filter(EntryPointObjectFinder::isEntryPoint)
+                .flatMap(object -> PREFIXES.stream()
+                        .map(prefix -> object.at("/metadata/annotations").path(prefix + "ttl")))
+                .map(ttl -> DurationParser.parse(ttl.asText().replaceFirst("^[0-9]+$", "$0s"))
+                        .value())
+                .flatMap(Optional::stream)
+                .filter(ttl -> !ttl.isZero())
+                .max(Comparator.naturalOrder())
+                .orElse(DEFAULT_TTL)
+                .plus(TWO_INTERVALS);
+    }
+}

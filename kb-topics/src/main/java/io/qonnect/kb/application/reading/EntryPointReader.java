@@ -1,0 +1,186 @@
+package io.qonnect.kb.application.reading;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.application.ClusterAffinity;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Dependency;
+import io.qonnect.kb.application.EndpointPlaceholderResolver;
+import io.qonnect.kb.application.EntryPointSpec;
+import io.qonnect.kb.application.EntryPointSplitter;
+import io.qonnect.kb.application.manifest.EntryPointObjectFinder;
+import io.qonnect.kb.application.reading.manifest.Kind;
+import io.qonnect.kb.application.reading.manifest.Manifest;
+import io.qonnect.kb.name.DnsLabel;
+import io.qonnect.kb.reader.ErrorCodes;
+import io.qonnect.kb.reader.LocatedValue;
+import io.qonnect.kb.reader.ValueChecks;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Reads the field {@code entry} of components, and makes a component of each entry point. */
+final class EntryPointReader {
+    private static final Map<String, EntryPointSpec.Policy> POLICIES =
+            new TreeMap<>(Map.of("Stays", EntryPointSpec.Policy.Stays, "Follows", EntryPointSpec.Policy.Follows));
+
+    private final ValueChecks checks;
+
+    EntryPointReader(ValueChecks checks) {
+        this.checks = checks;
+    }
+
+    /**
+     * Returns the components with their entry points split off. {@code drafts} and {@code components} must list the
+     * same components in the same order.
+     */
+    List<ComponentSpec> split(List<UnresolvedComponent> drafts, List<ComponentSpec> components) {
+        List<ComponentSpec> all = new ArrayList<>();
+        for (int i = 0; i < drafts.size(); i++) {
+            UnresolvedComponent draft = drafts.get(i);
+            ComponentSpec component = components.get(i);
+            all.addAll(draft.at()
+                    .field("entry")
+                    .flatMap(at -> read(at, draft, component, drafts))
+                    .orElse(List.of(component)));
+        }
+        return all;
+    }
+
+    /**
+     * Returns the location at which a component sets its entry point's policy to Follows; empty = the policy is not
+     * Follows.
+     */
+    static Optional<LocatedValue> followsPolicy(UnresolvedComponent component) {
+        return component
+                .at()
+                .field("entry")
+                .flatMap(at -> at.value().isObject() ? at.field("policy") : Optional.of(at))
+                .filter(policy -> POLICIES.get(policy.value().asText()) == EntryPointSpec.Policy.Follows);
+    }
+
+    private Optional<List<ComponentSpec>> read(
+            LocatedValue at, UnresolvedComponent draft, ComponentSpec component, List<UnresolvedComponent> drafts) {
+        Optional<EntryPointSpec.Policy> policy = policy(at);
+        Optional<String> cluster = at.field("cluster").flatMap(checks::dnsLabel);
+        Integer overlap = at.field("overlap")
+                .map(span -> Math.toIntExact(new TimeSpanReader(checks).seconds(span)))
+                .orElse(null);
+        if (policy.isEmpty() || !hasEntry(at, component)) {
+            return Optional.empty();
+        }
+        checkBackends(at, component, drafts);
+        if (draft.manifests().stream().noneMatch(EntryPointReader::hasPods)) {
+            checkWithoutPods(at, policy.get());
+            return Optional.of(List.of(component.withEntry(new EntryPointSpec(policy.get(), null, overlap))));
+        }
+        if (policy.get() == EntryPointSpec.Policy.Follows) {
+            at.field("cluster")
+                    .ifPresent(named -> checks.add(named.wrong(
+                            ErrorCodes.VALUE,
+                            "an entry that follows is in the cluster of its component",
+                            "Remove it, or write policy: Stays")));
+        }
+        checkName(at, component.name(), drafts);
+        checkPlaceholders(at, component);
+        ClusterAffinity affinity = new ClusterAffinity(cluster.stream().toList(), Map.of(), List.of());
+        return Optional.of(EntryPointSplitter.of(
+                component, new EntryPointSpec(policy.get(), component.name(), overlap), affinity));
+    }
+
+    private Optional<EntryPointSpec.Policy> policy(LocatedValue at) {
+        if (!at.value().isObject()) {
+            return checks.oneOf(at, POLICIES);
+        }
+        checks.fields(at, List.of("policy", "cluster", "overlap"), List.of());
+        return checks.required(at, "policy", "Write policy: Stays or policy: Follows")
+                .flatMap(policy -> checks.oneOf(policy, POLICIES));
+    }
+
+    private static boolean hasPods(Manifest object) {
+        return object.kind().hasTemplate() || object.kind().isIntegration();
+    }
+
+    private boolean hasEntry(LocatedValue at, ComponentSpec component) {
+        List<JsonNode> manifests = component.manifests();
+        boolean has = manifests.stream().anyMatch(EntryPointObjectFinder::isEntryPoint);
+        if (!has && !manifests.isEmpty()) {
+            checks.add(at.problem(
+                    ErrorCodes.VALUE,
+                    "is given, but " + component.name() + " has no entry",
+                    "an entry is an Ingress, a Gateway, a route, or a Service of the type LoadBalancer or NodePort",
+                    "Write it in the component that has one, or remove it"));
+        }
+        return has;
+    }
+
+    /**
+     * Refuses an entry point that routes to the Service of an integration, because that Service exists only where Camel
+     * K creates it.
+     */
+    private void checkBackends(LocatedValue at, ComponentSpec component, List<UnresolvedComponent> drafts) {
+        Set<String> backends = EntryPointObjectFinder.backends(component.manifests());
+        List<Manifest> objects =
+                drafts.stream().flatMap(draft -> draft.manifests().stream()).toList();
+        objects.stream().filter(object -> object.kind() == Kind.Service).forEach(s -> backends.remove(s.name()));
+        objects.stream()
+                .filter(object -> object.kind().isIntegration() && backends.contains(object.name()))
+                .forEach(integration -> checks.add(at.problem(
+                        ErrorCodes.NO_SERVICE,
+                        "leads to the Service that Camel K creates for " + integration.name(),
+                        "only Services of the application can be reached from another cluster",
+                        "Lead it to a Service of another name that selects camel.apache.org/integration: "
+                                + integration.name())));
+    }
+
+    /** Checks a component that consists only of an entry point and has no pods. */
+    private void checkWithoutPods(LocatedValue at, EntryPointSpec.Policy policy) {
+        if (policy == EntryPointSpec.Policy.Follows) {
+            checks.add(at.problem(
+                    ErrorCodes.VALUE,
+                    "is Follows in a component without pods",
+                    "an entry follows the pods of its own component",
+                    "Move its objects into the component that it is to follow, or write entry: Stays"));
+        }
+        at.field("cluster")
+                .ifPresent(named -> checks.add(named.wrong(
+                        ErrorCodes.VALUE,
+                        "a component without pods is an entry as a whole, and is placed as it says itself",
+                        "Name the cluster under placement.clusterAffinity.clusterNames")));
+    }
+
+    /** Refuses placeholders in the entry point, which calls no component and so has no values for them. */
+    private void checkPlaceholders(LocatedValue at, ComponentSpec component) {
+        List<String> targets =
+                component.connectivity().stream().map(Dependency::target).toList();
+        for (JsonNode object : EntryPointSplitter.entryPointObjects(component.manifests())) {
+            if (EndpointPlaceholderResolver.in(object.toString()).stream()
+                    .anyMatch(one -> targets.contains(one.component()))) {
+                checks.add(at.problem(
+                        ErrorCodes.PLACEHOLDER,
+                        "takes " + EntryPointObjectFinder.title(object) + " along, which has a placeholder",
+                        "an entry calls Services by their names",
+                        "Write the name of the Service instead"));
+            }
+        }
+    }
+
+    private void checkName(LocatedValue at, String component, List<UnresolvedComponent> drafts) {
+        String name = EntryPointSpec.nameFor(component);
+        if (drafts.stream().anyMatch(other -> other.name().equals(Optional.of(name)))) {
+            checks.add(at.problem(
+                    ErrorCodes.DUPLICATE_COMPONENT,
+                    "makes a component " + name + ", which the application has already",
+                    "each component has a name of its own",
+                    "Rename " + name));
+        } else if (!component.isEmpty() && !DnsLabel.is(name)) {
+            checks.add(at.problem(
+                    ErrorCodes.NAME,
+                    "makes a component " + name,
+                    "a name has at most 63 characters",
+                    "Give " + component + " a shorter name"));
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package io.qonnect.kb.change;
+
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.reader.ErrorCodes;
+import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.record.ChangeHeaders;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The rule that an application with an owner is changed only by that owner, or by a writer who takes it over. */
+public final class ApplicationOwnershipCheck {
+
+    private ApplicationOwnershipCheck() {}
+
+    /**
+     * Returns why a writer must not change an application; empty = the change is allowed.
+     *
+     * @param owner the owner of the current version; null = there is no owner, or the application does not exist
+     */
+    public static Optional<Problem> conflict(AppKey application, @Nullable String owner, ChangeHeaders writer) {
+        if (owner == null || owner.equals(writer.owner()) || writer.takeOver()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Problem(
+                        ErrorCodes.APPLICATION_OWNED,
+                        "",
+                        0,
+                        0,
+                        "would change " + application + ", which belongs to its Application resource in " + owner,
+                        "an application has one writer",
+                        writer.owner() == null
+                                ? "Change the resource, or take the application over with --take-over"
+                                : "Change that resource, or take the application over with the annotation qonnect.io/take-over"));
+    }
+
+    /**
+     * Returns why a writer must not replace the current version of an application, by the rule of
+     * {@link #conflict(AppKey, String, ChangeHeaders)}; empty = the change is allowed. Any writer may change a deleted
+     * application.
+     */
+    public static Optional<Problem> conflict(Wish inForce, ChangeHeaders writer) {
+        return conflict(inForce.application(), inForce.deleted() ? null : inForce.owner(), writer);
+    }
+}

@@ -1,0 +1,51 @@
+package io.qonnect.kb.cluster;
+
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Selects the metric values of a cluster's registration or profile that older versions of QONNECT cannot handle, and
+ * that are therefore written to the separate field {@value #FIELD}. Older versions refuse a whole record that has a
+ * negative value, and assume that every price is in euros. They ignore the separate field, and preserve it when they
+ * rewrite a registration.
+ */
+public final class FactCompatibilitySplitter {
+
+    public static final String FIELD = "moreFacts";
+
+    private FactCompatibilitySplitter() {}
+
+    static boolean has(String metric, @Nullable Fact fact) {
+        Double value = fact == null ? null : fact.value();
+        return fact != null
+                && value != null
+                && (value < 0
+                        || (metric.equals(Metric.COST.id()) && !fact.unit().equals(Metric.COST.unit())));
+    }
+
+    /**
+     * Whether a declared value belongs in {@value #FIELD}, which older versions ignore, because it is a node price that
+     * is negative or not in euros.
+     */
+    static boolean hasDeclared(String metric, @Nullable String text) {
+        return metric.equals(Metric.COST.id()) && text != null && text.matches("-.*/h|.* (?!EUR)[A-Z]{3}/h");
+    }
+
+    static <T> Map<String, T> select(Map<String, T> facts, BiPredicate<String, T> wanted) {
+        Map<String, T> selected = new TreeMap<>(facts);
+        selected.entrySet().removeIf(fact -> !wanted.test(fact.getKey(), fact.getValue()));
+        return selected;
+    }
+
+    /**
+     * Merges the metric values that all versions read with the extended ones of {@value #FIELD}. If a metric is in
+     * both, the value in {@code facts} wins, because an older tool must have written it after the extended value.
+     */
+    static <T> Map<String, T> merged(@Nullable Map<String, T> facts, @Nullable Map<String, T> more) {
+        Map<String, T> all = new TreeMap<>(more == null ? Map.of() : more);
+        all.putAll(facts == null ? Map.of() : facts);
+        return all;
+    }
+}

@@ -1,0 +1,166 @@
+package io.qonnect.kb.decision;
+
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.Stamp;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reduces the {@code decisions} topic to the newest effective decision of every application. This is the only class
+ * that determines which records are effective. Pass it every record in log order, from the start of the log. Not thread
+ * safe.
+ *
+ * <p>A record is effective if its epoch (the number of a leader's term) is not below the highest epoch seen so far, and
+ * its seq directly follows the last seq of that epoch. A higher epoch must begin with a marker record (barrier) at seq
+ * 0. Within an epoch, only records with the term id of the epoch's first barrier count. A trimmed log may begin at a
+ * later barrier of a term; the reducer then adopts that barrier's epoch and seq. A model checker verifies these rules,
+ * as docs/verification.md describes.
+ */
+public final class DecisionLogReducer {
+    /** Whether a record of the decision log takes effect, or why it is ignored. */
+    public enum Verdict {
+        /** The record takes effect: it is the next one of the newest leader. */
+        Effective,
+        /** The sequence number was already seen in this epoch. */
+        Duplicate,
+        /** A former leader wrote the record: its epoch is below the highest seen. */
+        StaleEpoch,
+        /** An earlier record of the leader's term is missing, such as the marker that starts the term. */
+        Gap,
+        /** Another leader's term with the same epoch number came first. */
+        ForeignTerm,
+        /** Another installation wrote the record: its system id differs from the first one in the log. */
+        ForeignSystem,
+        /**
+         * The record cannot be decoded, or has a kind that only a newer version knows. A newer version may count such a
+         * record as effective, which {@link #isBehind} reports.
+         */
+        Unreadable
+    }
+
+    private final Map<AppKey, Decision> newest = new TreeMap<>();
+    private long epoch = -1;
+    private long seq = -1;
+    private String term = "";
+    private @Nullable String systemId;
+    private long nextOffset;
+    private boolean behind;
+
+    /** Processes the record at an offset; offsets must grow. */
+    public Verdict accept(long offset, Decision decision) {
+        if (offset < nextOffset) {
+            throw new IllegalArgumentException("offset " + offset + " was folded already; next is " + nextOffset);
+        }
+        nextOffset = offset + 1;
+        Verdict verdict = evaluate(decision);
+        if (verdict != Verdict.Effective) {
+            return verdict;
+        }
+        applyEffective(decision);
+        if (decision.kind() == Decision.Kind.UNKNOWN) {
+            behind = true;
+            return Verdict.Unreadable;
+        }
+        return verdict;
+    }
+
+    /** Skips a record that could not be decoded. */
+    public Verdict acceptUnreadable(long offset) {
+        nextOffset = Math.max(nextOffset, offset + 1);
+        return Verdict.Unreadable;
+    }
+
+    private Verdict evaluate(Decision d) {
+        if (d.epoch() < epoch) {
+            return Verdict.StaleEpoch;
+        }
+        return d.epoch() > epoch ? evaluateNewTerm(d) : evaluateSameEpoch(d);
+    }
+
+    private Verdict evaluateNewTerm(Decision d) {
+        boolean firstOfTheLog = epoch < 0;
+        if (d.kind() != Decision.Kind.Barrier || (d.seq() != 0 && !firstOfTheLog)) {
+            return Verdict.Gap;
+        }
+        return systemId == null || systemId.equals(d.systemId()) ? Verdict.Effective : Verdict.ForeignSystem;
+    }
+
+    private Verdict evaluateSameEpoch(Decision d) {
+        if (!term.equals(d.term())) {
+            return Verdict.ForeignTerm;
+        }
+        if (d.seq() <= seq) {
+            return Verdict.Duplicate;
+        }
+        return d.seq() == seq + 1 ? Verdict.Effective : Verdict.Gap;
+    }
+
+    private void applyEffective(Decision d) {
+        epoch = d.epoch();
+        seq = d.seq();
+        term = d.term();
+        if (systemId == null) {
+            systemId = d.systemId();
+        }
+        AppKey application = d.application();
+        if (application == null || d.kind() == Decision.Kind.UNKNOWN) {
+            return;
+        }
+        if (d.isLast()) {
+            newest.remove(application);
+        } else {
+            newest.put(application, d);
+        }
+    }
+
+    /**
+     * Returns the newest effective decision of an application. Empty if there is no decision, or if the application is
+     * deleted and nothing of it is left.
+     */
+    public Optional<Decision> decision(AppKey application) {
+        return Optional.ofNullable(newest.get(application));
+    }
+
+    /** The newest effective decisions, by application; a live view. */
+    public Map<AppKey, Decision> decisions() {
+        return Collections.unmodifiableMap(newest);
+    }
+
+    /**
+     * Whether an effective record has a kind that only newer versions know. Later records are still processed, but the
+     * state is incomplete, and no decisions may be based on it.
+     */
+    public boolean isBehind() {
+        return behind;
+    }
+
+    /**
+     * Epoch and sequence number of the last record that took effect; {@link Stamp#NONE} if there is no such record yet.
+     */
+    public Stamp last() {
+        return epoch < 0 ? Stamp.NONE : new Stamp(epoch, seq);
+    }
+
+    /** Highest epoch (number of a leader's term) of a record that took effect; -1 if there is no such record yet. */
+    public long epoch() {
+        return epoch;
+    }
+
+    /** Random id of the newest leader's term; empty if no record is effective yet. */
+    public String term() {
+        return term;
+    }
+
+    /** Id of the installation that writes the log; empty before the first marker of a leader's term. */
+    public Optional<String> systemId() {
+        return Optional.ofNullable(systemId);
+    }
+
+    /** Offset after the last record processed. */
+    public long nextOffset() {
+        return nextOffset;
+    }
+}

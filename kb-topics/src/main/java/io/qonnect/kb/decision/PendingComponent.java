@@ -1,0 +1,51 @@
+package io.qonnect.kb.decision;
+
+import io.qonnect.kb.event.EventReasons;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * A component that fits no cluster now. It is placed as soon as one has room.
+ *
+ * @param component name of the component
+ * @param reasons number of clusters by reason code
+ * @param message one sentence
+ */
+public record PendingComponent(String component, Map<String, Integer> reasons, String message) {
+    /** Reason code: the component failed on several clusters and is not retried. */
+    public static final String REPEATEDLY_FAILED = "RepeatedlyFailed";
+
+    /** Reason code: the component must never run twice, and may still run in an unreachable cluster. */
+    public static final String FENCE_AWAITED = EventReasons.FENCE_AWAITED;
+
+    /**
+     * Reason code: the component stays in the cluster that has its data or results, although it should move or cannot
+     * run in that cluster.
+     */
+    public static final String DATA_KEPT = EventReasons.DATA_KEPT;
+
+    /** Reason code: the component should move, and waits until its Job has finished. */
+    public static final String JOB_RUNS = "JobRuns";
+
+    /**
+     * Reason code: the round-trip time from a candidate cluster to that of a connected component is too long or
+     * unknown.
+     */
+    public static final String TOO_FAR = "TooFar";
+
+    /**
+     * Reason code: there is no network path for calls between a candidate cluster and the cluster of a connected
+     * component.
+     */
+    public static final String NO_NETWORK_PATH = "NoWay";
+
+    public PendingComponent {
+        reasons = reasons == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(reasons));
+    }
+
+    /** Whether this reason code is among its reasons. */
+    public boolean has(String code) {
+        return reasons.containsKey(code);
+    }
+}

@@ -1,0 +1,52 @@
+package io.qonnect.planner.connectivity.driver;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.link.LinkLabels;
+import io.qonnect.kb.link.LinkObjectKind;
+import java.util.List;
+
+/** Renders the Service that stands in for a provider's Service in a caller's cluster. */
+public final class StandInServiceRenderer {
+    /** Annotations with this prefix tell the proxies of callers how to treat a Service. */
+    private static final String ISTIO_ANNOTATIONS = "networking.istio.io/";
+
+    private StandInServiceRenderer() {}
+
+    /**
+     * Returns a Service with the provider's name and ports that selects no pods. In a cluster that runs a copy of the
+     * provider, the Service keeps that copy's node ports and load balancer. In other clusters the Service is not
+     * exposed externally.
+     */
+    public static ObjectNode standIn(ProvidedService service, boolean besideCopy) {
+        ObjectNode standIn = service.object(LinkObjectKind.SERVICE, service.name());
+        for (String part : besideCopy ? List.of("labels", "annotations") : List.of("labels")) {
+            if (service.manifest().path("metadata").path(part) instanceof ObjectNode own) {
+                standIn.withObject("/metadata/" + part).setAll(own);
+            }
+        }
+        ObjectNode spec = service.spec().deepCopy();
+        standIn.set("spec", spec);
+        if (service.isAlias()) {
+            return standIn;
+        }
+        // with externalTrafficPolicy Local, a node would drop the calls for pods that are elsewhere
+        spec.remove(List.of("externalTrafficPolicy", "healthCheckNodePort"));
+        if (!besideCopy) {
+            spec.retain("ports", "sessionAffinity", "sessionAffinityConfig");
+            spec.path("ports").forEach(port -> ((ObjectNode) port).remove("nodePort"));
+            if (service.spec().path("ipFamilyPolicy").asText().endsWith("DualStack")) {
+                // a single-stack cluster would reject RequireDualStack
+                spec.put("ipFamilyPolicy", "PreferDualStack");
+            }
+            service.manifest().at("/metadata/annotations").properties().stream()
+                    .filter(annotation -> annotation.getKey().startsWith(ISTIO_ANNOTATIONS))
+                    .forEach(annotation -> standIn.withObject("/metadata/annotations")
+                            .set(annotation.getKey(), annotation.getValue()));
+            if (service.isHeadless()) {
+                spec.put("clusterIP", "None");
+            }
+        }
+        spec.putObject("selector").put(LinkLabels.STANDS_IN_FOR, service.name());
+        return standIn;
+    }
+}

@@ -1,0 +1,78 @@
+package io.qonnect.planner.copies.choice;
+
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.planner.copies.draft.CopyDraft;
+import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.draft.MoveReason;
+import io.qonnect.planner.copies.draft.PlanningInput;
+import io.qonnect.planner.selection.SelectionResult;
+import java.util.Map;
+
+/** Decides whether a component may move to a better-scoring cluster, and when. */
+final class BetterClusterMovePolicy {
+    private final DecisionDraft draft;
+    private final PlanningInput input;
+
+    BetterClusterMovePolicy(DecisionDraft draft) {
+        this.draft = draft;
+        this.input = draft.input;
+    }
+
+    /**
+     * Whether the component may move to a better-scoring cluster. A component that is given up or is trying another
+     * cluster after a missed service level may not. Any other component may move if its application spec is new, if a
+     * failed move is being retried on another cluster, or if it serves and has no unfinished move.
+     */
+    boolean mayMove(ComponentSpec component, CopyDraft present) {
+        if (draft.exhausted(component.name()) || SlowClusterFilter.isOnTrial(draft, component.name())) {
+            return false;
+        }
+        return newWish(present) || failedMove(component.name(), present) || settled(component.name(), present);
+    }
+
+    boolean newWish(CopyDraft present) {
+        return input.newGeneration() || present.generation < input.wish().generation();
+    }
+
+    private boolean failedMove(String component, CopyDraft present) {
+        String target = draft.target(component);
+        return present.is(CopyState.Serving)
+                && target != null
+                && !draft.isTarget(present)
+                && draft.failuresOf(component).containsKey(target);
+    }
+
+    private boolean settled(String component, CopyDraft present) {
+        return present.is(CopyState.Serving)
+                && draft.confirmed(present)
+                && draft.copiesOf(component).stream().allMatch(c -> c == present || c.is(CopyState.Retired));
+    }
+
+    /**
+     * Delays a move to a better cluster until the component's cooldown is over and the destination is below its limit
+     * on simultaneous moves. Without this delay, a single price change could move all components at once. Moves for a
+     * new application version are not delayed.
+     */
+    SelectionResult afterCooldown(ComponentSpec component, CopyDraft present, SelectionResult pick) {
+        boolean waits = pick.kind() == SelectionResult.Kind.Offer && !newWish(present) && draft.isTarget(present);
+        String destination = pick.cluster();
+        if (!waits || destination == null) {
+            return pick;
+        }
+        long until = cooldownEnd(component.name());
+        if (input.facts().nanos() >= until) {
+            return draft.hasMovePermit(MoveReason.Offer, destination) ? pick : stay(present, pick, "others move first");
+        }
+        draft.wakeAt(until);
+        return stay(present, pick, "its cooldown is not over");
+    }
+
+    long cooldownEnd(String component) {
+        return input.clocks().placedSince(component) + input.spec().cooldownSeconds() * 1_000_000_000L;
+    }
+
+    private static SelectionResult stay(CopyDraft present, SelectionResult offer, String why) {
+        return new SelectionResult(SelectionResult.Kind.Stay, present.cluster, 0, why, Map.of(), offer.refused(), null);
+    }
+}

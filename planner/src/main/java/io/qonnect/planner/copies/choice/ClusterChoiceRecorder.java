@@ -1,0 +1,195 @@
+package io.qonnect.planner.copies.choice;
+
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.planner.copies.data.VolumePinningRule;
+import io.qonnect.planner.copies.draft.CopyDraft;
+import io.qonnect.planner.copies.draft.CurrentCopyFinder;
+import io.qonnect.planner.copies.draft.DecisionCause;
+import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.draft.PlanningInput;
+import io.qonnect.planner.copies.failure.RetryExhaustedRule;
+import io.qonnect.planner.copies.jobs.RunningJobRule;
+import io.qonnect.planner.copies.lifecycle.CopyPromotionRule;
+import io.qonnect.planner.selection.RemainingCapacity;
+import io.qonnect.planner.selection.SelectionResult;
+import io.qonnect.qos.explain.PlacementExplainer;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records the chosen cluster in the decision, with the reasons and the capacity used, or records why no cluster was
+ * found.
+ */
+final class ClusterChoiceRecorder {
+    private static final int MAX_NAMED_LACKS = 3;
+
+    private final DecisionDraft draft;
+    private final PlanningInput input;
+    private final RemainingCapacity remainingCapacity;
+
+    ClusterChoiceRecorder(DecisionDraft draft) {
+        this.draft = draft;
+        this.input = draft.input;
+        this.remainingCapacity = draft.remainingCapacity;
+    }
+
+    void record(ClusterChoiceRule.ComponentToPlace open, SelectionResult pick) {
+        ComponentSpec component = open.component();
+        ComponentScores scores = open.scores();
+        CopyDraft present = open.present();
+        String name = component.name();
+        String cluster = pick.cluster();
+        draft.waitFor(pick.refused().keySet());
+        switch (pick.kind()) {
+            case Nowhere, Stuck -> stuck(scores, pick, present);
+            case Place, Offer, Leave -> {
+                draft.pending.remove(name);
+                if (cluster != null) {
+                    draft.chooseCluster(name, cluster, pick.total(), reasonLines(component, scores, pick));
+                    if (!draft.departures.containsKey(name)) {
+                        draft.addCause(cause(pick, name, present), pick.text());
+                    }
+                    remainingCapacity.take(cluster, component.totalRequest());
+                    draft.newlyPlaced.add(name);
+                }
+            }
+            case Stay -> {
+                draft.pending.remove(name);
+                if (present != null && (!draft.isTarget(present) || input.newGeneration())) {
+                    List<String> why = draft.isTarget(present)
+                            ? reasonLines(component, scores, pick)
+                            : List.of(CurrentCopyFinder.stillRuns(present));
+                    draft.chooseCluster(name, present.cluster, pick.total(), why);
+                }
+            }
+        }
+        boolean follows = pick.kind() == SelectionResult.Kind.Stay ? !draft.exhausted(name) : draft.staysForNow(name);
+        if (present != null && follows) {
+            remainingCapacity.grow(present.cluster, draft.allocatedSize(present).request(), component);
+        }
+        RetryExhaustedRule.explain(draft, name, pick);
+        VolumePinningRule.explain(draft, scores, pick);
+        RunningJobRule.explain(draft, open, pick);
+    }
+
+    private void stuck(ComponentScores scores, SelectionResult pick, @Nullable CopyDraft present) {
+        String name = scores.component();
+        boolean tied = VolumePinningRule.isTied(draft, name);
+        boolean rejected = pick.kind() == SelectionResult.Kind.Stuck
+                && present != null
+                && present.is(CopyState.Preparing)
+                && !draft.staysForNow(name);
+        if (rejected && present != null && !tied && CopyPromotionRule.mustKeepRunning(draft, present)) {
+            CopyPromotionRule.promoteToServing(draft, present);
+            rejected = false;
+        }
+        boolean lastResort = present == null && CurrentCopyFinder.isLastResort(draft, name);
+        if (!tied && (rejected || (present == null && !lastResort && !strandedThere(name)))) {
+            draft.choices.remove(name);
+        } else if (present != null && !draft.isTarget(present)) {
+            draft.chooseCluster(name, present.cluster, pick.total(), List.of(CurrentCopyFinder.stillRuns(present)));
+        }
+        if (!lastResort) {
+            String message = pick.kind() == SelectionResult.Kind.Stuck
+                    ? pick.text()
+                    : PlacementExplainer.pending(refused(scores, pick)).get(0) + lacks(name, pick);
+            draft.pending.put(name, new PendingComponent(name, pick.reasons(), message));
+        }
+        Set<String> full = pick.full();
+        if (full != null && !tied) {
+            draft.full.put(name, full);
+        }
+    }
+
+    /**
+     * Describes what the first few rejected clusters lack for the component, such as a kind or an operator; empty =
+     * nothing is lacking.
+     */
+    private String lacks(String name, SelectionResult pick) {
+        ComponentSpec component = input.spec().component(name).orElseThrow();
+        return new TreeSet<>(pick.refused().keySet())
+                .stream()
+                        .map(cluster -> remainingCapacity.missingRequirement(cluster, component))
+                        .filter(Objects::nonNull)
+                        .limit(MAX_NAMED_LACKS)
+                        .map(missingRequirement -> " " + missingRequirement.text() + ".")
+                        .collect(Collectors.joining());
+    }
+
+    /**
+     * Returns the scores without their candidates, and with the selector's rejection counts. The result describes a
+     * component that no listed cluster could take.
+     */
+    private static ComponentScores refused(ComponentScores scores, SelectionResult pick) {
+        int unlisted = scores.feasible() - scores.candidates().size();
+        return new ComponentScores(scores.component(), List.of(), unlisted, pick.reasons(), scores.rejections());
+    }
+
+    /**
+     * Whether the component's chosen cluster has a Stranded copy. The choice of cluster is then kept, because the
+     * cluster may return.
+     */
+    private boolean strandedThere(String component) {
+        CopyDraft target = draft.targetCopy(component);
+        return target != null && target.is(CopyState.Stranded);
+    }
+
+    private DecisionCause cause(SelectionResult pick, String component, @Nullable CopyDraft present) {
+        if (input.newGeneration()) {
+            return DecisionCause.WishChanged;
+        }
+        return switch (pick.kind()) {
+            case Offer -> DecisionCause.BetterOffer;
+            case Leave ->
+                draft.servingFailures.containsKey(component)
+                        ? DecisionCause.Deadline
+                        : present != null && input.facts().leaving(present.cluster) != null
+                                ? DecisionCause.ClusterDrained
+                                : DecisionCause.ConstraintBroken;
+            default -> draft.failuresOf(component).isEmpty() ? DecisionCause.CapacityFreed : DecisionCause.Deadline;
+        };
+    }
+
+    private List<String> reasonLines(ComponentSpec component, ComponentScores scores, SelectionResult pick) {
+        String cluster = pick.cluster();
+        if (cluster != null && VolumePinningRule.isTied(draft, component.name())) {
+            return VolumePinningRule.reasons(component.name(), cluster);
+        }
+        String job = pick.kind() == SelectionResult.Kind.Stay
+                ? RunningJobRule.awaited(draft, draft.targetCopy(component.name()))
+                : null;
+        if (job != null) {
+            return List.of(component.name() + " -> " + cluster + ": its Job " + job
+                    + " was running there, so nothing was compared.");
+        }
+        Map<String, String> passed = SlowClusterFilter.of(draft, component.name());
+        passed.entrySet().removeIf(entry -> entry.getKey().equals(cluster));
+        Set<String> slow = Set.copyOf(passed.keySet());
+        if (draft.departures.containsKey(component.name())) {
+            passed.remove(draft.target(component.name()));
+        }
+        passed.putAll(draft.failuresOf(component.name()));
+        return ClusterChoiceExplainer.of(
+                scores, pick, passed, other -> !slow.contains(other) && isAlternative(other, component, pick));
+    }
+
+    /**
+     * Whether the given cluster could have been chosen instead. In a move to a better-scoring cluster, the component's
+     * present cluster always counts, even if it is full.
+     */
+    private boolean isAlternative(String other, ComponentSpec component, SelectionResult pick) {
+        CopyDraft target = draft.targetCopy(component.name());
+        boolean left = pick.kind() == SelectionResult.Kind.Offer && target != null && target.cluster.equals(other);
+        return left
+                || (!draft.failuresOf(component.name()).containsKey(other)
+                        && remainingCapacity.refuses(other, component) == null);
+    }
+}

@@ -1,0 +1,161 @@
+package io.qonnect.planner.copies.data;
+
+import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.application.reading.manifest.Kind;
+import io.qonnect.kb.decision.CopyObjects;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.planner.copies.draft.CopyDraft;
+import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.draft.ObservedCopy;
+import io.qonnect.planner.copies.jobs.CronJobRule;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks the hand-over of objects to their new components, and determines whether the donor is still needed. The donor
+ * is the copy that has the objects before the hand-over.
+ */
+public final class ObjectHandoverCheck {
+    private ObjectHandoverCheck() {}
+
+    /** Whether a copy has objects that another component still waits for. */
+    public static boolean isNeeded(DecisionDraft draft, CopyDraft donor) {
+        CopyObjects entry = draft.objects.of(donor);
+        return !draft.input.facts().forgotten(donor.cluster)
+                && draft.objects.objectsToHandOver(entry).stream().anyMatch(id -> isAwaited(draft, entry, id));
+    }
+
+    /**
+     * Whether a copy has an object that no other serving copy of the component has, so that removing the copy would
+     * lose the object. For example, the copy took over a Deployment from another component, and the older copy in
+     * another cluster lacks that Deployment. Objects that a Preparing copy created itself do not count.
+     */
+    static boolean hasOnlyInstance(DecisionDraft draft, CopyDraft copy, CopyState was) {
+        if (draft.isDone(copy.component) || draft.input.facts().forgotten(copy.cluster)) {
+            return false;
+        }
+        CopyObjects entry = draft.objects.of(copy);
+        List<CopyDraft> others = draft.copiesOf(copy.component).stream()
+                .filter(other -> other != copy && other.is(CopyState.Serving))
+                .toList();
+        List<String> wanted = draft.objects.wantedBy(copy.component);
+        if (entry.inherited().stream()
+                .filter(wanted::contains)
+                .anyMatch(id -> others.stream()
+                        .noneMatch(other -> draft.confirmed(other) && draft.objects.keepsListing(other, id)))) {
+            return true;
+        }
+        return was != CopyState.Preparing
+                && !others.isEmpty()
+                && entry.all().stream()
+                        .filter(id -> !ObjectIds.isShareable(id) && wanted.contains(id))
+                        .anyMatch(id -> others.stream().noneMatch(other -> draft.objects.keepsListing(other, id)));
+    }
+
+    /**
+     * Whether a Preparing copy must be kept because of objects that it has taken over. Later rules then treat the copy
+     * as running.
+     */
+    public static boolean isIndispensable(DecisionDraft draft, CopyDraft copy) {
+        return !draft.input.spec().isExclusive() && hasOnlyInstance(draft, copy, CopyState.Preparing);
+    }
+
+    /** Whether another copy in the same cluster is about to take over objects of the donor. */
+    static boolean isBeingTakenOver(DecisionDraft draft, CopyDraft donor) {
+        CopyObjects entry = draft.objects.of(donor);
+        return draft.reachable(donor)
+                && draft.objects.objectsToHandOver(entry).stream()
+                        .anyMatch(id -> draft.objects.recipients(donor.component, id).stream()
+                                .map(recipient -> newestCopy(draft, recipient, donor.cluster))
+                                .anyMatch(copy -> copy != null && !hasBegun(draft, copy)));
+    }
+
+    static boolean isTaken(DecisionDraft draft, CopyObjects donor, String id) {
+        return draft.objects.recipients(donor.component(), id).stream()
+                .map(recipient -> newestCopy(draft, recipient, donor.cluster()))
+                .anyMatch(copy -> copy != null && draft.confirmed(copy));
+    }
+
+    public static boolean isAwaited(DecisionDraft draft, CopyObjects donor, String id) {
+        return !isTaken(draft, donor, id)
+                && draft.objects.recipients(donor.component(), id).stream()
+                        .anyMatch(recipient -> awaits(draft, donor, recipient, id));
+    }
+
+    /**
+     * Whether the copy that hands an object over (the donor) must stay for the component that receives the object (the
+     * recipient). If the donor has volume claims and both are in one cluster, the donor may stop as soon as the agent
+     * starts to apply the recipient's command. Waiting longer could deadlock, because the donor's pods may hold a
+     * volume that the recipient's pods need.
+     */
+    private static boolean awaits(DecisionDraft draft, CopyObjects donor, String recipient, String id) {
+        CopyDraft colocatedCopy = newestCopy(draft, recipient, donor.cluster());
+        if (colocatedCopy != null) {
+            return !(donor.all().stream().anyMatch(ObjectIds::isClaim) && hasBegun(draft, colocatedCopy));
+        }
+        if (donor.cluster().equals(draft.target(recipient)) && !draft.isDone(recipient)) {
+            return true;
+        }
+        if (new CronJobRule(draft).isFinishing(draft.copy(donor.component(), donor.cluster()), id)) {
+            return true;
+        }
+        return !draft.isDone(recipient) && (!servesElsewhere(draft, recipient) || isCalled(draft, donor, id));
+    }
+
+    private static boolean servesElsewhere(DecisionDraft draft, String recipient) {
+        long steady = draft.input.limits().steadyFor() + draft.input.limits().drainGrace();
+        return draft.copiesOf(recipient).stream()
+                .anyMatch(copy -> copy.is(CopyState.Serving)
+                        && ObjectHandoverRule.isOfNewestWish(draft, copy)
+                        && draft.hasBeenAvailableFor(copy, steady));
+    }
+
+    /**
+     * Whether a cluster still reports that it sends the calls for a Service to the Service's previous owner,
+     * {@code donor}.
+     */
+    private static boolean isCalled(DecisionDraft draft, CopyObjects donor, String id) {
+        return ObjectIds.kind(id).equals("Service")
+                && draft.all().stream()
+                        .filter(caller -> caller.state.runs() && draft.reachable(caller))
+                        .flatMap(caller ->
+                                draft.input.facts().routes(caller.cluster, draft.input.application()).stream())
+                        .anyMatch(route -> route.service().equals(ObjectIds.name(id))
+                                && route.cluster().equals(donor.cluster()));
+    }
+
+    /**
+     * Returns a component's copy in a cluster if that copy runs the newest application version; else null. Older copies
+     * are ignored, because they may list an object that another component has taken over since.
+     */
+    private static @Nullable CopyDraft newestCopy(DecisionDraft draft, String component, String cluster) {
+        CopyDraft copy = draft.copy(component, cluster);
+        return copy != null && ObjectHandoverRule.isOfNewestWish(draft, copy) ? copy : null;
+    }
+
+    /**
+     * Whether the agent has started to apply a copy's command. An older agent cannot take objects over, and reports
+     * AlreadyExists instead.
+     */
+    private static boolean hasBegun(DecisionDraft draft, CopyDraft copy) {
+        ObservedCopy observed = copy.before == null || copy.changed() ? null : draft.input.seen(copy.before);
+        return observed != null
+                && (observed.condition() == CopyCondition.Available
+                        || observed.condition() == CopyCondition.Progressing)
+                && !"AlreadyExists".equals(observed.reason());
+    }
+
+    /**
+     * Returns the copies in other clusters that have workloads which the newest application version gives to a
+     * component.
+     */
+    public static List<CopyDraft> donorsOfWorkloads(DecisionDraft draft, String component, String cluster) {
+        return draft.all().stream()
+                .filter(copy -> !copy.cluster.equals(cluster))
+                .filter(copy -> draft.objects.of(copy).all().stream()
+                        .anyMatch(id -> Kind.names(Kind::hasReplicas).contains(ObjectIds.kind(id))
+                                && draft.objects.recipients(copy.component, id).contains(component)))
+                .toList();
+    }
+}

@@ -1,0 +1,156 @@
+package io.qonnect.planner.copies.data;
+
+import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyObjects;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.planner.copies.draft.CopyDraft;
+import io.qonnect.planner.copies.draft.DecisionCause;
+import io.qonnect.planner.copies.draft.DecisionDraft;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Keeps objects running while they pass from one component to another. The copy that has the objects is the donor.
+ * Until the hand-over is complete, the donor is not retired and keeps the objects, even when it is updated to a new
+ * generation. The hand-over is complete when each new component has taken the objects over in the donor's cluster, or
+ * serves with them in another cluster. Claims are never given up in favour of a copy in another cluster, because that
+ * copy has other data.
+ */
+public final class ObjectHandoverRule {
+    private ObjectHandoverRule() {}
+
+    /**
+     * Records the objects of copies that were placed by an older version of the lead, which did not record objects.
+     * Only copies of the newest generation are handled.
+     */
+    public static void backfillObjects(DecisionDraft draft) {
+        for (CopyDraft copy : draft.all()) {
+            if (isOfNewestWish(draft, copy) && !draft.objects.knows(copy.component, copy.cluster)) {
+                draft.objects.put(new CopyObjects(
+                        copy.component, copy.cluster, draft.objects.wantedBy(copy.component), List.of(), false));
+            }
+        }
+    }
+
+    /**
+     * Runs after the rules that retire copies. Cancels the retirement of donors that are still needed, and updates the
+     * recorded objects of every copy.
+     */
+    public static void apply(DecisionDraft draft) {
+        Map<CopyDraft, List<String>> held = new HashMap<>();
+        Map<String, Set<String>> offeredByCluster = new HashMap<>();
+        // First collect the objects that each copy hands over, before any object list is changed. Which of these
+        // objects a copy must keep is decided in a later pass, because that depends on the updated lists of the other
+        // copies.
+        for (CopyDraft copy : draft.all()) {
+            List<String> handedOver = draft.objects.objectsToHandOver(draft.objects.of(copy));
+            held.put(copy, handedOver);
+            if (copy.before != null && copy.before.state().runs()) {
+                handedOver.stream()
+                        .filter(id -> !ObjectIds.isShareable(id))
+                        .forEach(offeredByCluster.computeIfAbsent(copy.cluster, none -> new HashSet<>())::add);
+            }
+        }
+        for (CopyDraft copy : draft.all()) {
+            if (isOfNewestWish(draft, copy)) {
+                CopyObjects entry = draft.objects.of(copy);
+                Set<String> inherited = new HashSet<>(offeredByCluster.getOrDefault(copy.cluster, Set.of()));
+                if (startsAgain(copy) && !draft.input.spec().isExclusive()) {
+                    entry.all().stream()
+                            .filter(id -> !ObjectIds.isShareable(id))
+                            .forEach(inherited::add);
+                }
+                draft.objects.put(entry.with(draft.objects.wantedBy(copy.component), entry.held(), inherited));
+            }
+        }
+        for (CopyDraft copy : draft.all()) {
+            keepDonor(draft, copy);
+        }
+        for (CopyDraft copy : draft.all()) {
+            if (isOfNewestWish(draft, copy)) {
+                hold(draft, copy, held.getOrDefault(copy, List.of()));
+            }
+        }
+    }
+
+    /**
+     * Whether a Stranded copy restarts with a new application version. The copy's own objects then count as inherited,
+     * so that they are not deleted if the restart fails.
+     */
+    private static boolean startsAgain(CopyDraft copy) {
+        return copy.before != null && copy.before.state() == CopyState.Stranded && copy.is(CopyState.Preparing);
+    }
+
+    public static boolean isOfNewestWish(DecisionDraft draft, CopyDraft copy) {
+        return copy.state.runs() && copy.generation == draft.input.wish().generation();
+    }
+
+    /**
+     * Removes objects that other components have taken over from the object records of older generations, and from the
+     * records of volume claims that removed copies left behind.
+     */
+    public static void forgetTaken(DecisionDraft draft) {
+        for (CopyObjects entry : draft.objects.all()) {
+            CopyDraft copy = draft.copy(entry.component(), entry.cluster());
+            List<String> taken = copy != null && isOfNewestWish(draft, copy)
+                    ? List.of()
+                    : draft.objects.objectsToHandOver(entry).stream()
+                            .filter(id -> ObjectHandoverCheck.isTaken(draft, entry, id))
+                            .toList();
+            if (!taken.isEmpty()) {
+                draft.objects.put(entry.with(without(entry.listed(), taken), without(entry.held(), taken), Set.of()));
+                draft.addCause(DecisionCause.CopyReported, handedOver(entry));
+            }
+        }
+    }
+
+    private static List<String> without(List<String> ids, List<String> others) {
+        return ids.stream().filter(id -> !others.contains(id)).toList();
+    }
+
+    private static String handedOver(CopyObjects donor) {
+        return donor.component() + " has handed over objects in " + donor.cluster();
+    }
+
+    private static void keepDonor(DecisionDraft draft, CopyDraft copy) {
+        Copy before = copy.before;
+        if (before == null || !before.state().runs() || !copy.is(CopyState.Retired)) {
+            return;
+        }
+        boolean lostAtStart = before.state() == CopyState.Preparing
+                && !draft.reachable(copy)
+                && draft.objects.of(copy).inherited().isEmpty();
+        String retired = copy.reason;
+        // evaluate the copy in its previous state: a retired copy counts as changed, which would restart its timers
+        copy.transitionTo(before.state(), before.reason());
+        boolean stays = draft.input.spec().isExclusive()
+                ? ObjectHandoverCheck.isBeingTakenOver(draft, copy)
+                : ObjectHandoverCheck.isNeeded(draft, copy)
+                        || ObjectHandoverCheck.hasOnlyInstance(draft, copy, before.state());
+        if (!stays || lostAtStart) {
+            copy.transitionTo(CopyState.Retired, retired);
+        } else if (before.state() != CopyState.Draining
+                && draft.input.lostFor(copy.cluster, draft.input.toleration())) {
+            copy.transitionTo(CopyState.Stranded, copy.cluster + " is Lost");
+        }
+    }
+
+    private static void hold(DecisionDraft draft, CopyDraft copy, List<String> handedOver) {
+        CopyObjects entry = draft.objects.of(copy);
+        List<String> held = handedOver.stream()
+                .filter(id -> ObjectIds.isClaim(id)
+                        ? !ObjectHandoverCheck.isTaken(draft, entry, id)
+                        : ObjectHandoverCheck.isAwaited(draft, entry, id))
+                .sorted()
+                .toList();
+        if (!held.equals(entry.held())) {
+            draft.objects.put(entry.with(entry.listed(), held, Set.of()));
+            copy.restamp();
+            draft.addCause(DecisionCause.CopyReported, handedOver(entry));
+        }
+    }
+}

@@ -1,0 +1,175 @@
+package io.qonnect.planner.copies.data;
+
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.decision.CopyObjects;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.planner.copies.draft.CopyDraft;
+import io.qonnect.planner.copies.draft.DecisionDraft;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Pins a component that receives volume claims in a new version to the cluster that holds those claims.
+ *
+ * <p>If a component would have claims in several clusters, no claim is handed over. Wherever such a component started,
+ * one of its claims would be empty. The location of the other data would also be lost, because only one data location
+ * is recorded per component.
+ */
+final class VolumeHandoverRule {
+    private VolumeHandoverRule() {}
+
+    /**
+     * Pins each component that receives volume claims to the cluster that holds them. If any component would have data
+     * in several clusters, all components involved keep their placement instead.
+     *
+     * @param donors the object records with objects that go to other components
+     */
+    static void apply(DecisionDraft draft, List<CopyObjects> donors) {
+        Map<String, List<String>> clustersByRecipient = new TreeMap<>();
+        Set<String> involved = new TreeSet<>();
+        for (ComponentSpec component : draft.input.spec().components()) {
+            List<CopyObjects> dataDonors = donors.stream()
+                    .filter(donor -> handsOverData(draft, donor, component.name()))
+                    .toList();
+            if (!dataDonors.isEmpty()) {
+                clustersByRecipient.put(component.name(), clusters(draft, component, dataDonors));
+                involved.add(component.name());
+                dataDonors.forEach(dataDonor -> involved.add(dataDonor.component()));
+            }
+        }
+        String divided = clustersByRecipient.keySet().stream()
+                .filter(recipient ->
+                        clustersByRecipient.getOrDefault(recipient, List.of()).size() > 1)
+                .findFirst()
+                .orElse(null);
+        if (divided == null) {
+            clustersByRecipient.forEach((recipient, clusters) -> tie(draft, recipient, clusters.get(0)));
+        } else {
+            involved.forEach(component ->
+                    markPending(draft, component, divided, clustersByRecipient.getOrDefault(divided, List.of())));
+        }
+    }
+
+    /**
+     * Restores the record of which cluster holds a component's data (its home), after a hand-over of its volume claims
+     * was reverted. This happens when a new version gives the claims back to the component while their cluster is Lost,
+     * so that the hand-over never took place.
+     */
+    static void restoreHomes(DecisionDraft draft) {
+        for (CopyDraft copy : draft.all()) {
+            List<String> wanted = draft.objects.wantedBy(copy.component);
+            if (isCutOff(draft, copy)
+                    && !draft.homes.containsKey(copy.component)
+                    && draft.objects.of(copy).all().stream()
+                            .anyMatch(id -> ObjectIds.isClaim(id)
+                                    && wanted.contains(id)
+                                    && !hasDataElsewhere(draft, id, copy.cluster))
+                    && !draft.input.facts().forgotten(copy.cluster)) {
+                tie(draft, copy.component, copy.cluster);
+            }
+        }
+    }
+
+    private static boolean hasDataElsewhere(DecisionDraft draft, String claim, String cluster) {
+        return draft.objects.all().stream()
+                .anyMatch(entry ->
+                        !entry.cluster().equals(cluster) && entry.all().contains(claim) && hasData(draft, entry));
+    }
+
+    /** Whether the volume claims in an object record hold the current data. */
+    private static boolean hasData(DecisionDraft draft, CopyObjects entry) {
+        CopyDraft copy = draft.copy(entry.component(), entry.cluster());
+        // Normally the volume claims are current if they are in the cluster recorded for their component's data (its
+        // home). The other two cases cover an unfinished hand-over, in which the home is already recorded for the new
+        // component while the old component still has the claims: the cluster is unreachable, or the new copy has not
+        // started.
+        return entry.cluster().equals(draft.homes.get(entry.component()))
+                || (copy != null && isCutOff(draft, copy) && draft.homes.containsValue(entry.cluster()))
+                || (copy != null
+                        && copy.state.runs()
+                        && !draft.homes.containsKey(entry.component())
+                        && awaitsClaims(draft, entry.cluster()));
+    }
+
+    /** Whether a cluster holds the data of a component whose copy there has yet to start. */
+    private static boolean awaitsClaims(DecisionDraft draft, String cluster) {
+        return draft.homes.entrySet().stream()
+                .anyMatch(home -> home.getValue().equals(cluster) && !runsIn(draft, home.getKey(), cluster));
+    }
+
+    private static boolean runsIn(DecisionDraft draft, String component, String cluster) {
+        CopyDraft copy = draft.copy(component, cluster);
+        return copy != null && copy.state.runs();
+    }
+
+    /** Whether a copy has served, and its cluster cannot be reached now. */
+    private static boolean isCutOff(DecisionDraft draft, CopyDraft copy) {
+        return copy.is(CopyState.Stranded) || (copy.is(CopyState.Serving) && !draft.reachable(copy));
+    }
+
+    /**
+     * Whether a donor passes a volume claim with current data to the receiving component. A claim that the receiver
+     * already has in the cluster with its own data does not count.
+     */
+    private static boolean handsOverData(DecisionDraft draft, CopyObjects donor, String recipient) {
+        return hasData(draft, donor)
+                && draft.objects.objectsToHandOver(donor).stream()
+                        .anyMatch(id -> ObjectIds.isClaim(id)
+                                && draft.objects.wantedBy(recipient).contains(id)
+                                && !claimsInDataCluster(draft, recipient).contains(id));
+    }
+
+    private static List<String> claimsInDataCluster(DecisionDraft draft, String component) {
+        String home = draft.homes.get(component);
+        return home == null
+                ? List.of()
+                : draft.objects.of(component, home).all().stream()
+                        .filter(ObjectIds::isClaim)
+                        .toList();
+    }
+
+    /**
+     * Returns the clusters that hold data of a component and that its affinity allows. If the affinity allows none of
+     * them, returns the first one anyway.
+     */
+    private static List<String> clusters(DecisionDraft draft, ComponentSpec component, List<CopyObjects> dataDonors) {
+        TreeSet<String> clusters = new TreeSet<>();
+        dataDonors.forEach(dataDonor -> clusters.add(dataDonor.cluster()));
+        String own = draft.homes.get(component.name());
+        if (own != null
+                && claimsInDataCluster(draft, component.name()).stream()
+                        .anyMatch(draft.objects.wantedBy(component.name())::contains)) {
+            clusters.add(own);
+        }
+        List<String> allowed = clusters.stream()
+                .filter(cluster -> VolumePinningRule.allows(component.affinity(), cluster))
+                .toList();
+        return allowed.isEmpty() ? List.of(clusters.first()) : allowed;
+    }
+
+    private static void tie(DecisionDraft draft, String component, String home) {
+        draft.homes.put(component, home);
+        if (VolumePinningRule.isTied(draft, component) && !home.equals(draft.target(component))) {
+            draft.chooseCluster(component, home, 0, VolumePinningRule.reasons(component, home));
+        }
+    }
+
+    private static void markPending(DecisionDraft draft, String component, String divided, List<String> clusters) {
+        draft.adopted.add(component);
+        draft.heldUpByData.add(component);
+        draft.pending.put(
+                component,
+                new PendingComponent(
+                        component,
+                        Map.of(PendingComponent.DATA_KEPT, 1),
+                        "the claims of " + divided + " have their data in " + String.join(" and in ", clusters)
+                                + ", and a component runs in one cluster, so no claim changes its component. Keep the claims in separate components, or name one"
+                                + " cluster under the clusterAffinity of " + divided
+                                + ": its other claims then start empty"));
+    }
+}

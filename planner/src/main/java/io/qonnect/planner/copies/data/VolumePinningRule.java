@@ -1,0 +1,232 @@
+package io.qonnect.planner.copies.data;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.application.ClusterAffinity;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.planner.copies.draft.CopyDraft;
+import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.draft.PlanningContext;
+import io.qonnect.planner.selection.ClusterSelector;
+import io.qonnect.planner.selection.SelectionResult;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps components with persistent volume claims on the cluster that holds their data, because a copy on another
+ * cluster would start empty. Such a component is not moved for a better score, a drain or a limit, and waits for a Lost
+ * cluster to return. The component moves only if the application spec names other clusters, or if the cluster is
+ * removed for good. Rationale: docs/decisions.md.
+ */
+public final class VolumePinningRule {
+    private VolumePinningRule() {}
+
+    /** Whether the component has persistent volume claims, directly or through a StatefulSet. */
+    public static boolean hasClaims(ComponentSpec component) {
+        return component.manifests().stream().anyMatch(VolumePinningRule::claims);
+    }
+
+    private static boolean claims(JsonNode manifest) {
+        return manifest.path("kind").asText().equals("PersistentVolumeClaim")
+                || (manifest.path("kind").asText().equals("StatefulSet")
+                        && !manifest.path("spec").path("volumeClaimTemplates").isEmpty());
+    }
+
+    /** Updates the cluster that holds the data of each component, which is where it last served. */
+    public static void apply(DecisionDraft draft) {
+        PlanningContext context = draft.input.facts();
+        draft.forgetKept(kept -> context.forgotten(kept.cluster()));
+        draft.homes.values().removeIf(context::forgotten);
+        draft.homes.keySet().removeIf(component -> !isUndecided(draft, component) && !wantsClaims(draft, component));
+        recordDataClusters(draft);
+    }
+
+    /**
+     * Records the cluster of each serving copy with volume claims as its component's home, the cluster that holds the
+     * data. The home must be recorded in the decision that gives the copy its claims. A later decision could be too
+     * late, because the next version may list the claims under another component.
+     */
+    public static void recordDataClusters(DecisionDraft draft) {
+        for (CopyDraft copy : draft.all()) {
+            if (draft.isTarget(copy)
+                    && copy.is(CopyState.Serving)
+                    && copy.claims()
+                    && (isUndecided(draft, copy.component)
+                            ? !hasReplacedClaim(draft, copy)
+                            : wantsClaims(draft, copy.component))
+                    && !draft.input.facts().forgotten(copy.cluster)
+                    && mayHoldData(draft, copy)) {
+                draft.homes.put(copy.component, copy.cluster);
+            }
+        }
+    }
+
+    /**
+     * Whether the newest application version may never take effect for a component, so that the version must not change
+     * which cluster is recorded as holding the data. That is so while the version has no score sheet, or if the version
+     * gives one component volume claims that are in different clusters.
+     */
+    private static boolean isUndecided(DecisionDraft draft, String component) {
+        return draft.input.waitsForSheet() || draft.heldUpByData.contains(component);
+    }
+
+    private static boolean wantsClaims(DecisionDraft draft, String component) {
+        return draft.input
+                .spec()
+                .component(component)
+                .filter(VolumePinningRule::hasClaims)
+                .isPresent();
+    }
+
+    /**
+     * Whether a newer version runs in another cluster with a volume claim of the same name as one of this copy's
+     * claims. The newer claim then holds the current data, so this copy's cluster must not be recorded as the location
+     * of the data.
+     */
+    private static boolean hasReplacedClaim(DecisionDraft draft, CopyDraft copy) {
+        List<String> ids = draft.objects.of(copy).all();
+        return draft.all().stream()
+                .filter(other ->
+                        other.state.runs() && other.generation > copy.generation && !other.cluster.equals(copy.cluster))
+                .flatMap(other -> draft.objects.of(other).all().stream())
+                .anyMatch(id -> ObjectIds.isClaim(id) && ids.contains(id));
+    }
+
+    /**
+     * Whether a serving copy's cluster may be recorded as the home cluster, which holds the component's data. A copy
+     * that starts to serve in this planning step has no data yet. Such a copy qualifies only if the component is not
+     * pinned to a home cluster already.
+     */
+    private static boolean mayHoldData(DecisionDraft draft, CopyDraft copy) {
+        boolean served = copy.before != null && copy.before.state() == CopyState.Serving;
+        return served || dataCluster(draft, copy.component) == null;
+    }
+
+    /** Returns the cluster that holds the data of the component; null = the component may run anywhere. */
+    public static @Nullable String dataCluster(DecisionDraft draft, String component) {
+        String home = draft.homes.get(component);
+        if (home == null) {
+            return null;
+        }
+        boolean desired = draft.input
+                .spec()
+                .component(component)
+                .filter(c -> allows(c.affinity(), home))
+                .isPresent();
+        // Keep the component pinned to its data until the new application version has a score sheet, even if that
+        // version excludes the cluster. A version without a score sheet may never take effect.
+        String target = draft.target(component);
+        boolean stillBound = draft.input.waitsForSheet() && (target == null || target.equals(home));
+        return desired || stillBound ? home : null;
+    }
+
+    /**
+     * Whether the application spec allows the cluster by name. Labels and tiers are ignored: they may change with a
+     * node or a registration, without any intention to abandon the data.
+     */
+    static boolean allows(ClusterAffinity affinity, String cluster) {
+        return !affinity.exclude().contains(cluster)
+                && (affinity.clusterNames().isEmpty() || affinity.clusterNames().contains(cluster));
+    }
+
+    /** Whether the component is pinned to the cluster that holds its data. */
+    public static boolean isTied(DecisionDraft draft, String component) {
+        return dataCluster(draft, component) != null;
+    }
+
+    /**
+     * Whether a copy may replace the other copies of its component. Returns false if the component's data is in another
+     * cluster.
+     */
+    public static boolean hasData(DecisionDraft draft, CopyDraft copy) {
+        String home = dataCluster(draft, copy.component);
+        return home == null || copy.cluster.equals(home);
+    }
+
+    /** Whether the component must wait, because it cannot start now in the cluster that holds its data. */
+    public static boolean waits(DecisionDraft draft, String component) {
+        PendingComponent pending = draft.pending.get(component);
+        return isTied(draft, component) && pending != null && pending.has(PendingComponent.DATA_KEPT);
+    }
+
+    /**
+     * Returns the scores to choose from. If the component has a home cluster, which holds its data, only the scores of
+     * that cluster are returned.
+     */
+    public static ComponentScores scores(@Nullable String home, ComponentScores all) {
+        if (home == null) {
+            return all;
+        }
+        var candidates =
+                all.candidates().stream().filter(c -> c.cluster().equals(home)).toList();
+        var rejections =
+                all.rejections().stream().filter(r -> r.cluster().equals(home)).toList();
+        return new ComponentScores(all.component(), candidates, candidates.size(), Map.of(), rejections);
+    }
+
+    /**
+     * Whether the score sheet, which lists only the best clusters, does not mention {@code home}, the cluster with the
+     * component's data.
+     */
+    public static boolean isUnlisted(String home, ComponentScores all) {
+        return all.feasible() > all.candidates().size()
+                && all.candidates().stream().noneMatch(c -> c.cluster().equals(home))
+                && all.rejections().stream().noneMatch(r -> r.cluster().equals(home));
+    }
+
+    /**
+     * Returns the scores with all rejections removed. Used for a component that cannot leave its cluster, so that a
+     * rejection of that cluster does not keep the newest application version from being applied there.
+     */
+    public static ComponentScores withoutRejections(ComponentScores scores) {
+        return new ComponentScores(scores.component(), scores.candidates(), scores.feasible(), Map.of(), List.of());
+    }
+
+    /**
+     * Returns the explanation for placing a component in the cluster that holds its data, where no scores are compared.
+     */
+    public static List<String> reasons(String component, String home) {
+        return List.of(component + " -> " + home + ": its data is there, in its claims, so nothing is compared.");
+    }
+
+    /**
+     * Records why a component stays in the cluster that holds its data, although the component should leave that
+     * cluster or cannot run there.
+     */
+    public static void explain(DecisionDraft draft, ComponentScores scores, SelectionResult pick) {
+        String name = scores.component();
+        String home = dataCluster(draft, name);
+        PendingComponent pending = draft.pending.get(name);
+        boolean stays = pick.kind() == SelectionResult.Kind.Stuck || pick.kind() == SelectionResult.Kind.Nowhere;
+        if (home == null || !stays || pending == null || pending.has(PendingComponent.REPEATEDLY_FAILED)) {
+            return;
+        }
+        CopyDraft copy = draft.targetCopy(name);
+        boolean runs = copy != null && copy.state.runs() && draft.hasHeartbeats(copy);
+        draft.pending.put(
+                name,
+                new PendingComponent(
+                        name,
+                        Map.of(PendingComponent.DATA_KEPT, 1),
+                        cause(draft, scores, pick, home) + "; the data of " + name + " is there, in its claims: it "
+                                + (runs ? "stays" : "waits for " + home)
+                                + ". To have it start elsewhere without its data, exclude " + home
+                                + " under its clusterAffinity"));
+    }
+
+    private static String cause(DecisionDraft draft, ComponentScores scores, SelectionResult pick, String home) {
+        String leaving = draft.input.facts().leaving(home);
+        if (leaving != null) {
+            return leaving;
+        }
+        if (!draft.input.facts().state(home).receivesHeartbeats()) {
+            return home + " is " + draft.input.facts().state(home);
+        }
+        String excluded = ClusterSelector.exclusionReason(scores, home);
+        return excluded == null ? pick.refused().getOrDefault(home, home + " cannot run it now") : excluded;
+    }
+}

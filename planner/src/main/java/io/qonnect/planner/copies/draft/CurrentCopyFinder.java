@@ -1,0 +1,59 @@
+package io.qonnect.planner.copies.draft;
+
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.planner.copies.data.VolumePinningRule;
+import java.util.Comparator;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the copy that represents a component's current placement when its cluster is chosen. */
+public final class CurrentCopyFinder {
+    private CurrentCopyFinder() {}
+
+    /** Returns the copy that represents the present place of the component; null = none. */
+    public static @Nullable CopyDraft of(DecisionDraft draft, String component) {
+        CopyDraft target = draft.targetCopy(component);
+        boolean runs = target != null && (target.is(CopyState.Serving) || target.is(CopyState.Preparing));
+        boolean failed = target != null
+                && target.is(CopyState.Preparing)
+                && draft.failuresOf(component).containsKey(target.cluster);
+        if (runs && !failed) {
+            return target;
+        }
+        CopyDraft fallback = fallback(draft, component, target);
+        if (fallback != null) {
+            return fallback;
+        }
+        return runs && draft.exhausted(component) ? target : null;
+    }
+
+    /**
+     * Returns the best other copy on a reachable cluster: preferably one that does not fail, then a Serving one, then
+     * the newest generation.
+     */
+    public static @Nullable CopyDraft fallback(DecisionDraft draft, String component, @Nullable CopyDraft excluded) {
+        Optional<CopyDraft> best = draft.copiesOf(component).stream()
+                .filter(c -> c != excluded && draft.reachable(c) && VolumePinningRule.hasData(draft, c))
+                .filter(c -> c.is(CopyState.Serving) || c.is(CopyState.Draining))
+                .max(Comparator.comparing((CopyDraft c) -> !draft.failing(c))
+                        .thenComparing(c -> c.is(CopyState.Serving))
+                        .thenComparing(c -> c.generation)
+                        .thenComparing(c -> c.cluster, Comparator.reverseOrder()));
+        return best.orElse(null);
+    }
+
+    /**
+     * Whether a component has a Preparing copy in its chosen cluster, and that cluster is reachable. If no other
+     * cluster can take the component, this copy keeps running even after it failed: it may recover, and operators can
+     * inspect it.
+     */
+    public static boolean isLastResort(DecisionDraft draft, String component) {
+        CopyDraft target = draft.targetCopy(component);
+        return target != null && target.is(CopyState.Preparing) && draft.reachable(target);
+    }
+
+    public static String stillRuns(CopyDraft copy) {
+        return copy.component + " -> " + copy.cluster
+                + ": it still runs there, and its other place failed or was lost.";
+    }
+}

@@ -1,0 +1,133 @@
+package io.qonnect.planner.copies.draft;
+
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyObjects;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.RetainedVolumeClaims;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Tracks, during a planning step, the objects that each component has in each cluster, and which components list each
+ * object in the newest application version.
+ */
+public final class ObjectOwnershipTracker {
+    private final Map<String, CopyObjects> entries = new TreeMap<>();
+    private final Map<String, List<String>> wantedByComponent = new HashMap<>();
+    private final Map<String, List<String>> componentsByObject = new HashMap<>();
+
+    /** The object records of the newest decision. */
+    private final Map<String, CopyObjects> before;
+
+    ObjectOwnershipTracker(PlanningInput input) {
+        Decision current = input.current();
+        if (current != null) {
+            current.objects().forEach(this::put);
+        }
+        before = Map.copyOf(entries);
+        for (ComponentSpec component :
+                input.wish().wanted().map(ApplicationSpec::components).orElse(List.of())) {
+            Set<String> ids = ObjectIds.listedBy(component);
+            ids.addAll(component.shared());
+            wantedByComponent.put(component.name(), List.copyOf(ids));
+            ids.forEach(id -> componentsByObject
+                    .computeIfAbsent(id, none -> new ArrayList<>())
+                    .add(component.name()));
+        }
+    }
+
+    public CopyObjects of(String component, String cluster) {
+        CopyObjects known = entries.get(component + "/" + cluster);
+        return known == null ? CopyObjects.unknown(component, cluster) : known;
+    }
+
+    /**
+     * Whether the objects of a copy are recorded. They are not if an older version of the lead placed the copy. A
+     * recorded list may be empty, as for a donor that has handed over all its objects.
+     */
+    public boolean knows(String component, String cluster) {
+        return entries.containsKey(component + "/" + cluster);
+    }
+
+    public CopyObjects of(CopyDraft copy) {
+        return of(copy.component, copy.cluster);
+    }
+
+    /**
+     * Whether a copy listed an object before this step and still lists it. A copy whose objects are not recorded is
+     * assumed to list the object.
+     */
+    public boolean keepsListing(CopyDraft copy, String id) {
+        String place = copy.component + "/" + copy.cluster;
+        return Stream.of(before.get(place), entries.get(place))
+                .allMatch(entry -> entry == null || entry.listed().contains(id));
+    }
+
+    public void put(CopyObjects entry) {
+        entries.put(entry.component() + "/" + entry.cluster(), entry);
+    }
+
+    public List<CopyObjects> all() {
+        return List.copyOf(entries.values());
+    }
+
+    /** Returns the objects that the newest application version gives a component, sorted. */
+    public List<String> wantedBy(String component) {
+        return wantedByComponent.getOrDefault(component, List.of());
+    }
+
+    /**
+     * Returns the components that must take an object over from the component {@code holder}, according to the newest
+     * application version. The result is empty if the version still lists the object under {@code holder}.
+     */
+    public List<String> recipients(String holder, String id) {
+        List<String> components = componentsByObject.getOrDefault(id, List.of());
+        return components.contains(holder) ? List.of() : components;
+    }
+
+    /** Returns the objects in a record that the newest application version gives to other components. */
+    public List<String> objectsToHandOver(CopyObjects entry) {
+        return entry.all().stream()
+                .filter(id -> !recipients(entry.component(), id).isEmpty())
+                .toList();
+    }
+
+    /**
+     * Whether a record has volume claims that the newest application version gives to another component. These must not
+     * be deleted.
+     */
+    public boolean hasWantedClaims(CopyObjects entry) {
+        return objectsToHandOver(entry).stream().anyMatch(ObjectIds::isClaim);
+    }
+
+    /**
+     * Returns the object records for a decision: one for each copy, and one for the volume claims that each removed
+     * copy left behind.
+     */
+    public List<CopyObjects> finish(List<Copy> copies, List<RetainedVolumeClaims> kept) {
+        Stream<CopyObjects> ofCopies = copies.stream()
+                .filter(copy -> knows(copy.component(), copy.cluster()))
+                .map(copy -> of(copy.component(), copy.cluster()));
+        Stream<CopyObjects> leftBehind = kept.stream()
+                .map(claims -> of(claims.component(), claims.cluster()))
+                .map(entry -> new CopyObjects(
+                        entry.component(),
+                        entry.cluster(),
+                        entry.all().stream().filter(ObjectIds::isClaim).toList(),
+                        List.of(),
+                        false))
+                .filter(entry -> !entry.all().isEmpty());
+        return Stream.concat(ofCopies, leftBehind)
+                .sorted(Comparator.comparing(CopyObjects::component).thenComparing(CopyObjects::cluster))
+                .toList();
+    }
+}

@@ -1,0 +1,81 @@
+package io.qonnect.planner.copies.draft;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Determines how long a copy may take to become Available: the value in the application spec, else the longest
+ * progressDeadlineSeconds of its manifests, else the default.
+ */
+final class StartDeadlineCalculator {
+    /**
+     * Maximum length of a pause of the start deadline: one hour. An hour is enough to pull an image of 1 GB at 2.5
+     * Mbit/s, to finish any Camel K build, or to add a node. A longer wait indicates a hang, and another cluster may do
+     * better.
+     */
+    private static final long MAX_PAUSE_NANOS = 3_600_000_000_000L;
+
+    /** Reason code of a paused Deployment, which only an operator can resume. */
+    private static final String PAUSED_DEPLOYMENT = "DeploymentPaused";
+
+    /** Matches the messages with which the API server rejects a pod because of a quota, Pod Security or a webhook. */
+    private static final Pattern PODS_REFUSED =
+            Pattern.compile("exceeded quota|failed quota|violates PodSecurity|denied (the )?request");
+
+    /**
+     * A copy whose pods the API server rejects may wait for the progress deadline divided by this number. During that
+     * wait, terminating pods may free their quota.
+     */
+    private static final int REFUSAL_PART = 4;
+
+    private StartDeadlineCalculator() {}
+
+    /**
+     * Returns the shortened start deadline of a new copy whose pods the cluster rejects; Long.MAX_VALUE = the pods are
+     * not rejected. The deadline is short because such a rejection rarely ends by itself, and another cluster may
+     * accept the pods.
+     */
+    static long ofRefused(Copy copy, ObservedCopy observed, CopyLimits limits) {
+        boolean refused = copy.state() == CopyState.Preparing
+                && observed.text() != null
+                && PODS_REFUSED.matcher(observed.text()).find();
+        return refused ? limits.progressDeadline() / REFUSAL_PART : Long.MAX_VALUE;
+    }
+
+    /** Returns the deadline in nanoseconds; Long.MAX_VALUE = none. */
+    static long of(@Nullable ComponentSpec component, long usual) {
+        if (component == null) {
+            return usual;
+        }
+        if (component.manifests().stream().anyMatch(StartDeadlineCalculator::isPaused)) {
+            return Long.MAX_VALUE;
+        }
+        Integer desired = component.startDeadlineSeconds();
+        long longest = component.manifests().stream()
+                .mapToLong(m -> m.path("spec").path("progressDeadlineSeconds").asLong())
+                .max()
+                .orElse(0);
+        long seconds = desired == null ? longest : desired;
+        return seconds > 0 ? seconds * 1_000_000_000L : usual;
+    }
+
+    private static boolean isPaused(JsonNode manifest) {
+        return manifest.path("kind").asText().equals("Deployment")
+                && manifest.path("spec").path("paused").asBoolean();
+    }
+
+    /**
+     * Returns the total time for which the deadline is paused, assuming that a present pause takes its maximum length.
+     */
+    static long pauses(ObservedCopy observed) {
+        long over = observed.history().paused();
+        if (observed.history().pausedSince() == null) {
+            return over;
+        }
+        return PAUSED_DEPLOYMENT.equals(observed.reason()) ? Long.MAX_VALUE : over + MAX_PAUSE_NANOS;
+    }
+}

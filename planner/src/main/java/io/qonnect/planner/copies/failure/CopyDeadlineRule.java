@@ -1,0 +1,239 @@
+package io.qonnect.planner.copies.failure;
+
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.ProviderBinding;
+import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.planner.copies.data.VolumePinningRule;
+import io.qonnect.planner.copies.draft.CopyDraft;
+import io.qonnect.planner.copies.draft.DecisionCause;
+import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.draft.ObservedCopy;
+import io.qonnect.planner.copies.lifecycle.CallReadinessRule;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Detects copies that failed or missed a deadline, and records their cluster as failed, so that the next placement
+ * avoids that cluster. The rule checks Preparing copies. It also checks a replacement while the previous copy is still
+ * Available, for failures of the replacement itself and of its consumers. A replacement fails as soon as it is no
+ * longer Available, because the previous copy can take over at once.
+ */
+public final class CopyDeadlineRule {
+    /** A Preparing copy fails after it stopped being Available this many times. */
+    private static final int MAX_BREAKS = 3;
+
+    private CopyDeadlineRule() {}
+
+    public static void apply(DecisionDraft draft) {
+        for (CopyDraft copy : draft.all()) {
+            Copy before = copy.before;
+            if (before == null || copy.changed()) {
+                continue;
+            }
+            if (copy.is(CopyState.Preparing)) {
+                String why = flappingFailure(draft, before);
+                why = why == null ? late(draft, before) : why;
+                why = why == null ? missingPathFailure(draft, copy, before) : why;
+                if (why != null) {
+                    draft.addFailure(copy.component, copy.cluster, why);
+                    if (ApplicationFaultDetector.isAtFault(draft, copy)) {
+                        draft.markAtFault(copy.component);
+                    }
+                }
+            } else if (isReplacement(draft, copy)) {
+                checkConsumers(draft, copy);
+                checkCallers(draft, copy, before);
+            }
+        }
+        for (CopyDraft copy : draft.all()) {
+            Copy before = copy.before;
+            // a copy whose provider was just given up gets a new binding, which may repair it
+            if (before != null && !copy.changed() && mayFallBack(draft, copy) && !losesProvider(draft, copy)) {
+                String why = fails(draft, before);
+                if (why != null) {
+                    giveUp(draft, copy, why);
+                }
+            }
+        }
+        draft.all().forEach(copy -> fallBackIfBroken(draft, copy));
+    }
+
+    /**
+     * Lets another running copy take over from a serving copy that breaks while a newer application version is moving
+     * the component to another cluster. The broken copy's cluster is not recorded as failed, because the newest version
+     * was not tried there.
+     */
+    private static void fallBackIfBroken(DecisionDraft draft, CopyDraft copy) {
+        CopyDraft target = draft.targetCopy(copy.component);
+        String why = copy.before == null || copy.changed() || !copy.is(CopyState.Serving) || draft.isTarget(copy)
+                ? null
+                : draft.input.broken(copy.before);
+        if (why == null || (target != null && target.is(CopyState.Serving))) {
+            return;
+        }
+        draft.copiesOf(copy.component).stream()
+                .filter(c -> c != copy && (c.is(CopyState.Serving) || c.is(CopyState.Draining)))
+                .filter(c -> draft.hasReadyPods(c) && VolumePinningRule.hasData(draft, c))
+                .findFirst()
+                .ifPresent(other -> {
+                    if (other.is(CopyState.Draining)) {
+                        other.transitionTo(CopyState.Serving, "its successor no longer works");
+                    }
+                    copy.transitionTo(CopyState.Retired, why);
+                    draft.addCause(DecisionCause.CopyReported, why);
+                });
+    }
+
+    /**
+     * Returns why an Available copy counts as failed because a network path is still missing; null = no path is
+     * missing, or the copy's deadline has not passed. Until the deadline, the missing path is recorded as the reason
+     * for the copy's state.
+     */
+    private static @Nullable String missingPathFailure(DecisionDraft draft, CopyDraft copy, Copy before) {
+        boolean steady = draft.isTarget(copy)
+                && before.generation() == draft.input.wish().generation()
+                && draft.hasBeenAvailableFor(copy, draft.input.limits().steadyFor());
+        String missing = steady ? CallReadinessRule.missing(draft, copy).orElse(null) : null;
+        if (missing == null) {
+            return null;
+        }
+        if (isOverdue(draft, before)) {
+            return givenUp(copy, missing);
+        }
+        String waits = "Available, but " + missing;
+        if (!waits.equals(copy.reason)) {
+            copy.transitionTo(CopyState.Preparing, waits);
+            draft.addCause(DecisionCause.CopyReported, copy.component + " in " + copy.cluster + " is " + waits);
+        }
+        return null;
+    }
+
+    /** Gives up a replacement to which its callers have not switched by the start deadline. */
+    private static void checkCallers(DecisionDraft draft, CopyDraft replacement, Copy before) {
+        if (replacement.is(CopyState.Serving)
+                && before.state() == CopyState.Serving
+                && before.generation() == draft.input.wish().generation()
+                && draft.confirmed(replacement)) {
+            CallReadinessRule.notSwitched(draft, replacement)
+                    .filter(why -> isOverdue(draft, before))
+                    .ifPresent(why -> giveUp(draft, replacement, givenUp(replacement, why)));
+        }
+    }
+
+    /** Whether the start deadline of a copy is over. If not, schedules a planning step. */
+    private static boolean isOverdue(DecisionDraft draft, Copy copy) {
+        long now = draft.input.facts().nanos();
+        long over = draft.input.lateAt(copy);
+        if (now < over) {
+            draft.wakeAt(Math.min(over, now + draft.input.limits().progressDeadline()));
+        }
+        return now >= over;
+    }
+
+    private static String givenUp(CopyDraft copy, String missing) {
+        return "the move to " + copy.cluster + " was given up at its start deadline: " + missing;
+    }
+
+    private static @Nullable String flappingFailure(DecisionDraft draft, Copy copy) {
+        ObservedCopy observed = draft.input.seen(copy);
+        boolean failsRepeatedly = observed != null && observed.history().breaks() >= MAX_BREAKS;
+        return failsRepeatedly ? broken(draft, copy) : null;
+    }
+
+    /** Returns why a copy failed to start or broke later; null = the copy did neither. */
+    private static @Nullable String fails(DecisionDraft draft, Copy copy) {
+        String why = late(draft, copy);
+        return why == null ? broken(draft, copy) : why;
+    }
+
+    private static @Nullable String broken(DecisionDraft draft, Copy copy) {
+        return copy.generation() < draft.input.wish().generation() ? null : draft.input.broken(copy);
+    }
+
+    /**
+     * Returns why a copy counts as failed; null = the copy has not failed. A copy of an earlier application version
+     * never counts as failed, because its failure says nothing about the newest version.
+     */
+    private static @Nullable String late(DecisionDraft draft, Copy copy) {
+        if (copy.generation() < draft.input.wish().generation()) {
+            return null;
+        }
+        String why = draft.input.failing(copy);
+        ObservedCopy observed = draft.input.seen(copy);
+        // an Available copy is never late, even if its cluster is silent just now
+        if (why == null && (observed == null || observed.condition() != CopyCondition.Available)) {
+            // check again soon, because the deadline changes with the number of copies that the cluster is starting
+            long soon = draft.input.facts().nanos() + draft.input.limits().progressDeadline();
+            draft.wakeAt(Math.min(draft.input.lateAt(copy), soon));
+        }
+        return why;
+    }
+
+    /**
+     * Whether the copy serves on the chosen cluster while the previous copy is still there, Available and with all
+     * data.
+     */
+    private static boolean isReplacement(DecisionDraft draft, CopyDraft copy) {
+        return replaces(draft, copy, draft::confirmed);
+    }
+
+    /**
+     * Whether the previous copy may take over again from the given copy. A previous copy that is in a roll-out may take
+     * over only if the given copy has no ready pods.
+     */
+    private static boolean mayFallBack(DecisionDraft draft, CopyDraft copy) {
+        return isReplacement(draft, copy) || (!draft.hasReadyPods(copy) && replaces(draft, copy, draft::hasReadyPods));
+    }
+
+    private static boolean replaces(DecisionDraft draft, CopyDraft copy, Predicate<CopyDraft> works) {
+        return copy.is(CopyState.Serving)
+                && draft.isTarget(copy)
+                && draft.copiesOf(copy.component).stream()
+                        .filter(c -> c != copy && (c.is(CopyState.Serving) || c.is(CopyState.Draining)))
+                        .filter(c -> VolumePinningRule.hasData(draft, c))
+                        .anyMatch(works);
+    }
+
+    private static boolean losesProvider(DecisionDraft draft, CopyDraft consumer) {
+        return draft.all().stream().anyMatch(c -> c.is(CopyState.Retired) && boundTo(consumer, c));
+    }
+
+    private static void giveUp(DecisionDraft draft, CopyDraft replacement, String why) {
+        draft.addFailure(replacement.component, replacement.cluster, why);
+        replacement.transitionTo(CopyState.Retired, why);
+        draft.addCause(DecisionCause.Deadline, why);
+    }
+
+    /** Gives up a replacement if a consumer bound to it was Available before and does not recover. */
+    private static void checkConsumers(DecisionDraft draft, CopyDraft replacement) {
+        for (CopyDraft consumer : draft.all()) {
+            Copy before = consumer.before;
+            if (before == null
+                    || consumer.changed()
+                    || !before.wasAvailable()
+                    || !(consumer.is(CopyState.Serving) || consumer.is(CopyState.Preparing))
+                    || !draft.reachable(consumer)
+                    || !boundTo(consumer, replacement)) {
+                continue;
+            }
+            // A consumer that has just moved counts against the provider only if the consumer fails to start. If the
+            // consumer breaks later, its own move can be rolled back instead.
+            String why = isReplacement(draft, consumer) ? late(draft, before) : fails(draft, before);
+            if (why != null) {
+                giveUp(draft, replacement, CallerFailureHandler.text(consumer, why));
+                return;
+            }
+        }
+    }
+
+    public static boolean boundTo(CopyDraft consumer, CopyDraft provider) {
+        for (ProviderBinding binding : consumer.bindings) {
+            if (binding.provider().equals(provider.component)
+                    && binding.cluster().equals(provider.cluster)) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,122 @@
+package io.qonnect.planner.copies.lifecycle;
+
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Dependency;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.planner.copies.draft.CopyDraft;
+import io.qonnect.planner.copies.draft.DecisionCause;
+import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.entry.EntryPointOverlapRule;
+import io.qonnect.planner.copies.failure.CopyDeadlineRule;
+import io.qonnect.planner.copies.jobs.CronJobRule;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Retires a Draining copy after its grace period, once another copy has been Available without interruption for a grace
+ * period too. This rule runs last, when no other rule can need the copy any more.
+ *
+ * <p>A provider drains longer than its consumers: if both leave a cluster together, the old consumer needs the old
+ * provider for its last requests. A copy also stays until its CronJobs are handed over and their runs have ended. The
+ * providers that these runs are bound to stay equally long.
+ */
+public final class DrainGracePeriodRule {
+    /**
+     * Maximum length of a consumer chain that extends a provider's grace period. The limit also stops the count in a
+     * cycle of consumers.
+     */
+    private static final int MAX_LEVELS = 4;
+
+    private final DecisionDraft draft;
+    private final Map<String, Integer> levels;
+    private final CronJobRule cronJobRule;
+
+    private DrainGracePeriodRule(DecisionDraft draft) {
+        this.draft = draft;
+        this.levels = levels(draft);
+        this.cronJobRule = new CronJobRule(draft);
+    }
+
+    public static void apply(DecisionDraft draft) {
+        DrainGracePeriodRule rule = new DrainGracePeriodRule(draft);
+        rule.cronJobRule.apply(rule::isOver);
+        draft.all().forEach(rule::retireWhenOver);
+    }
+
+    private void retireWhenOver(CopyDraft copy) {
+        if (isOver(copy)
+                && !EntryPointOverlapRule.isStillNeeded(draft, copy)
+                && !isNeededByJobs(copy, new HashSet<>())) {
+            copy.transitionTo(CopyState.Retired, "its successor was Available without a break for its grace");
+            draft.addCause(
+                    DecisionCause.Deadline, "the grace of " + copy.component + " in " + copy.cluster + " is over");
+        }
+    }
+
+    private boolean isOver(CopyDraft copy) {
+        Copy before = copy.before;
+        boolean drains = before != null && before.state() == CopyState.Draining && copy.is(CopyState.Draining);
+        if (before == null || !drains || !hasSuccessor(copy)) {
+            return false;
+        }
+        long over = draft.input.clocks().since(before) + grace(copy.component);
+        if (draft.input.facts().nanos() < over) {
+            draft.wakeAt(over);
+            return false;
+        }
+        return true;
+    }
+
+    /**
+     * Whether a copy is still needed for unfinished Jobs or CronJobs: its own, or those of a Draining consumer that
+     * uses the copy directly or indirectly.
+     */
+    private boolean isNeededByJobs(CopyDraft copy, Set<CopyDraft> visited) {
+        return visited.add(copy)
+                && (cronJobRule.hasWork(copy)
+                        || draft.all().stream()
+                                .filter(consumer ->
+                                        consumer.is(CopyState.Draining) && CopyDeadlineRule.boundTo(consumer, copy))
+                                .anyMatch(consumer -> isNeededByJobs(consumer, visited)));
+    }
+
+    /**
+     * Returns a component's grace period: the normal period, plus half a period for each consumer in the longest call
+     * chain that leads to the component.
+     */
+    private long grace(String component) {
+        long grace = draft.input.limits().drainGrace();
+        return grace + grace / 2 * levels.getOrDefault(component, 0);
+    }
+
+    private boolean hasSuccessor(CopyDraft old) {
+        long grace = draft.input.limits().drainGrace();
+        return draft.copiesOf(old.component).stream()
+                .anyMatch(c -> c.is(CopyState.Serving) && draft.hasBeenAvailableFor(c, grace));
+    }
+
+    /**
+     * Returns, for each component, the length of the longest chain of consumers that call it; 0 or absent = no
+     * component calls it.
+     */
+    private static Map<String, Integer> levels(DecisionDraft draft) {
+        Map<String, Integer> levels = new HashMap<>();
+        if (draft.input.wish().deleted()) {
+            return levels;
+        }
+        boolean changed = true;
+        for (int round = 0; changed && round < MAX_LEVELS; round++) {
+            changed = false;
+            for (ComponentSpec consumer : draft.input.spec().components()) {
+                int next = Math.min(MAX_LEVELS, levels.getOrDefault(consumer.name(), 0) + 1);
+                for (Dependency dependency : consumer.connectivity()) {
+                    changed |= levels.merge(dependency.target(), next, Math::max) == next;
+                }
+            }
+        }
+        return levels;
+    }
+}

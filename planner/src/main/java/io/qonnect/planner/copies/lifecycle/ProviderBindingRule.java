@@ -1,0 +1,219 @@
+package io.qonnect.planner.copies.lifecycle;
+
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Dependency;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.ProviderBinding;
+import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.planner.connectivity.values.PlaceholderHostResolver;
+import io.qonnect.planner.copies.data.VolumePinningRule;
+import io.qonnect.planner.copies.draft.CopyDraft;
+import io.qonnect.planner.copies.draft.DecisionCause;
+import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.draft.PlanningContext;
+import io.qonnect.planner.selection.ClusterSelector;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Binds each consumer to a copy of its provider. The order of preference is: the confirmed Serving copy in the
+ * provider's chosen cluster, the Serving copy that is already bound, any Serving copy, and finally the Preparing copy,
+ * whose address is already known.
+ *
+ * <p>A consumer of an older generation keeps its bindings, because its command cannot be rendered any more. If its
+ * provider's copy no longer runs, the consumer is updated in place to the newest application version. That update
+ * requires that the newest version allows the consumer's cluster and fits there.
+ */
+public final class ProviderBindingRule {
+    private final DecisionDraft draft;
+    private final String namespace;
+
+    private ProviderBindingRule(DecisionDraft draft) {
+        this.draft = draft;
+        this.namespace = draft.input.application().namespace();
+    }
+
+    public static void apply(DecisionDraft draft) {
+        if (draft.input.usableSheet() == null && draft.input.newGeneration()) {
+            return;
+        }
+        ProviderBindingRule rule = new ProviderBindingRule(draft);
+        for (ComponentSpec component : draft.input.spec().components()) {
+            for (CopyDraft copy : draft.copiesOf(component.name())) {
+                boolean works = copy.is(CopyState.Preparing) || copy.is(CopyState.Serving);
+                if (works && !draft.isDone(copy.component)) {
+                    rule.bind(component, copy);
+                }
+            }
+        }
+    }
+
+    private void bind(ComponentSpec component, CopyDraft consumer) {
+        long newest = draft.input.wish().generation();
+        if (consumer.generation < newest) {
+            if (!broken(consumer) || !draft.reachable(consumer)) {
+                return;
+            }
+            // capacity for the newest application version is reserved only in the chosen cluster; a copy elsewhere must
+            // reserve it now
+            if (!mayRunNewest(consumer) || !(draft.isTarget(consumer) || draft.grow(consumer, component))) {
+                explainBroken(consumer);
+                return;
+            }
+            consumer.updateTo(component, newest);
+        }
+        List<ProviderBinding> bindings = new ArrayList<>();
+        for (Dependency dependency : component.connectivity()) {
+            bindings.add(binding(dependency, consumer));
+        }
+        bindings.sort(Comparator.comparing(ProviderBinding::provider));
+        if (!bindings.equals(consumer.bindings)) {
+            consumer.bindings = List.copyOf(bindings);
+            if (consumer.before != null) {
+                draft.addCause(DecisionCause.AddressChanged, consumer.component + " is bound anew");
+            }
+        }
+    }
+
+    /** Whether the consumer is bound to a copy that no longer runs, although another copy of that provider runs. */
+    private boolean broken(CopyDraft consumer) {
+        return consumer.bindings.stream().anyMatch(binding -> {
+            CopyDraft provider = draft.copy(binding.provider(), binding.cluster());
+            boolean runs = provider != null && provider.state.runs() && !provider.is(CopyState.Stranded);
+            return !runs
+                    && draft.copiesOf(binding.provider()).stream()
+                            .anyMatch(c -> c.is(CopyState.Serving) || c.is(CopyState.Preparing));
+        });
+    }
+
+    /** Whether the newest application version allows the consumer's cluster and fits into its capacity. */
+    private boolean mayRunNewest(CopyDraft consumer) {
+        ScoreSheet sheet = draft.input.usableSheet();
+        ComponentScores scores =
+                sheet == null ? null : sheet.component(consumer.component).orElse(null);
+        if (scores == null || ClusterSelector.exclusionReason(scores, consumer.cluster) != null) {
+            return false;
+        }
+        PendingComponent pending = draft.pending.get(consumer.component);
+        return pending == null
+                || pending.has(PendingComponent.REPEATEDLY_FAILED)
+                || draft.staysForNow(consumer.component);
+    }
+
+    /** Adds the broken binding to the message of a pending component. */
+    private void explainBroken(CopyDraft consumer) {
+        String text = "; until then it stays bound to what does not run any more";
+        draft.pending.computeIfPresent(
+                consumer.component,
+                (component, p) ->
+                        p.has(PendingComponent.REPEATEDLY_FAILED) || p.message().endsWith(text)
+                                ? p
+                                : new PendingComponent(component, p.reasons(), p.message() + text));
+    }
+
+    private ProviderBinding binding(Dependency dependency, CopyDraft consumer) {
+        CopyDraft provider = provider(dependency, consumer);
+        if (provider == null) {
+            ProviderBinding kept = bindingTo(dependency, consumer);
+            if (kept != null && draft.input.spec().isExclusive()) {
+                // An exclusive provider has no running copy in the middle of a move. Keep its old address, because a
+                // temporary address would roll out the consumer needlessly.
+                return kept;
+            }
+            return new ProviderBinding(dependency.target(), "", host(dependency, null, consumer), dependency.port());
+        }
+        ProviderBinding next = new ProviderBinding(
+                dependency.target(), provider.cluster, host(dependency, provider, consumer), dependency.port());
+        ProviderBinding now = bindingTo(dependency, consumer);
+        return now != null && differsOnlyInDomain(now, next) && consumer.before != null && !consumer.changed()
+                ? now
+                : next;
+    }
+
+    /**
+     * Whether two bindings differ only in the cluster domain, which earlier QONNECT versions appended to host names. A
+     * copy is not rolled out for that difference alone.
+     */
+    private static boolean differsOnlyInDomain(ProviderBinding now, ProviderBinding next) {
+        return now.cluster().equals(next.cluster())
+                && now.port() == next.port()
+                && now.host().equals(next.host() + ".cluster.local");
+    }
+
+    private String host(Dependency dependency, @Nullable CopyDraft provider, CopyDraft consumer) {
+        ProviderBinding now = bindingTo(dependency, consumer);
+        if (now != null && PlaceholderHostResolver.isClusterSetHost(now.host()) && isMovingIn(provider, consumer)) {
+            return now.host();
+        }
+        PlanningContext context = draft.input.facts();
+        return PlaceholderHostResolver.host(
+                namespace,
+                dependency.service(),
+                context.network(consumer.cluster),
+                provider == null ? null : context.network(provider.cluster));
+    }
+
+    /**
+     * Whether the provider has moved into the consumer's cluster while the provider's old copy still runs. The consumer
+     * then keeps a host name that resolves to both copies. With the local host name, a crash of the new copy would
+     * disconnect the consumer until the consumer's next roll-out.
+     */
+    private boolean isMovingIn(@Nullable CopyDraft provider, CopyDraft consumer) {
+        return provider != null
+                && provider.cluster.equals(consumer.cluster)
+                && draft.copiesOf(provider.component).stream()
+                        .anyMatch(c -> c != provider && (c.is(CopyState.Serving) || c.is(CopyState.Draining)));
+    }
+
+    private @Nullable CopyDraft provider(Dependency dependency, CopyDraft consumer) {
+        CopyDraft bound = bound(dependency, consumer);
+        CopyDraft target = draft.targetCopy(dependency.target());
+        boolean boundServes = bound != null && bound.is(CopyState.Serving);
+        if (target != null && target.is(CopyState.Serving)) {
+            boolean ready = draft.confirmed(target) || target == bound || !boundServes;
+            return ready ? target : bound;
+        }
+        if (boundServes) {
+            return bound;
+        }
+        CopyDraft serving = first(dependency.target(), CopyState.Serving);
+        if (serving != null) {
+            return serving;
+        }
+        if (target != null && target.is(CopyState.Preparing)) {
+            return target;
+        }
+        CopyDraft starting = first(dependency.target(), CopyState.Preparing);
+        if (starting != null) {
+            return starting;
+        }
+        if (bound != null && bound.state.runs()) {
+            return bound;
+        }
+        CopyDraft stranded = first(dependency.target(), CopyState.Stranded);
+        return stranded == null ? first(dependency.target(), CopyState.Draining) : stranded;
+    }
+
+    private @Nullable CopyDraft bound(Dependency dependency, CopyDraft consumer) {
+        ProviderBinding binding = bindingTo(dependency, consumer);
+        return binding == null ? null : draft.copy(dependency.target(), binding.cluster());
+    }
+
+    private static @Nullable ProviderBinding bindingTo(Dependency dependency, CopyDraft consumer) {
+        return consumer.bindings.stream()
+                .filter(b -> b.provider().equals(dependency.target()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private @Nullable CopyDraft first(String component, CopyState state) {
+        return draft.copiesOf(component).stream()
+                .filter(c -> c.is(state) && VolumePinningRule.hasData(draft, c))
+                .findFirst()
+                .orElse(null);
+    }
+}

@@ -1,0 +1,80 @@
+package io.qonnect.planner.copies.lifecycle;
+
+import io.qonnect.kb.decision.CopyObjects;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.RetainedVolumeClaims;
+import io.qonnect.planner.copies.data.ObjectHandoverCheck;
+import io.qonnect.planner.copies.data.ObjectHandoverRule;
+import io.qonnect.planner.copies.draft.CopyDraft;
+import io.qonnect.planner.copies.draft.DecisionCause;
+import io.qonnect.planner.copies.draft.DecisionDraft;
+import java.util.List;
+
+/**
+ * Retires all copies of a deleted application, or of a component that the spec no longer names. Objects that the spec
+ * now lists under another component are not deleted; {@link ObjectHandoverRule} hands them over.
+ */
+public final class RemovedComponentRule {
+    private RemovedComponentRule() {}
+
+    public static void application(DecisionDraft draft) {
+        draft.choices.clear();
+        draft.pending.clear();
+        draft.homes.clear();
+        boolean orphan = draft.input.wish().orphan();
+        String why = "the application was deleted" + (orphan ? ", and its objects are left running" : "");
+        List<CopyDraft> running =
+                draft.all().stream().filter(copy -> !copy.is(CopyState.Retired)).toList();
+        if (orphan) {
+            running.forEach(copy -> orphan(draft, copy.component, copy.cluster));
+            draft.kept().forEach(claims -> orphan(draft, claims.component(), claims.cluster()));
+        }
+        // when orphaning, do not mark the stop as final: a lead of an older version does not know orphaning and would
+        // delete the data
+        running.forEach(copy -> retire(copy, !orphan, why));
+        draft.kept().forEach(claims -> remove(draft, claims, DecisionCause.Deleted, why));
+        draft.addCause(DecisionCause.Deleted, why);
+    }
+
+    private static void orphan(DecisionDraft draft, String component, String cluster) {
+        draft.objects.put(new CopyObjects(component, cluster, List.of(), List.of(), true));
+    }
+
+    public static void components(DecisionDraft draft) {
+        for (CopyDraft copy : draft.all()) {
+            if (draft.input.spec().component(copy.component).isEmpty()
+                    && !copy.is(CopyState.Retired)
+                    && !ObjectHandoverCheck.isNeeded(draft, copy)) {
+                String why = "the wish does not name " + copy.component + " any more";
+                retire(copy, !draft.objects.hasWantedClaims(draft.objects.of(copy)), why);
+                draft.addCause(DecisionCause.WishChanged, why);
+            }
+        }
+        for (RetainedVolumeClaims claims : draft.kept()) {
+            if (draft.input.spec().component(claims.component()).isEmpty()
+                    && !draft.objects.hasWantedClaims(draft.objects.of(claims.component(), claims.cluster()))) {
+                String why = "the wish does not name " + claims.component() + " any more";
+                remove(draft, claims, DecisionCause.WishChanged, why);
+            }
+        }
+        draft.choices.keySet().removeIf(c -> draft.input.spec().component(c).isEmpty());
+        draft.pending.keySet().removeIf(c -> draft.input.spec().component(c).isEmpty());
+        draft.homes
+                .keySet()
+                .removeIf(c -> draft.input.spec().component(c).isEmpty() && !draft.heldUpByData.contains(c));
+    }
+
+    private static void retire(CopyDraft copy, boolean withData, String why) {
+        if (withData) {
+            copy.retirePermanently(why);
+        } else {
+            copy.transitionTo(CopyState.Retired, why);
+        }
+    }
+
+    /** Orders the cluster to delete volume claims that a copy left behind. */
+    private static void remove(DecisionDraft draft, RetainedVolumeClaims claims, DecisionCause cause, String why) {
+        draft.put(new CopyDraft(claims, draft.input.wish().generation(), why));
+        draft.addCause(cause, why);
+    }
+}

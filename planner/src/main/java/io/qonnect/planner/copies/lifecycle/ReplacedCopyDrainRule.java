@@ -1,0 +1,163 @@
+package io.qonnect.planner.copies.lifecycle;
+
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.ProviderBinding;
+import io.qonnect.kb.link.Route;
+import io.qonnect.planner.connectivity.values.PlaceholderHostResolver;
+import io.qonnect.planner.copies.draft.CopyDraft;
+import io.qonnect.planner.copies.draft.DecisionCause;
+import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.failure.CopyDeadlineRule;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Retires old copies once their successor serves. A Serving copy becomes Draining when its successor is confirmed and
+ * nothing uses the old copy any more. A Stranded copy becomes Retired.
+ *
+ * <p>Copies in use are found as a garbage collector finds live objects: the search starts from the copies that stay and
+ * follows their bindings. Old copies that only use each other, in chains or cycles, are therefore retired together.
+ *
+ * <p>A consumer that was Available but has not yet reported its current bindings counts as using every copy of its
+ * providers. An old copy is also in use while a consumer's cluster reports a route to that copy, or no working route to
+ * the successor. Callers in other applications count as consumers.
+ */
+public final class ReplacedCopyDrainRule {
+    private final DecisionDraft draft;
+    private final Map<String, Set<CopyDraft>> calledFrom = new HashMap<>();
+
+    private ReplacedCopyDrainRule(DecisionDraft draft) {
+        this.draft = draft;
+    }
+
+    public static void apply(DecisionDraft draft) {
+        ReplacedCopyDrainRule rule = new ReplacedCopyDrainRule(draft);
+        Set<CopyDraft> used = rule.used();
+        for (CopyDraft copy : draft.all()) {
+            if (rule.hasSuccessor(copy)) {
+                rule.drainOrRetire(copy, used);
+            }
+        }
+    }
+
+    private void drainOrRetire(CopyDraft copy, Set<CopyDraft> used) {
+        String place = draft.target(copy.component);
+        if (copy.is(CopyState.Stranded)) {
+            copy.transitionTo(CopyState.Retired, "its replacement serves in " + place);
+            draft.addCause(DecisionCause.CopyReported, copy.component + " serves in " + place);
+        } else if (copy.is(CopyState.Serving) && !used.contains(copy)) {
+            copy.transitionTo(CopyState.Draining, succeededBy(copy.component, place));
+            draft.addCause(DecisionCause.CopyReported, copy.component + " serves in " + place);
+        }
+    }
+
+    /**
+     * Returns the message that explains why a copy starts to drain. If consumers use a host name that all clusters
+     * share, the message adds that this name also resolves to the old copy until the old copy is gone.
+     */
+    private String succeededBy(String component, @Nullable String place) {
+        List<ProviderBinding> uses = draft.all().stream()
+                .filter(c -> c.is(CopyState.Serving) || c.is(CopyState.Preparing))
+                .flatMap(c -> c.bindings.stream())
+                .filter(b -> b.provider().equals(component))
+                .toList();
+        String shared = uses.stream()
+                .map(ProviderBinding::host)
+                .filter(PlaceholderHostResolver::isClusterSetHost)
+                .findFirst()
+                .orElse(null);
+        if (shared != null) {
+            return "the copy in " + place + " serves; " + shared + " leads to both until this one is gone";
+        }
+        boolean all = !uses.isEmpty() && uses.stream().allMatch(b -> b.cluster().equals(place));
+        return all ? "every consumer uses the copy in " + place : "the copy in " + place + " serves in its place";
+    }
+
+    /** Whether a confirmed copy serves on the cluster chosen for the component. */
+    private boolean hasSuccessor(CopyDraft copy) {
+        CopyDraft target = draft.targetCopy(copy.component);
+        return target != null
+                && target != copy
+                && target.is(CopyState.Serving)
+                && draft.confirmed(target)
+                && draft.reachable(target);
+    }
+
+    private Set<CopyDraft> used() {
+        Set<CopyDraft> used = new LinkedHashSet<>();
+        Deque<CopyDraft> next = new ArrayDeque<>();
+        for (CopyDraft copy : draft.all()) {
+            boolean works = copy.is(CopyState.Serving) || copy.is(CopyState.Preparing);
+            if (works && !draft.isDone(copy.component) && !hasSuccessor(copy)) {
+                next.add(copy);
+            }
+        }
+        for (String cluster : CallReadinessRule.externalCallerClusters(draft)) {
+            for (CopyDraft provider : calledFrom(cluster)) {
+                if (used.add(provider)) {
+                    next.add(provider);
+                }
+                if (hasSuccessor(provider)) {
+                    // check again later: if the calling cluster is lost and has no copy of this application, nothing
+                    // else triggers a planning step
+                    draft.wakeAt(
+                            draft.input.facts().nanos() + draft.input.limits().progressDeadline());
+                }
+            }
+        }
+        while (!next.isEmpty()) {
+            CopyDraft consumer = next.remove();
+            if (draft.reachable(consumer)) {
+                for (CopyDraft provider : uses(consumer)) {
+                    if (used.add(provider)) {
+                        next.add(provider);
+                    }
+                }
+            }
+        }
+        return used;
+    }
+
+    private Set<CopyDraft> uses(CopyDraft consumer) {
+        Set<CopyDraft> uses = new LinkedHashSet<>();
+        boolean mayUseAny = !draft.confirmed(consumer) && draft.wasAvailable(consumer);
+        for (CopyDraft copy : draft.all()) {
+            boolean bound = CopyDeadlineRule.boundTo(consumer, copy);
+            boolean consumed =
+                    consumer.bindings.stream().anyMatch(b -> b.provider().equals(copy.component));
+            if (copy.is(CopyState.Serving) && (bound || (mayUseAny && consumed))) {
+                uses.add(copy);
+            }
+        }
+        uses.addAll(calledFrom.computeIfAbsent(consumer.cluster, this::calledFrom));
+        return uses;
+    }
+
+    /** Returns the serving copies that the links of a cluster route to, or that the callers there still need. */
+    private Set<CopyDraft> calledFrom(String cluster) {
+        Set<CopyDraft> called = new LinkedHashSet<>();
+        for (Route route : draft.input.facts().routes(cluster, draft.input.application())) {
+            if (!CallReadinessRule.canSwitch(draft, route)) {
+                continue;
+            }
+            CopyDraft target = draft.targetCopy(route.component());
+            for (CopyDraft copy : draft.copiesOf(route.component())) {
+                if (copy.is(CopyState.Serving)
+                        && (copy.cluster.equals(route.cluster())
+                                || (target != null
+                                        && hasSuccessor(copy)
+                                        && CallReadinessRule.needs(draft, cluster, copy, target)
+                                                .isPresent()))) {
+                    called.add(copy);
+                }
+            }
+        }
+        return called;
+    }
+}

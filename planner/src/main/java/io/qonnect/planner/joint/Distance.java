@@ -1,8 +1,0 @@
-package io.qonnect.planner.joint;
-
-/**
- * The round-trip time between two clusters.
- *
- * @param noise by how many milliseconds the true value may differ; 0 for a declared value
- */
-public record Distance(double millis, double noise) {}

@@ -1,0 +1,313 @@
+package io.qonnect.planner.joint;
+
+import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.Offers;
+import io.qonnect.planner.connectivity.UnreachableClusterPairs;
+import io.qonnect.planner.joint.JointPlacementComponent.MovePolicy;
+import io.qonnect.planner.selection.ClusterAvailability;
+import io.qonnect.planner.selection.ClusterAvailability.ExclusionReason;
+import io.qonnect.planner.selection.CurrentPlacement;
+import io.qonnect.planner.selection.RemainingCapacity;
+import io.qonnect.planner.selection.SelectionResult;
+import io.qonnect.qos.explain.RelativeGainCalculator;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the clusters of all components of an application at once. The goals are, in order of priority: the most
+ * components placed within their Required limits, the most preferred tiers, the fewest violated Preferred limits, and
+ * the highest sum of all scores minus the losses for round-trip times. A component that is not forced to leave its
+ * cluster moves only if its {@link MovePolicy} allows the move.
+ */
+public final class JointClusterSelector {
+    private final List<JointPlacementComponent> members;
+    private final RoundTripTimeTable table;
+    private final List<ComponentConnection> connections;
+    private final JointCapacityCheck jointCapacity;
+    private final RemainingCapacity untouched;
+    private final double minImprovement;
+
+    /**
+     * The result of a joint placement.
+     *
+     * @param picks by component; a component without a valid placement has none
+     * @param waitsFor clusters whose lack of capacity may have changed the choice
+     */
+    public record Result(Map<String, SelectionResult> picks, JointPlacement layout, Set<String> waitsFor) {}
+
+    /**
+     * Creates a selector for the components of one application.
+     *
+     * @param members in the order of the spec
+     */
+    public JointClusterSelector(
+            List<JointPlacementComponent> members,
+            RoundTripTimeTable table,
+            UnreachableClusterPairs unreachable,
+            ClusterAvailability availability,
+            double minImprovementPercent) {
+        this.members = members;
+        this.table = table;
+        connections = ComponentConnection.all(members, table, unreachable);
+        jointCapacity = new JointCapacityCheck(members, table.clusters(), availability);
+        untouched = new RemainingCapacity(jointCapacity);
+        minImprovement = minImprovementPercent / 100;
+    }
+
+    /**
+     * Chooses the moves that are needed. If no move is needed, searches for a better-scoring cluster.
+     *
+     * @param hasMovePermit whether the application may move to a given cluster now; called only if a better placement
+     *     was found
+     */
+    public Result choose(Predicate<String> hasMovePermit) {
+        List<PlacementOption> due = search(i -> options(members.get(i)), connections);
+        boolean nothingMoves = due.stream().noneMatch(PlacementOption::isMove);
+        if (nothingMoves && members.stream().anyMatch(m -> m.freedom() == MovePolicy.ForOffers)) {
+            List<PlacementOption> offer = search(
+                    i -> offers(members.get(i), due.get(i)),
+                    connections.stream()
+                            .map(ComponentConnection::withConservativeEstimates)
+                            .toList());
+            List<String> destinations = offer.stream()
+                    .filter(PlacementOption::isMove)
+                    .map(this::name)
+                    .toList();
+            if (!destinations.isEmpty() && destinations.stream().allMatch(hasMovePermit)) {
+                return result(offer, offerText(due, offer));
+            }
+        }
+        return result(due, null);
+    }
+
+    private List<PlacementOption> search(IntFunction<List<PlacementOption>> options, List<ComponentConnection> links) {
+        return PlacementSearch.best(
+                IntStream.range(0, members.size()).mapToObj(options).toList(),
+                List.copyOf(links),
+                jointCapacity,
+                table.clusters().size());
+    }
+
+    private List<PlacementOption> options(JointPlacementComponent member) {
+        CurrentPlacement present = member.present();
+        int currentIndex = present == null ? PlacementOption.NOWHERE : table.index(present.cluster());
+        List<PlacementOption> options = new ArrayList<>();
+        if (present == null || present.leave() != null) {
+            if (member.freedom() != MovePolicy.None) {
+                options.addAll(moves(member, c -> cost(c) + (isSkipped(member, c) ? PlacementCost.ALL_TIERS : 0)));
+            }
+        } else {
+            Candidate now = member.candidate(present.cluster());
+            boolean free = member.freedom() == MovePolicy.ForScore;
+            long unlisted = free && present.newWish() ? PlacementCost.ALL_TIERS : 0;
+            options.add(new PlacementOption(currentIndex, now == null ? unlisted : cost(now), true, true));
+            // Add a penalty to every move. If the component may move for a better score, the penalty is the minimum
+            // improvement. Otherwise the penalty is so high that a move pays off only if it ends a violation, such as
+            // that of a Required latency limit.
+            long price = free
+                    ? PlacementCost.of(now == null ? 0 : minImprovement * now.total())
+                    : PlacementCost.ALL_TIERS * 2;
+            if (member.freedom().includes(MovePolicy.ForLimits)) {
+                options.addAll(moves(member, c -> cost(c) + price + PlacementCost.TIE));
+            }
+        }
+        long stuck = options.isEmpty() || !options.get(0).present()
+                ? 0
+                : options.get(0).cost();
+        options.add(new PlacementOption(currentIndex, PlacementCost.PENDING + stuck, present != null, false));
+        return options;
+    }
+
+    private static boolean isSkipped(JointPlacementComponent member, Candidate candidate) {
+        return member.favourite() != null && !candidate.cluster().equals(member.favourite());
+    }
+
+    private static long cost(Candidate candidate) {
+        return PlacementCost.ofRank(candidate) + PlacementCost.of(1 - candidate.total());
+    }
+
+    /**
+     * Returns a component's options in the search for a better placement: staying, or moving to another candidate. The
+     * cost of each move is reduced by its benefit, as computed by {@link #moveBenefit}.
+     */
+    private List<PlacementOption> offers(JointPlacementComponent member, PlacementOption due) {
+        Candidate now = due.proper() ? member.candidate(name(due)) : null;
+        if (now == null || member.freedom() != MovePolicy.ForOffers) {
+            return List.of(due);
+        }
+        List<PlacementOption> options =
+                new ArrayList<>(List.of(new PlacementOption(due.cluster(), PlacementCost.ofRank(now), true, true)));
+        options.addAll(moves(member, c -> PlacementCost.ofRank(c) - moveBenefit(member, c, now)));
+        return options;
+    }
+
+    /**
+     * Returns the benefit of a move on the scale of {@link PlacementCost}; negative = the move is not worthwhile by
+     * itself. The benefit is the gain minus the minimum improvement: a gain of 15 % with a minimum of 10 % leaves 5 %.
+     * The benefit is capped at the increase of the total score, so that components do not move back and forth.
+     *
+     * <p>If the score sheet lists the worthwhile moves, that list decides the sign: a listed move is always positive,
+     * and any other move is negative.
+     */
+    private long moveBenefit(JointPlacementComponent member, Candidate offer, Candidate now) {
+        long worth = PlacementCost.of(Math.min(gain(offer, now) - minImprovement, offer.total() - now.total()));
+        Offers evaluatedOffers = member.scores().offers();
+        if (evaluatedOffers == null) {
+            return worth;
+        }
+        boolean offered = evaluatedOffers.of(now.cluster()).stream()
+                .anyMatch(one -> one.cluster().equals(offer.cluster()));
+        return offered
+                ? Math.max(worth, 2 * PlacementCost.TIE)
+                : Math.min(worth, -PlacementCost.of(minImprovement) - PlacementCost.TIE);
+    }
+
+    /**
+     * Returns the gain of a move, from -1 to 1. The gain is computed from raw values such as prices, which a score
+     * sheet includes only for some clusters. If neither cluster has raw values, the gain is the difference of the total
+     * scores. If only one cluster has raw values, that difference is capped at 0.
+     */
+    private static double gain(Candidate offer, Candidate now) {
+        double byScore = offer.total() - now.total();
+        if (offer.terms().isEmpty() != now.terms().isEmpty()) {
+            return Math.min(0, byScore);
+        }
+        return offer.terms().isEmpty() ? byScore : RelativeGainCalculator.percent(offer, now) / 100;
+    }
+
+    /** Returns an option for each other cluster on which the component has not failed. */
+    private List<PlacementOption> moves(JointPlacementComponent member, ToLongFunction<Candidate> cost) {
+        return member.scores().candidates().stream()
+                .filter(c -> !member.isIn(c.cluster()) && !member.failed().contains(c.cluster()))
+                .map(c -> new PlacementOption(
+                        table.index(c.cluster()),
+                        cost.applyAsLong(c)
+                                + (untouched.fitsExistingNodes(c.cluster(), member.component())
+                                        ? 0
+                                        : PlacementCost.TIE),
+                        false,
+                        true))
+                .toList();
+    }
+
+    private String offerText(List<PlacementOption> before, List<PlacementOption> after) {
+        List<String> moves = new ArrayList<>();
+        double gain = 0;
+        long saved = 0;
+        for (int i = 0; i < members.size(); i++) {
+            JointPlacementComponent member = members.get(i);
+            Candidate now = after.get(i).isMove() ? member.candidate(name(before.get(i))) : null;
+            Candidate next = now == null ? null : member.candidate(name(after.get(i)));
+            if (now != null && next != null) {
+                moves.add(member.name() + " in " + next.cluster());
+                gain += gain(next, now);
+                saved += PlacementCost.ofRank(now) - PlacementCost.ofRank(next);
+            }
+        }
+        for (ComponentConnection c : connections) {
+            saved += c.cost(before.get(c.from()), before.get(c.to())) - c.cost(after.get(c.from()), after.get(c.to()));
+            gain += loss(c, before) - loss(c, after);
+        }
+        return "the application is better off with " + moves.stream().limit(3).collect(Collectors.joining(", "))
+                + (moves.size() > 3 ? " and more" : "")
+                + (saved > PlacementCost.PREFERRED / 2
+                        ? ", by its preferred tiers and limits"
+                        : ", for " + RelativeGainCalculator.text(100 * gain));
+    }
+
+    private double loss(ComponentConnection connection, List<PlacementOption> chosen) {
+        int from = chosen.get(connection.from()).cluster();
+        int to = chosen.get(connection.to()).cluster();
+        return from == PlacementOption.NOWHERE || to == PlacementOption.NOWHERE
+                ? 0
+                : table.loss(table.millis(from, to, false), false);
+    }
+
+    private Result result(List<PlacementOption> chosen, @Nullable String offer) {
+        JointPlacement layout = new JointPlacement(
+                members,
+                connections,
+                table,
+                chosen.stream().mapToInt(PlacementOption::cluster).toArray());
+        int[] present = members.stream()
+                .map(JointPlacementComponent::present)
+                .mapToInt(p -> p == null ? PlacementOption.NOWHERE : table.index(p.cluster()))
+                .toArray();
+        JointPlacement before = new JointPlacement(members, connections, table, present);
+        Map<String, SelectionResult> picks = new TreeMap<>();
+        for (int i = 0; i < members.size(); i++) {
+            if (chosen.get(i).proper()) {
+                picks.put(members.get(i).name(), pick(members.get(i), name(chosen.get(i)), offer, before));
+            }
+        }
+        return new Result(picks, layout, jointCapacity.rejectingClusters());
+    }
+
+    private SelectionResult pick(
+            JointPlacementComponent member, String cluster, @Nullable String offer, JointPlacement before) {
+        CurrentPlacement present = member.present();
+        if (present == null) {
+            return pick(
+                    member,
+                    SelectionResult.Kind.Place,
+                    cluster,
+                    cluster + " is the best for the application as a whole");
+        }
+        if (member.isIn(cluster)) {
+            return pick(member, SelectionResult.Kind.Stay, cluster, "it stays in " + cluster);
+        }
+        if (offer != null) {
+            return pick(member, SelectionResult.Kind.Offer, cluster, offer);
+        }
+        ExclusionReason refusal = before.rejection(member.name(), present.cluster());
+        String broken = present.leave() == null && refusal != null ? refusal.text() : present.leave();
+        if (broken != null) {
+            return pick(member, SelectionResult.Kind.Leave, cluster, broken);
+        }
+        return member.freedom() == MovePolicy.ForScore
+                ? pick(
+                        member,
+                        SelectionResult.Kind.Offer,
+                        cluster,
+                        "the application is better off with it in " + cluster)
+                : pick(
+                        member,
+                        SelectionResult.Kind.Leave,
+                        cluster,
+                        "while " + member.name() + " is in " + present.cluster()
+                                + ", a connected component finds no place that is close enough");
+    }
+
+    private SelectionResult pick(
+            JointPlacementComponent member, SelectionResult.Kind kind, String cluster, String text) {
+        Candidate chosen = member.candidate(cluster);
+        Map<String, String> refused = new TreeMap<>();
+        member.scores().candidates().stream()
+                .map(Candidate::cluster)
+                .takeWhile(other -> !other.equals(cluster))
+                .filter(other -> !member.isIn(other) && !member.failed().contains(other))
+                .forEach(other -> {
+                    ClusterAvailability.ExclusionReason exclusion = untouched.refuses(other, member.component());
+                    if (exclusion != null) {
+                        refused.put(other, exclusion.text());
+                    }
+                });
+        boolean addsNode =
+                kind != SelectionResult.Kind.Stay && !untouched.fitsExistingNodes(cluster, member.component());
+        return new SelectionResult(
+                kind, cluster, chosen == null ? 0 : chosen.total(), text, Map.of(), refused, null, addsNode);
+    }
+
+    private String name(PlacementOption option) {
+        return table.clusters().get(option.cluster());
+    }
+}

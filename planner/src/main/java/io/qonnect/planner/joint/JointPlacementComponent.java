@@ -1,0 +1,93 @@
+package io.qonnect.planner.joint;
+
+import io.qonnect.kb.application.ClusterAffinity;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.name.HostAndPort;
+import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.planner.selection.CurrentPlacement;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One of several components whose clusters are chosen together.
+ *
+ * @param scores the clusters to choose from
+ * @param failed clusters on which the component failed or was slow
+ * @param present the component's current cluster, with any reason why it must leave; null = not placed
+ * @param freedom the reasons for which the component may leave that cluster
+ * @param heard whether all measurements of the current cluster are known
+ * @param favourite cluster that is preferred to all others if the component has to leave; null = none
+ */
+public record JointPlacementComponent(
+        ComponentSpec component,
+        ComponentScores scores,
+        Set<String> failed,
+        @Nullable CurrentPlacement present,
+        MovePolicy freedom,
+        boolean heard,
+        @Nullable String favourite) {
+
+    /** The reasons for which a component may leave its cluster. Each level includes the levels before it. */
+    public enum MovePolicy {
+        /** The component never moves. */
+        None,
+        /** The component moves only if it is forced to leave, as in a drain. */
+        IfItMust,
+        /** The component may move to meet a Required limit of a connection. */
+        ForLimits,
+        /** The component may move if the application gains enough to justify a move. */
+        ForOffers,
+        /** The component may move for any better score, as after a new application version. */
+        ForScore;
+
+        boolean includes(MovePolicy other) {
+            return compareTo(other) >= 0;
+        }
+    }
+
+    /**
+     * Returns a pseudo-component that represents an external address. It needs no capacity and is fixed to a
+     * pseudo-cluster named after the address.
+     */
+    public static JointPlacementComponent at(String address) {
+        return new JointPlacementComponent(
+                new ComponentSpec(address, List.of(), 0, Resources.ZERO, ClusterAffinity.ANY, List.of(), List.of()),
+                new ComponentScores(address, List.of(), 0, Map.of(), List.of()),
+                Set.of(),
+                new CurrentPlacement(address, Resources.ZERO, 0, false, false, null),
+                MovePolicy.None,
+                true,
+                null);
+    }
+
+    boolean isAddress() {
+        return HostAndPort.is(name());
+    }
+
+    String name() {
+        return component.name();
+    }
+
+    boolean isIn(String cluster) {
+        return present != null && present.cluster().equals(cluster);
+    }
+
+    /** Returns why the component must leave its cluster; null = it may stay, or is not placed. */
+    @Nullable
+    String reasonToLeave() {
+        return present == null ? null : present.leave();
+    }
+
+    /** Returns the component's score sheet entry for a cluster; null = the cluster is not listed. */
+    @Nullable
+    Candidate candidate(String cluster) {
+        return scores.candidates().stream()
+                .filter(c -> c.cluster().equals(cluster))
+                .findFirst()
+                .orElse(null);
+    }
+}

@@ -1,0 +1,38 @@
+package io.qonnect.planner.lead;
+
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.ScoreSheet;
+import java.time.Duration;
+import java.util.OptionalLong;
+
+/**
+ * Delays the placement of a new application version until the clusters have measured the addresses that the version
+ * names. Otherwise its components would start in whichever cluster reports first, and then move.
+ */
+public final class InitialLatencyGate {
+    /** Maximum wait for measurements. A connection attempt takes up to 2 s, and an older agent never reports one. */
+    public static final long MAX_WAIT_NANOS = Duration.ofSeconds(5).toNanos();
+
+    private InitialLatencyGate() {}
+
+    /** Returns the time at which the wait ends at the latest; empty = nothing is awaited. */
+    static OptionalLong awaitedUntil(AppState state, ClusterStore clusters) {
+        ApplicationSpec spec = state.wish == null ? null : state.wish.spec();
+        ScoreSheet sheet = state.sheet;
+        long until = state.wishReadAt + MAX_WAIT_NANOS;
+        if (spec == null
+                || sheet == null
+                || clusters.nanos() >= until
+                || (state.decision != null && state.decision.generation() >= sheet.generation())) {
+            return OptionalLong.empty();
+        }
+        boolean missing = spec.addresses().stream()
+                .anyMatch(address -> sheet.components().stream()
+                        .flatMap(scores -> scores.candidates().stream())
+                        .map(Candidate::cluster)
+                        .anyMatch(cluster -> clusters.state(cluster).receivesHeartbeats()
+                                && !clusters.distances().hasTried(cluster, address)));
+        return missing ? OptionalLong.of(until) : OptionalLong.empty();
+    }
+}

@@ -1,0 +1,71 @@
+package io.qonnect.planner.lead;
+
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.kb.score.ScoreSheet;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shrinks a score sheet after a decision, to save memory. All clusters and totals are kept. The score terms are kept
+ * only for the best candidates and for the clusters that have a copy. The kept terms are needed to explain a later
+ * choice from the same sheet, and to compute the gain of a move.
+ */
+final class ScoreSheetCompactor {
+    /**
+     * Number of best candidates whose score terms are kept. Score includes the terms of equally many candidates in a
+     * score sheet.
+     */
+    private static final int EXPLAINED = 5;
+
+    private ScoreSheetCompactor() {}
+
+    /**
+     * Returns the reduced score sheet.
+     *
+     * @param copies current copies of the components
+     */
+    static @Nullable ScoreSheet compact(@Nullable ScoreSheet sheet, List<Copy> copies) {
+        if (sheet == null || sheet.components().stream().allMatch(scores -> isReduced(scores, copies))) {
+            return sheet;
+        }
+        return new ScoreSheet(
+                sheet.application(),
+                sheet.generation(),
+                sheet.profileOffset(),
+                sheet.algorithm(),
+                sheet.deleted(),
+                sheet.components().stream()
+                        .map(scores -> compact(scores, copies))
+                        .toList());
+    }
+
+    private static boolean isReduced(ComponentScores scores, List<Copy> copies) {
+        return scores.candidates().stream()
+                .skip(EXPLAINED)
+                .allMatch(c -> c.terms().isEmpty() || hasCopy(scores, c, copies));
+    }
+
+    private static boolean hasCopy(ComponentScores scores, Candidate candidate, List<Copy> copies) {
+        return copies.stream()
+                .anyMatch(copy -> copy.component().equals(scores.component())
+                        && copy.cluster().equals(candidate.cluster()));
+    }
+
+    private static ComponentScores compact(ComponentScores scores, List<Copy> copies) {
+        List<Candidate> candidates = new ArrayList<>();
+        for (Candidate c : scores.candidates()) {
+            boolean needed = candidates.size() < EXPLAINED || hasCopy(scores, c, copies);
+            candidates.add(needed ? c : c.with(List.of()));
+        }
+        return new ComponentScores(
+                scores.component(),
+                candidates,
+                scores.feasible(),
+                scores.reasons(),
+                scores.rejections(),
+                scores.offers());
+    }
+}

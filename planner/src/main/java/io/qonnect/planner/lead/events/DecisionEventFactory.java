@@ -1,0 +1,230 @@
+package io.qonnect.planner.lead.events;
+
+import io.qonnect.kb.decision.ClusterChoice;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.RetainedVolumeClaims;
+import io.qonnect.kb.decision.TrialMove;
+import io.qonnect.kb.event.Event;
+import io.qonnect.kb.event.Event.Severity;
+import io.qonnect.kb.event.EventReasons;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.record.Author;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Describes the difference between two consecutive decisions as events. */
+public final class DecisionEventFactory {
+    private final String source;
+
+    public DecisionEventFactory(String source) {
+        this.source = source;
+    }
+
+    public List<Event> eventsBetween(@Nullable Decision old, Decision next) {
+        AppKey key = next.application();
+        List<Event> events = new ArrayList<>();
+        if (key == null) {
+            return events;
+        }
+        Map<String, ClusterChoice> before = new TreeMap<>();
+        Map<String, PendingComponent> pendingBefore = new TreeMap<>();
+        if (old != null) {
+            old.choices().forEach(c -> before.put(c.component(), c));
+            old.pending().forEach(p -> pendingBefore.put(p.component(), p));
+        }
+        next.trials().forEach((component, trial) -> trial(events, key, component, old, trial, next));
+        next.choices().forEach(c -> choice(events, key, before.get(c.component()), c, next));
+        next.pending().stream()
+                .filter(p -> !p.equals(pendingBefore.get(p.component())))
+                .forEach(p ->
+                        events.add(event(next.at(), Severity.Warning, code(p), key, p.component(), null, p.message())));
+        next.copies()
+                .forEach(c -> copy(events, key, old == null ? null : old.copy(c.component(), c.cluster()), c, next));
+        claims(events, key, old == null ? List.of() : old.kept(), next);
+        if (next.deleted() && (old == null || !old.deleted())) {
+            events.add(event(
+                    next.at(),
+                    Severity.Normal,
+                    EventReasons.DELETE_STARTED,
+                    key,
+                    null,
+                    null,
+                    key + " is being deleted"));
+        }
+        if (next.isLast()) {
+            events.add(event(
+                    next.at(),
+                    Severity.Normal,
+                    EventReasons.DELETED,
+                    key,
+                    null,
+                    null,
+                    "nothing of " + key + " is left"));
+        }
+        return events;
+    }
+
+    private void trial(
+            List<Event> events, AppKey key, String component, @Nullable Decision old, TrialMove now, Decision next) {
+        TrialMove before = old == null ? null : old.trials().get(component);
+        if (now.steps().isEmpty() || (before != null && before.steps().equals(now.steps()))) {
+            return;
+        }
+        String code = switch (now.phase()) {
+            case Trying, CannotMove, UNKNOWN -> EventReasons.SERVICE_LEVEL_MISSED;
+            case Improved -> EventReasons.SERVICE_LEVEL_IMPROVED;
+            case Unmeasured -> EventReasons.SERVICE_LEVEL_UNKNOWN;
+            case NoBetter -> EventReasons.PLACE_NOT_THE_CAUSE;
+            case Over -> EventReasons.SERVICE_LEVEL_MET;
+        };
+        boolean good = now.phase() == TrialMove.Phase.Improved || now.phase() == TrialMove.Phase.Over;
+        String step = now.steps().get(now.steps().size() - 1);
+        events.add(event(next.at(), good ? Severity.Normal : Severity.Warning, code, key, component, null, step));
+    }
+
+    private static String code(PendingComponent pending) {
+        return Stream.of(PendingComponent.FENCE_AWAITED, PendingComponent.DATA_KEPT)
+                .filter(pending::has)
+                .findFirst()
+                .orElse(EventReasons.UNSCHEDULABLE);
+    }
+
+    private void choice(List<Event> events, AppKey key, @Nullable ClusterChoice old, ClusterChoice now, Decision next) {
+        if (old != null && old.cluster().equals(now.cluster())) {
+            return;
+        }
+        String why = now.why().isEmpty()
+                ? now.component() + " -> " + now.cluster()
+                : now.why().get(0);
+        events.add(event(
+                next.at(), Severity.Normal, EventReasons.PLACEMENT_DECIDED, key, now.component(), now.cluster(), why));
+        if (old == null) {
+            return;
+        }
+        boolean stranded = next.copiesOf(now.component()).stream().anyMatch(c -> c.state() == CopyState.Stranded);
+        String text = now.component() + " goes from " + old.cluster() + " to " + now.cluster();
+        events.add(
+                stranded
+                        ? event(
+                                next.at(),
+                                Severity.Warning,
+                                EventReasons.FAILOVER_STARTED,
+                                key,
+                                now.component(),
+                                now.cluster(),
+                                text)
+                        : event(
+                                next.at(),
+                                Severity.Normal,
+                                EventReasons.MOVE_STARTED,
+                                key,
+                                now.component(),
+                                now.cluster(),
+                                text));
+    }
+
+    private void copy(List<Event> events, AppKey key, @Nullable Copy old, Copy now, Decision next) {
+        CopyState before = old == null ? null : old.state();
+        if (before == now.state()) {
+            return;
+        }
+        String code = switch (now.state()) {
+            case Serving -> before == CopyState.Stranded ? EventReasons.COPY_RETURNED : EventReasons.COPY_SERVING;
+            case Stranded -> EventReasons.COPY_STRANDED;
+            case Draining -> EventReasons.COPY_DRAINING;
+            case Retired -> before == CopyState.Draining ? EventReasons.MOVE_COMPLETED : EventReasons.COPY_RETIRED;
+            case Preparing, UNKNOWN -> "";
+        };
+        if (!code.isEmpty()) {
+            Severity severity = now.state() == CopyState.Stranded ? Severity.Warning : Severity.Normal;
+            String text = now.component() + " in " + now.cluster() + " is " + now.state() + ": " + now.reason();
+            events.add(event(next.at(), severity, code, key, now.component(), now.cluster(), text));
+        }
+    }
+
+    /**
+     * Adds events for volume claims that a component left behind, and for earlier claims found where a component starts
+     * again.
+     */
+    private void claims(List<Event> events, AppKey key, List<RetainedVolumeClaims> before, Decision next) {
+        for (RetainedVolumeClaims left : next.kept()) {
+            if (!before.contains(left)) {
+                String text = left.component() + " left its data in " + left.cluster() + ", in its claims "
+                        + left.claims() + ": they stay until it is deleted";
+                events.add(event(
+                        next.at(),
+                        Severity.Normal,
+                        EventReasons.DATA_LEFT,
+                        key,
+                        left.component(),
+                        left.cluster(),
+                        text));
+            }
+        }
+        for (RetainedVolumeClaims left : before) {
+            Copy copy = next.copy(left.component(), left.cluster());
+            if (copy != null && copy.state().runs()) {
+                String text = left.component() + " starts in " + left.cluster()
+                        + " with the data that it left there, in its" + " claims " + left.claims();
+                events.add(event(
+                        next.at(),
+                        Severity.Warning,
+                        EventReasons.DATA_FOUND,
+                        key,
+                        left.component(),
+                        left.cluster(),
+                        text));
+            }
+        }
+    }
+
+    public Event event(
+            Instant at,
+            Severity severity,
+            String reason,
+            @Nullable AppKey application,
+            @Nullable String component,
+            @Nullable String cluster,
+            String message) {
+        return new Event(
+                at,
+                severity,
+                reason,
+                source,
+                application == null ? null : application.toString(),
+                component,
+                cluster,
+                message);
+    }
+
+    /**
+     * Returns the event that records who ran {@code qonnect resume}; empty if the author is unknown.
+     *
+     * @param application the resumed application; null = the command ended the mass-failure block on failovers
+     */
+    public List<Event> resumed(Instant at, @Nullable AppKey application, @Nullable String author) {
+        if (author == null) {
+            return List.of();
+        }
+        String key = application == null ? null : application.toString();
+        String what = key == null ? "The mass-failure stop is ended" : key + " is resumed";
+        return List.of(new Event(
+                at,
+                Event.Severity.Normal,
+                EventReasons.RESUMED,
+                source,
+                key,
+                null,
+                null,
+                what + Author.by(author) + ".",
+                author));
+    }
+}

@@ -1,0 +1,272 @@
+package io.qonnect.planner.leadership;
+
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.DecisionLogReducer;
+import io.qonnect.kb.decision.DecisionLogReducer.Verdict;
+import io.qonnect.kb.name.Stamp;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The state of one replica in the leadership protocol. A follower that is granted an epoch appends a barrier, the first
+ * record of its term. Once the barrier is read back as effective and all other inputs are applied, the replica leads
+ * until the term ends ({@link TermEnd}). No I/O; not thread safe. docs/architecture.md explains how terms fence each
+ * other.
+ */
+public final class LeadershipStateMachine {
+    /** Phase of a replica within a term. */
+    public enum Phase {
+        Follower,
+        /** The term's first record, its barrier, was appended and not yet read back. */
+        Starting,
+        /**
+         * The term's first record (barrier) is effective, but the replica has not yet applied all inputs that existed
+         * when the barrier was acknowledged.
+         */
+        Folding,
+        Leading
+    }
+
+    private final TermTimeouts times;
+    private final String systemId;
+    private Phase phase = Phase.Follower;
+    private long epoch;
+    private String term = "";
+    private long nextSeq;
+    private long mayActUntil;
+    private long answeredAt;
+    private long ackedAt;
+    private long advancedAt;
+    private long barrierAt;
+    private boolean caughtUp;
+
+    /** Append times of unacknowledged records, by sequence number. */
+    private final TreeMap<Long, Long> unacked = new TreeMap<>();
+
+    public LeadershipStateMachine(TermTimeouts times, String systemId) {
+        this.times = times;
+        this.systemId = systemId;
+    }
+
+    /**
+     * Starts a term after this replica has won the campaign. Returns why the term cannot begin; empty = the term has
+     * begun, and the caller must append a barrier with the decision stamp {@link #next}.
+     */
+    public Optional<TermEnd> granted(long granted, String termId, DecisionLogReducer reducer, long nanos) {
+        String logSystem = reducer.systemId().orElse(systemId);
+        if (!logSystem.equals(systemId)) {
+            return floor("the log is of system \"" + logSystem + "\", and this is \"" + systemId + "\"");
+        }
+        if (granted <= reducer.epoch()) {
+            return floor("epoch " + granted + " is not above " + reducer.epoch()
+                    + ", the highest of the log: etcd was replaced or restored; run: qonnect adopt-etcd");
+        }
+        if (reducer.isBehind()) {
+            return Optional.of(new TermEnd(
+                    TermEnd.Reason.NewerLog,
+                    "the log of decisions has records that only a newer version understands; bring this"
+                            + " replica to that version"));
+        }
+        phase = Phase.Starting;
+        epoch = granted;
+        term = termId;
+        nextSeq = 0;
+        caughtUp = false;
+        unacked.clear();
+        answeredAt = nanos;
+        ackedAt = nanos;
+        advancedAt = nanos;
+        barrierAt = nanos;
+        return Optional.empty();
+    }
+
+    private static Optional<TermEnd> floor(String detail) {
+        return Optional.of(new TermEnd(TermEnd.Reason.EpochFloor, detail));
+    }
+
+    /** Returns the stamp of the next record of this term. */
+    public Stamp next() {
+        return new Stamp(epoch, nextSeq);
+    }
+
+    /** Records that the next record is being appended. */
+    public void appended(long nanos) {
+        unacked.put(nextSeq, nanos);
+        nextSeq++;
+    }
+
+    public void acked(Stamp stamp, long nanos) {
+        if (stamp.epoch() == epoch) {
+            unacked.remove(stamp.seq());
+            ackedAt = nanos;
+        }
+    }
+
+    /** Handles a record read from the log. Returns why the term ends, if it does. */
+    public Optional<TermEnd> onDecisionRead(Decision decision, Verdict verdict) {
+        if (phase == Phase.Follower) {
+            return Optional.empty();
+        }
+        boolean own = decision.epoch() == epoch && decision.term().equals(term);
+        if (!own) {
+            return foreign(decision, verdict);
+        }
+        if (verdict == Verdict.Effective) {
+            if (phase == Phase.Starting) {
+                phase = Phase.Folding;
+            }
+            return Optional.empty();
+        }
+        if (verdict == Verdict.Duplicate) {
+            return Optional.empty();
+        }
+        boolean floor = decision.seq() == 0 && (verdict == Verdict.StaleEpoch || verdict == Verdict.ForeignSystem);
+        return Optional.of(new TermEnd(
+                floor ? TermEnd.Reason.EpochFloor : TermEnd.Reason.NotEffective,
+                "record " + decision.stamp().text() + " of this term came back as " + verdict));
+    }
+
+    private Optional<TermEnd> foreign(Decision decision, Verdict verdict) {
+        if (verdict != Verdict.Effective || decision.epoch() < epoch) {
+            return Optional.empty();
+        }
+        boolean higher = decision.epoch() > epoch;
+        return Optional.of(new TermEnd(
+                higher ? TermEnd.Reason.HigherEpoch : TermEnd.Reason.ForeignBarrier,
+                higher
+                        ? "epoch " + decision.epoch() + " of " + decision.lead() + " is above the own " + epoch
+                        : "the barrier of epoch " + epoch + " is that of " + decision.lead()));
+    }
+
+    /**
+     * Called when all inputs that existed when the term's first record (barrier) was acknowledged have been applied,
+     * whether or not the barrier was read back.
+     */
+    public void caughtUp() {
+        caughtUp = phase != Phase.Follower;
+    }
+
+    /**
+     * Enters the phase Leading if the term's first record (barrier) was read back and all inputs are applied. Returns
+     * whether this call changed the phase, which happens once per term.
+     */
+    public boolean tryStartLeading() {
+        if (phase != Phase.Folding || !caughtUp) {
+            return false;
+        }
+        phase = Phase.Leading;
+        return true;
+    }
+
+    /** Sets the time until which the lease allows acting. A later renewal resumes a paused term. */
+    public void renewed(long until) {
+        mayActUntil = until;
+    }
+
+    /**
+     * Handles the end offset of the log. Ends the term if the log ends before records that this replica had already
+     * read when it requested the offset.
+     */
+    public Optional<TermEnd> logEnd(long endOffset, long folded, long nanos) {
+        answeredAt = nanos;
+        return phase != Phase.Follower && endOffset < folded
+                ? Optional.of(new TermEnd(
+                        TermEnd.Reason.LogBehind, "the log ends at " + endOffset + ", and " + folded + " was folded"))
+                : Optional.empty();
+    }
+
+    /** Evaluates timeouts. Called after each round of inputs, which may not include all available inputs. */
+    public Optional<TermEnd> advance(long nanos) {
+        if (phase == Phase.Follower) {
+            return Optional.empty();
+        }
+        if (nanos - advancedAt > times.logSilence() / 2) {
+            // this replica was paused or busy for over half the timeout, so restart the timeout: an answer may be
+            // unread, and no new request was sent
+            answeredAt = nanos;
+            ackedAt = nanos;
+        }
+        advancedAt = nanos;
+        if (nanos - lastResponseAt() >= times.logSilence()) {
+            return silent("the leader of the log has not answered", nanos - lastResponseAt());
+        }
+        if (!unacked.isEmpty() && nanos - waitsSince() >= times.logSilence()) {
+            return silent("record " + epoch + "." + unacked.firstKey() + " is not acknowledged", nanos - waitsSince());
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the time of the last answer from the log's partition leader. Acknowledged appends count as answers,
+     * because during a burst a request for the end offset is queued behind the appends.
+     */
+    private long lastResponseAt() {
+        return Math.max(answeredAt, ackedAt);
+    }
+
+    /**
+     * Returns the time since which an append has been waiting without any acknowledgement. Every acknowledgement resets
+     * this time, because a log that is working through a burst is slow, not unresponsive.
+     */
+    private long waitsSince() {
+        return Math.max(ackedAt, unacked.firstEntry().getValue());
+    }
+
+    private static Optional<TermEnd> silent(String what, long nanos) {
+        return Optional.of(new TermEnd(TermEnd.Reason.LogSilent, what + " for " + nanos / 1_000_000 + " ms"));
+    }
+
+    /** Returns when {@link #advance} must be called at the latest; Long.MAX_VALUE for a follower. */
+    public long wakeAt() {
+        if (phase == Phase.Follower) {
+            return Long.MAX_VALUE;
+        }
+        long log = lastResponseAt() + times.logSilence();
+        return unacked.isEmpty() ? log : Math.min(log, waitsSince() + times.logSilence());
+    }
+
+    /**
+     * Whether another barrier (the leader's periodic marker in the decision log) must be appended now. Returns true
+     * once per interval.
+     */
+    public boolean barrierDue(long nanos) {
+        if (phase != Phase.Leading || nanos - barrierAt < times.barrierEvery()) {
+            return false;
+        }
+        barrierAt = nanos;
+        return true;
+    }
+
+    /** Ends the term and makes this replica a follower. */
+    public void end() {
+        phase = Phase.Follower;
+        unacked.clear();
+    }
+
+    /** Whether decisions may be made now: this replica leads, and its lease is valid. */
+    public boolean mayDecide(long nanos) {
+        return phase == Phase.Leading && nanos < mayActUntil;
+    }
+
+    /** Whether commands may be sent now: this term's first record was read back, and the lease is valid. */
+    public boolean maySend(long nanos) {
+        return (phase == Phase.Folding || phase == Phase.Leading) && nanos < mayActUntil;
+    }
+
+    public Phase phase() {
+        return phase;
+    }
+
+    public long epoch() {
+        return epoch;
+    }
+
+    public String term() {
+        return term;
+    }
+
+    /** Returns the number of unacknowledged records. */
+    public int inFlight() {
+        return unacked.size();
+    }
+}

@@ -1,0 +1,370 @@
+package io.qonnect.planner.liveness;
+
+import io.qonnect.planner.liveness.LivenessChange.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks the liveness of clusters ({@code Alive -> Suspected -> Lost -> Returning -> Alive}) from the monotonic times
+ * at which their heartbeats were received. A heartbeat that reports an unresponsive API server or no ready node counts
+ * as silence, because such a cluster cannot run new pods. A cluster without any heartbeat starts as Suspected. No I/O;
+ * not thread safe.
+ *
+ * <p>The timeout until Lost is extended in three cases. First, while heartbeats of live clusters arrive late
+ * ({@link HeartbeatDelayTracker}). Second, while the reports of a Suspected cluster cannot be read ({@link #readTo}), so that
+ * a broker failure does not make clusters Lost. Third, after an agent has announced a clean shutdown
+ * ({@link #awaitAgent}).
+ *
+ * <p>Two mechanisms prevent needless moves: the {@link FailoverCircuitBreaker}, and the hold time, for which a returned
+ * cluster must send heartbeats before it is Alive again. Each loss doubles the hold time, up to sixteenfold. A long
+ * period without a loss resets the hold time.
+ */
+public final class ClusterLivenessTracker {
+    private static final int MAX_DOUBLINGS = 4;
+
+    /**
+     * Length of the period without a loss after which earlier losses are forgotten, as a multiple of the shortest hold
+     * time.
+     */
+    private static final int QUIET_PERIOD_FACTOR = 32;
+
+    private final LivenessTimes times;
+    private final Map<String, ClusterLiveness> members = new TreeMap<>();
+    private final DeadlineQueue<String> deadlines = new DeadlineQueue<>();
+    private final HeartbeatDelayTracker heartbeatDelays;
+    private final FailoverCircuitBreaker stop;
+
+    /**
+     * Factor by which the timeout until Lost is extended after an agent shut down cleanly. The cluster keeps running,
+     * but the next agent may need time to pull its image, for example when the agent's node is drained.
+     */
+    private static final int NEXT_AGENT_FACTOR = 6;
+
+    /**
+     * Time until which decisions wait for a new heartbeat from clusters that are known only from heartbeats older than
+     * this process.
+     */
+    private long unsureUntil = Long.MIN_VALUE;
+
+    public ClusterLivenessTracker(LivenessTimes times) {
+        this.times = times;
+        this.heartbeatDelays = new HeartbeatDelayTracker(times.lostAfter());
+        this.stop = new FailoverCircuitBreaker(times.massShare(), members.values());
+    }
+
+    /** Starts to monitor a cluster, if it is not monitored yet. */
+    public void add(String cluster, long nanos) {
+        if (!members.containsKey(cluster)) {
+            members.put(cluster, new ClusterLiveness(nanos));
+            deadlines.set(cluster, nanos + times.lostAfter());
+        }
+    }
+
+    /** Stops monitoring a cluster. */
+    public void forget(String cluster) {
+        members.remove(cluster);
+        deadlines.clear(cluster);
+        heartbeatDelays.forget(cluster);
+    }
+
+    /**
+     * Handles a heartbeat that was written before this process started. Such a heartbeat shows only that the cluster
+     * was alive at some time; a new heartbeat must show that the cluster is still alive.
+     */
+    public void remembered(String cluster, long nanos) {
+        add(cluster, nanos);
+        ClusterLiveness member = member(cluster);
+        if (!member.state.receivesHeartbeats()) {
+            // reset the state to Suspected, because the cluster may have been declared Lost while the log was still
+            // being read
+            member.enter(ClusterState.Suspected, nanos);
+            member.hasSentHeartbeat = true;
+            member.lastHeartbeatAt = nanos;
+            deadlines.set(cluster, deadline(member, nanos));
+            // Use the maximum, because calls are not ordered by time: when the monitoring of a cluster starts, its
+            // earlier heartbeats are replayed with the times at which they were read.
+            unsureUntil = Math.max(unsureUntil, nanos + times.suspectedAfter());
+        }
+    }
+
+    /**
+     * Whether this process still expects the first new heartbeat from a cluster that was alive before. Decisions wait
+     * for that heartbeat.
+     */
+    public boolean awaitsFirstHeartbeat(long nanos) {
+        return nanos < unsureUntil
+                && members.values().stream().anyMatch(m -> m.hasSentHeartbeat && m.state == ClusterState.Suspected);
+    }
+
+    /**
+     * Handles a heartbeat that reports an unreachable API server. The heartbeat counts as silence, but events name the
+     * actual cause.
+     */
+    public void unanswered(String cluster, long nanos) {
+        fails(cluster, "the API server of " + cluster + " has not answered its agent", nanos);
+    }
+
+    /**
+     * Handles a heartbeat that reports no ready node. As in {@link #unanswered}, the heartbeat counts as silence, but
+     * events name the actual cause.
+     */
+    public void unready(String cluster, long nanos) {
+        fails(cluster, cluster + " has had no ready node", nanos);
+    }
+
+    private void fails(String cluster, String what, long nanos) {
+        add(cluster, nanos);
+        member(cluster).recordFailure(what, nanos);
+    }
+
+    /** Handles a heartbeat of a cluster that can run pods. */
+    public List<LivenessChange> recordHeartbeat(String cluster, long nanos) {
+        add(cluster, nanos);
+        ClusterLiveness member = member(cluster);
+        long silent = nanos - member.lastHeartbeatAt;
+        member.lastHeartbeatAt = nanos;
+        List<LivenessChange> changes = new ArrayList<>();
+        if (!member.hasSentHeartbeat) {
+            // first heartbeat: reset the loss count, because being declared Lost before the agent or the nodes were
+            // ready was no real loss
+            member.hasSentHeartbeat = true;
+            member.losses = 0;
+            member.enter(ClusterState.Alive, nanos);
+            changes.add(new LivenessChange(Kind.Appeared, cluster, cluster + " is heard for the first time"));
+        } else if (member.state != ClusterState.Lost && !member.awaitsAgent) {
+            heartbeatDelays.recordGap(cluster, silent, nanos);
+        }
+        switch (member.state) {
+            case Alive -> {}
+            case Suspected -> {
+                member.enter(ClusterState.Alive, nanos);
+                changes.add(new LivenessChange(
+                        Kind.Recovered, cluster, cluster + " is heard again after " + ClusterLiveness.text(silent)));
+            }
+            case Lost -> {
+                member.enter(ClusterState.Returning, nanos);
+                changes.add(new LivenessChange(
+                        Kind.Returning,
+                        cluster,
+                        cluster + " is heard again after " + ClusterLiveness.text(silent)
+                                + "; something new goes there after " + ClusterLiveness.text(holdTime(member))));
+            }
+            case Returning -> {
+                if (silent >= times.suspectedAfter()) {
+                    member.since = nanos;
+                } else if (nanos - member.since >= holdTime(member)) {
+                    changes.add(settle(cluster, member, nanos));
+                }
+            }
+        }
+        deadlines.set(cluster, deadline(member, nanos));
+        endMassFailure(changes, nanos);
+        return changes;
+    }
+
+    /** Sets whether the last heartbeat announced a clean shutdown of its agent. */
+    public void awaitAgent(String cluster, boolean stops) {
+        ClusterLiveness member = members.get(cluster);
+        if (member != null) {
+            member.awaitsAgent = stops;
+        }
+    }
+
+    /** Evaluates all timeouts up to the time {@code nanos}. */
+    public List<LivenessChange> advance(long nanos) {
+        List<LivenessChange> changes = new ArrayList<>();
+        List<String> due = deadlines.takeDue(nanos);
+        for (String cluster : due) {
+            ClusterLiveness member = member(cluster);
+            if (member.state == ClusterState.Alive && nanos - member.lastHeartbeatAt >= times.suspectedAfter()) {
+                member.suspect(nanos);
+                changes.add(new LivenessChange(
+                        Kind.Suspected,
+                        cluster,
+                        member.silence(cluster, nanos, times.suspectedAfter()) + "; nothing new goes there"));
+            }
+        }
+        for (String cluster : due) {
+            advance(cluster, member(cluster), nanos, changes);
+        }
+        return changes;
+    }
+
+    private void advance(String cluster, ClusterLiveness member, long nanos, List<LivenessChange> changes) {
+        long silent = nanos - member.lastHeartbeatAt;
+        boolean over = silent >= lostAfter(cluster, member, nanos)
+                && (member.state == ClusterState.Suspected || member.state == ClusterState.Returning);
+        if (over && !stop.forbidsLoss(changes)) {
+            lose(cluster, member, nanos, changes);
+        } else if (member.state == ClusterState.Returning
+                && silent < times.suspectedAfter()
+                && nanos - member.since >= holdTime(member)) {
+            changes.add(settle(cluster, member, nanos));
+        }
+        boolean waits = member.state == ClusterState.Lost || (over && stop.holds());
+        if (!waits) {
+            long normal = deadline(member, nanos);
+            boolean late = silent >= times.lostAfter() && !over;
+            deadlines.set(cluster, late ? member.lastHeartbeatAt + lostAfter(cluster, member, nanos) : normal);
+        }
+    }
+
+    /**
+     * Returns the silence after which a cluster is Lost. Heartbeat delays are evaluated only once the normal timeout
+     * has passed.
+     */
+    private long lostAfter(String cluster, ClusterLiveness member, long nanos) {
+        long least = (member.awaitsAgent ? NEXT_AGENT_FACTOR : 1) * times.lostAfter();
+        return nanos - member.lastHeartbeatAt < least
+                ? least
+                : heartbeatDelays.limitFor(cluster, member.unread(nanos), nanos);
+    }
+
+    /** Whether a cluster is Suspected and may still have unread reports. */
+    public boolean isUnread(String cluster) {
+        ClusterLiveness member = members.get(cluster);
+        return member != null && member.isUnread();
+    }
+
+    /** Records that all reports of a Suspected cluster have been read, which confirms that the cluster is silent. */
+    public void readTo(String cluster, long nanos) {
+        ClusterLiveness member = members.get(cluster);
+        if (member != null) {
+            member.readTo(nanos);
+        }
+    }
+
+    private void lose(String cluster, ClusterLiveness member, long nanos, List<LivenessChange> changes) {
+        member.lose(QUIET_PERIOD_FACTOR * times.returningFor(), nanos);
+        String why = member.hasSentHeartbeat
+                ? member.silence(cluster, nanos, times.suspectedAfter())
+                : cluster + " was never heard";
+        changes.add(new LivenessChange(Kind.Lost, cluster, why + " and counts as Lost"));
+    }
+
+    private LivenessChange settle(String cluster, ClusterLiveness member, long nanos) {
+        member.settle(nanos);
+        return new LivenessChange(
+                Kind.Returned, cluster, cluster + " has lived for " + ClusterLiveness.text(holdTime(member)));
+    }
+
+    private void endMassFailure(List<LivenessChange> changes, long nanos) {
+        if (stop.endIfRecovered()) {
+            changes.add(new LivenessChange(
+                    Kind.MassFailureOver,
+                    null,
+                    "enough clusters are heard again; " + stop.countSilent() + " are still silent"));
+            wakeSilent(nanos);
+        }
+    }
+
+    /**
+     * Ends the mass-failure block on failovers on an operator's request: clusters past their timeout become Lost now.
+     */
+    public List<LivenessChange> resume(long nanos) {
+        List<LivenessChange> changes = new ArrayList<>();
+        if (!stop.ends()) {
+            return changes;
+        }
+        changes.add(new LivenessChange(
+                Kind.MassFailureOver,
+                null,
+                "an operator resumed; " + stop.countSilent() + " clusters are still silent"));
+        members.forEach((cluster, member) -> {
+            boolean mayBeLost = member.state == ClusterState.Suspected || member.state == ClusterState.Returning;
+            if (mayBeLost && nanos - member.lastHeartbeatAt >= times.lostAfter()) {
+                lose(cluster, member, nanos, changes);
+                deadlines.clear(cluster);
+            }
+        });
+        return changes;
+    }
+
+    /**
+     * Restarts all timeouts after this process was paused or lagged. Lost clusters stay Lost until their next
+     * heartbeat.
+     */
+    public void restart(long nanos) {
+        members.forEach((cluster, member) -> {
+            if (member.state != ClusterState.Lost) {
+                member.lastHeartbeatAt = Math.max(member.lastHeartbeatAt, nanos);
+                deadlines.set(cluster, deadline(member, nanos));
+            }
+        });
+    }
+
+    private void wakeSilent(long nanos) {
+        members.forEach((cluster, member) -> {
+            if (member.state == ClusterState.Suspected || member.state == ClusterState.Returning) {
+                deadlines.set(cluster, Math.max(nanos, deadline(member, nanos)));
+            }
+        });
+    }
+
+    private long deadline(ClusterLiveness member, long nanos) {
+        return switch (member.state) {
+            case Alive -> member.lastHeartbeatAt + times.suspectedAfter();
+            case Suspected -> member.lastHeartbeatAt + times.lostAfter();
+            case Returning -> {
+                // a Returning cluster becomes Alive at the end of its hold time only if its last heartbeat is recent;
+                // otherwise its next deadline is the timeout until Lost
+                long settles = Math.max(nanos + 1, member.since + holdTime(member));
+                yield settles - member.lastHeartbeatAt < times.suspectedAfter()
+                        ? settles
+                        : member.lastHeartbeatAt + times.lostAfter();
+            }
+            case Lost -> Long.MAX_VALUE;
+        };
+    }
+
+    private long holdTime(ClusterLiveness member) {
+        return times.returningFor() << Math.min(MAX_DOUBLINGS, Math.max(0, member.losses - 1));
+    }
+
+    /** Returns the state of a cluster; Suspected if no heartbeat was ever received. */
+    public ClusterState state(String cluster) {
+        ClusterLiveness member = members.get(cluster);
+        return member == null ? ClusterState.Suspected : member.state;
+    }
+
+    /** Returns when the cluster entered its current state; empty = unknown cluster. */
+    public OptionalLong since(String cluster) {
+        ClusterLiveness member = members.get(cluster);
+        return member == null ? OptionalLong.empty() : OptionalLong.of(member.since);
+    }
+
+    /**
+     * Returns why the cluster does not count as alive although its agent sends heartbeats; null = there is no problem,
+     * or the agent is silent.
+     */
+    public @Nullable String unhealthyReason(String cluster, long nanos) {
+        ClusterLiveness member = members.get(cluster);
+        return member == null ? null : member.reportedProblem(nanos, times.suspectedAfter());
+    }
+
+    /**
+     * Returns the mass-failure block on failovers if it is in force: too many clusters became silent at once, and none
+     * is declared Lost.
+     */
+    public Optional<LivenessChange> massFailure() {
+        return stop.asChange();
+    }
+
+    /** Returns when {@link #advance} must be called at the latest. */
+    public OptionalLong next() {
+        return deadlines.next();
+    }
+
+    private ClusterLiveness member(String cluster) {
+        ClusterLiveness member = members.get(cluster);
+        if (member == null) {
+            throw new IllegalStateException("cluster " + cluster + " has a deadline and is not known");
+        }
+        return member;
+    }
+}

@@ -1,0 +1,81 @@
+package io.qonnect.planner.liveness;
+
+import io.qonnect.planner.liveness.LivenessChange.Kind;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Prevents clusters from being declared Lost during an apparent mass failure. The breaker trips when at least two
+ * clusters are silent together, and the silent clusters exceed a given share of all clusters that are not Lost. The
+ * fault is then probably on the leader's side. It resets when enough heartbeats arrive again or an operator resumes.
+ */
+final class FailoverCircuitBreaker {
+    private final double share;
+    private final Collection<ClusterLiveness> members;
+    private boolean tripped;
+
+    /**
+     * Creates a circuit breaker that has not tripped.
+     *
+     * @param share maximum share of silent clusters, 0 to 1
+     * @param members live view of all clusters
+     */
+    FailoverCircuitBreaker(double share, Collection<ClusterLiveness> members) {
+        this.share = share;
+        this.members = members;
+    }
+
+    boolean holds() {
+        return tripped;
+    }
+
+    /** Whether no cluster may become Lost now. Trips the breaker if too many clusters are silent. */
+    boolean forbidsLoss(List<LivenessChange> changes) {
+        if (!tripped && tooMany()) {
+            tripped = true;
+            asChange().ifPresent(changes::add);
+        }
+        return tripped;
+    }
+
+    /** Allows failovers again if enough clusters send heartbeats. Returns whether this call unblocked them. */
+    boolean endIfRecovered() {
+        return !tooMany() && ends();
+    }
+
+    /** Allows failovers again. Returns whether they were blocked. */
+    boolean ends() {
+        boolean wasTripped = tripped;
+        tripped = false;
+        return wasTripped;
+    }
+
+    /** Returns the liveness change that announces the mass failure; empty = failovers are not blocked. */
+    Optional<LivenessChange> asChange() {
+        return tripped
+                ? Optional.of(new LivenessChange(
+                        Kind.MassFailure,
+                        null,
+                        countSilent() + " of " + countNotLost()
+                                + " clusters are silent at once, more than the share of " + share
+                                + "; none is declared Lost until they are heard again or an operator resumes"))
+                : Optional.empty();
+    }
+
+    private boolean tooMany() {
+        return countSilent() >= 2 && countSilent() > share * countNotLost();
+    }
+
+    long countSilent() {
+        return members.stream()
+                .filter(m -> m.hasSentHeartbeat && m.state == ClusterState.Suspected)
+                .count();
+    }
+
+    private long countNotLost() {
+        return members.stream()
+                .filter(m -> m.hasSentHeartbeat && m.state != ClusterState.Lost)
+                .count();
+    }
+}

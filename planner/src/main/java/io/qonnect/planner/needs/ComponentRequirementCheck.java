@@ -1,0 +1,93 @@
+package io.qonnect.planner.needs;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.reading.manifest.Kind;
+import io.qonnect.kb.camel.CamelManifestInspector;
+import io.qonnect.kb.cluster.ServedApi;
+import io.qonnect.planner.selection.ClusterAvailability.ExclusionReason;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds what a cluster lacks to run a component, based on the reports of the cluster's agent. A cluster whose agent
+ * reports nothing is not excluded.
+ */
+public final class ComponentRequirementCheck {
+    /** Reason codes for a missing requirement, as written in records. */
+    public static final String NO_KIND = "KindNotServed";
+
+    public static final String NO_OPERATOR = "NoOperator";
+    public static final String NO_KAMELET = "NoKamelet";
+
+    private ComponentRequirementCheck() {}
+
+    /**
+     * Returns the first requirement that a cluster lacks; null = none is known to be missing.
+     *
+     * @param namespace namespace of the application
+     * @param api the API that the cluster reports; null = none is reported
+     * @param isSeen whether any cluster reports a given operator. An operator that no cluster reports may be installed
+     *     in a way that agents cannot detect, so all clusters that serve the kind are tried
+     */
+    public static @Nullable ExclusionReason missingRequirement(
+            ComponentSpec component,
+            String namespace,
+            String cluster,
+            @Nullable ServedApi api,
+            Predicate<String> isSeen) {
+        if (api == null) {
+            return null;
+        }
+        for (JsonNode manifest : component.manifests()) {
+            String apiVersion = manifest.path("apiVersion").asText();
+            String kind = manifest.path("kind").asText();
+            if (Kind.of(apiVersion, kind).filter(Kind::isThirdParty).isEmpty()) {
+                continue;
+            }
+            if (!api.serves(apiVersion, kind)) {
+                return new ExclusionReason(NO_KIND, cluster + " does not serve " + kind + " of " + apiVersion);
+            }
+            for (String operator : operators(manifest)) {
+                if (api.operators() != null && !api.operators().contains(operator) && isSeen.test(operator)) {
+                    return new ExclusionReason(
+                            NO_OPERATOR, cluster + " has no operator of " + operator + " that works");
+                }
+            }
+            List<String> missing = missingKamelets(manifest, component, namespace, api.kamelets());
+            if (!missing.isEmpty()) {
+                return new ExclusionReason(NO_KAMELET, cluster + " has no Kamelet " + String.join(", ", missing));
+            }
+        }
+        return null;
+    }
+
+    private static List<String> operators(JsonNode manifest) {
+        if (CamelManifestInspector.isIntegration(manifest)) {
+            return CamelManifestInspector.isScaledByKeda(manifest)
+                    ? List.of(ServedApi.CAMEL_K, ServedApi.KEDA)
+                    : List.of(ServedApi.CAMEL_K);
+        }
+        return manifest.path("apiVersion").asText().startsWith("keda.sh/") ? List.of(ServedApi.KEDA) : List.of();
+    }
+
+    private static List<String> missingKamelets(
+            JsonNode manifest, ComponentSpec component, String namespace, @Nullable List<String> installed) {
+        if (installed == null || !CamelManifestInspector.isIntegration(manifest)) {
+            return List.of();
+        }
+        Set<String> usable = new HashSet<>(installed);
+        component.manifests().stream()
+                .filter(CamelManifestInspector::isKamelet)
+                .forEach(own ->
+                        usable.add(namespace + "/" + own.at("/metadata/name").asText()));
+        return CamelManifestInspector.kamelets(manifest).stream()
+                .filter(name -> !usable.contains(name)
+                        && !usable.contains(namespace + "/" + name)
+                        && !usable.contains(name.substring(name.indexOf('/') + 1)))
+                .toList();
+    }
+}

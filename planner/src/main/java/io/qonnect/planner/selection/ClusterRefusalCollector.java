@@ -1,0 +1,89 @@
+package io.qonnect.planner.selection;
+
+import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.planner.selection.ClusterAvailability.ExclusionReason;
+import io.qonnect.qos.filter.RejectionCode;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects why no cluster can take a component now, and which clusters the next score sheet must omit. A sheet lists
+ * only the best clusters, so an unlisted cluster may fit even if no listed cluster does.
+ */
+final class ClusterRefusalCollector {
+    private static final String FAILED = "Failed";
+    private static final String PASSED_OVER = RejectionCode.PASSED_OVER.text();
+
+    private final Map<String, Integer> reasons;
+    private final Map<String, String> texts = new TreeMap<>();
+    private final Set<String> rejectedClusters = new TreeSet<>();
+    private final boolean unlisted;
+    private boolean hasLastingReason;
+    private boolean needsRelisting;
+
+    /** Collects the refusal reasons of all candidates in the score sheet, after no candidate was chosen. */
+    ClusterRefusalCollector(
+            ComponentScores scores,
+            FailedPlacementAttempts failedAttempts,
+            Function<String, @Nullable ExclusionReason> refuses) {
+        reasons = new TreeMap<>(scores.reasons());
+        unlisted = scores.feasible() > scores.candidates().size();
+        // only the leader that asked the Score stage to omit clusters knows their names, so a new leader asks Score to
+        // list those clusters again
+        needsRelisting = failedAttempts.full().isEmpty() && reasons.containsKey(PASSED_OVER);
+        for (Candidate candidate : scores.candidates()) {
+            addListed(candidate.cluster(), refuses.apply(candidate.cluster()));
+        }
+        for (String earlier : failedAttempts.full()) {
+            if (!rejectedClusters.contains(earlier)) {
+                addOmitted(
+                        earlier, refuses.apply(earlier), failedAttempts.failed().get(earlier));
+            }
+        }
+    }
+
+    private void addListed(String cluster, @Nullable ExclusionReason exclusion) {
+        String code = exclusion == null ? FAILED : exclusion.code();
+        hasLastingReason |= !RejectionCode.isTransient(code);
+        reasons.merge(code, 1, Integer::sum);
+        rejectedClusters.add(cluster);
+    }
+
+    /**
+     * Handles a cluster that was omitted from the score sheet. The sheet counts the cluster under the generic reason
+     * PassedOver, which this method replaces with the actual reason.
+     */
+    private void addOmitted(String cluster, @Nullable ExclusionReason exclusion, @Nullable String failure) {
+        if (exclusion == null && failure == null) {
+            needsRelisting = true;
+            return;
+        }
+        rejectedClusters.add(cluster);
+        texts.put(cluster, exclusion == null ? String.valueOf(failure) : exclusion.text());
+        if (reasons.containsKey(PASSED_OVER)) {
+            reasons.computeIfPresent(PASSED_OVER, (code, count) -> count == 1 ? null : count - 1);
+            reasons.merge(exclusion == null ? FAILED : exclusion.code(), 1, Integer::sum);
+        }
+    }
+
+    /** Returns the number of clusters by reason code. */
+    Map<String, Integer> reasons() {
+        return reasons;
+    }
+
+    /** Returns why the omitted clusters cannot take the component, by cluster. */
+    Map<String, String> texts() {
+        return texts;
+    }
+
+    /** Returns all clusters that the next score sheet must omit; null = no other cluster can be listed. */
+    @Nullable
+    Set<String> full() {
+        return needsRelisting || (hasLastingReason && unlisted) ? rejectedClusters : null;
+    }
+}

@@ -1,0 +1,45 @@
+package io.qonnect.planner.selection;
+
+import io.qonnect.kb.cluster.Resources;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The present cluster of a component.
+ *
+ * @param cluster name of the cluster
+ * @param request total request of the component there
+ * @param replicas number of replicas there
+ * @param mayMove whether the component may move to a better-scoring cluster
+ * @param newWish whether the application version is newer than the placement. This matters if the cluster is no longer
+ *     a candidate: with a new version, any candidate is better; otherwise the component stays, because a cordoned or
+ *     full cluster does not affect running copies
+ * @param leave why the component must leave regardless of scores; null = the component may stay
+ */
+public record CurrentPlacement(
+        String cluster,
+        Resources request,
+        int replicas,
+        boolean mayMove,
+        boolean newWish,
+        @Nullable String leave) {
+    /**
+     * Returns the request of one replica plus the request of the component's Jobs.
+     *
+     * @param once the part of the total request that belongs to Jobs, capped at the total; null = none
+     */
+    Resources ofOneReplica(@Nullable Resources once) {
+        int count = Math.max(1, replicas);
+        Resources replicated = once == null ? request : request.minus(once).maxWith(Resources.ZERO);
+        return new Resources(
+                        replicated.cpuMillis() / count,
+                        replicated.memoryBytes() / count,
+                        replicated.storageBytes() / count,
+                        replicated.pods() / count)
+                .plus(request.minus(replicated));
+    }
+
+    /** Returns a copy of this record without the reason to leave. */
+    public CurrentPlacement withoutReasonToLeave() {
+        return new CurrentPlacement(cluster, request, replicas, mayMove, newWish, null);
+    }
+}

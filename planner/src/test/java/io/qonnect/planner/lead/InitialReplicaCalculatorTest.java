@@ -1,0 +1,52 @@
+package io.qonnect.planner.lead;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.report.CopyCondition;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class InitialReplicaCalculatorTest {
+    private final LeadFixture lead = new LeadFixture();
+
+    private void movesWithTwoPods(String beside) {
+        ComponentSpec plain = StartDeadlineCalculatorTest.front("{}");
+        List<JsonNode> manifests = new ArrayList<>(plain.manifests());
+        manifests.add(Json.mapper().createObjectNode().put("kind", beside));
+        ComponentSpec front = new ComponentSpec(
+                plain.name(),
+                plain.tiers(),
+                plain.replicas(),
+                plain.request(),
+                plain.affinity(),
+                plain.connectivity(),
+                manifests);
+        lead.cluster("a");
+        lead.cluster("b");
+        lead.wish(ShopWishes.wish(new SpecBuilder().component(front).only(Objective.energy), 1));
+        lead.sheet("front a=0.9 b=0.5");
+        lead.settle();
+        lead.says("front", "a", CopyCondition.Available, "Scaled", "it has two pods now");
+        lead.sheet("front b=0.9 a=0.5");
+    }
+
+    @Test
+    void startsWithReplicasOfPreviousCopy() {
+        movesWithTwoPods("HorizontalPodAutoscaler");
+        assertThat(lead.the("front", "b").replicas()).isEqualTo(2);
+        assertThat(lead.the("front", "b").request())
+                .isEqualTo(lead.the("front", "a").request().times(2));
+    }
+
+    @Test
+    void startsOtherComponentsAsWished() {
+        movesWithTwoPods("Service");
+        assertThat(lead.the("front", "b").replicas()).isEqualTo(1);
+    }
+}

@@ -1,0 +1,83 @@
+package io.qonnect.qos.explain;
+
+import io.qonnect.kb.cluster.FactState;
+import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.ScoreTerm;
+import io.qonnect.qos.objective.AmountFormatter;
+import io.qonnect.qos.objective.Objectives;
+import java.util.Map;
+
+/**
+ * Computes how much a move to another cluster improves raw values such as price and power. Scores cannot show this,
+ * because two clusters with nearly equal values may score 1 and 0.
+ *
+ * <p>The gain is the weighted sum of the relative improvements of all objectives, in per cent. Each improvement is the
+ * difference of the two values divided by the larger magnitude. For example, a price that falls from 10 to 8 with a
+ * weight of 0.5 adds a gain of 10 %. The move back has the same gain with the opposite sign.
+ *
+ * <p>An objective that combines several metrics without a common unit, such as performance, uses the mean improvement
+ * of those metrics. If a value is stale or unknown, the difference of the normalised scores is used.
+ */
+public final class RelativeGainCalculator {
+    private static final double SMALL = 1;
+
+    private RelativeGainCalculator() {}
+
+    /**
+     * Returns the gain of a move in per cent, -100 to 100; negative when the current cluster is better. Objectives that
+     * only one of the two candidates has are ignored.
+     */
+    public static double percent(Candidate offer, Candidate present) {
+        double sum = 0;
+        for (ScoreTerm ownTerm : offer.terms()) {
+            for (ScoreTerm current : present.terms()) {
+                if (ownTerm.objective().equals(current.objective())) {
+                    sum += ownTerm.weight() * advantage(ownTerm, current);
+                }
+            }
+        }
+        return 100 * sum;
+    }
+
+    /** Formats a gain, such as {@code a gain of 6.4 %}, or {@code no gain} when it is not positive. */
+    public static String text(double percent) {
+        if (percent <= 0) {
+            return "no gain";
+        }
+        return "a gain of "
+                + (percent < SMALL ? AmountFormatter.number(percent) + " %" : AmountFormatter.percent(percent));
+    }
+
+    /** Returns by how much {@code ownTerm} is better than {@code current}, from -1 to 1. */
+    public static double advantage(ScoreTerm ownTerm, ScoreTerm current) {
+        Double a = ownTerm.raw();
+        Double b = current.raw();
+        if (a == null || b == null || ownTerm.state() != FactState.Fresh || current.state() != FactState.Fresh) {
+            return ownTerm.normalized() - current.normalized();
+        }
+        double lead = ownTerm.unit().isEmpty() && !ownTerm.objective().isMetric()
+                ? meanRelativeDifference(ownTerm.parts(), current.parts())
+                : share(a, b, Math.min(ownTerm.negligible(), current.negligible()));
+        // for a custom metric, the scores show whether higher or lower is better
+        return Objectives.higherIsBetter(ownTerm.objective())
+                .map(higher -> higher ? lead : -lead)
+                .orElseGet(() -> Math.abs(lead) * Math.signum(ownTerm.normalized() - current.normalized()));
+    }
+
+    private static double meanRelativeDifference(Map<String, Double> offerValues, Map<String, Double> current) {
+        return offerValues.entrySet().stream()
+                .mapToDouble(part -> share(part.getValue(), current.getOrDefault(part.getKey(), part.getValue()), 0))
+                .average()
+                .orElse(0);
+    }
+
+    /**
+     * Returns the difference relative to the larger magnitude, -1 to 1; positive when the first value is greater.
+     *
+     * @param negligible lower bound for the divisor
+     */
+    public static double share(double a, double b, double negligible) {
+        double size = Math.max(negligible, Math.max(Math.abs(a), Math.abs(b)));
+        return a == b ? 0 : Math.max(-1, Math.min(1, (a - b) / size));
+    }
+}

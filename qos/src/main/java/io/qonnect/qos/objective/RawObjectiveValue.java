@@ -1,0 +1,83 @@
+package io.qonnect.qos.objective;
+
+import io.qonnect.kb.cluster.FactState;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The value of one cluster for one objective.
+ *
+ * @param value value in {@link #unit}; null when nothing is known, the last known value when Stale
+ * @param state only Fresh values and the last value of a reading are compared
+ * @param source origin of the value
+ * @param observedAt time of observation; for a composite, that of its oldest part; null when declared or unknown
+ * @param parts values of a composite's parts, by metric id; otherwise empty
+ * @param negligible magnitude below which such values count as negligible
+ * @param live the readings that the value is computed from; null = there are none, or the value cannot be compared
+ */
+public record RawObjectiveValue(
+        @Nullable Double value,
+        String unit,
+        FactState state,
+        String source,
+        @Nullable Instant observedAt,
+        Map<String, Double> parts,
+        double negligible,
+        @Nullable LiveInputs live) {
+
+    static final RawObjectiveValue UNKNOWN =
+            new RawObjectiveValue(null, "", FactState.Unknown, "none", null, Map.of(), 0, null);
+
+    /**
+     * How a value depends on time-varying readings, such as electricity prices.
+     *
+     * @param changes the future times at which one of the readings changes
+     */
+    public record LiveInputs(ObjectiveFormula formula, List<Instant> changes) {}
+
+    public RawObjectiveValue {
+        parts = Collections.unmodifiableMap(new TreeMap<>(parts));
+    }
+
+    /**
+     * Returns the value to compare; NaN = there is none. A reading keeps its last value when its source is lost, so
+     * that losing a source does not change the ranking.
+     */
+    public double comparable() {
+        return value != null && (state == FactState.Fresh || live != null) ? value : Double.NaN;
+    }
+
+    /** Whether the value is known, but its unit or currency differs from that of the other clusters. */
+    public boolean isInOtherUnit() {
+        return value != null && state == FactState.Unknown;
+    }
+
+    /**
+     * Marks values as Unknown if they are not in the most frequent unit. If several units are equally frequent, the
+     * euro is preferred, and otherwise the alphabetically first unit.
+     */
+    static List<RawObjectiveValue> inOneUnit(List<RawObjectiveValue> values) {
+        Map<String, Integer> counts = new TreeMap<>();
+        values.stream()
+                .filter(raw -> !Double.isNaN(raw.comparable()))
+                .forEach(raw -> counts.merge(raw.unit, 1, Integer::sum));
+        if (counts.size() < 2) {
+            return values;
+        }
+        String usual = Collections.max(
+                counts.keySet(),
+                Comparator.comparing((String unit) -> counts.getOrDefault(unit, 0))
+                        .thenComparing(unit -> unit.startsWith("EUR")));
+        return values.stream()
+                .map(raw -> raw.unit.equals(usual)
+                        ? raw
+                        : new RawObjectiveValue(
+                                raw.value, raw.unit, FactState.Unknown, raw.source, raw.observedAt, raw.parts, 0, null))
+                .toList();
+    }
+}

@@ -1,0 +1,196 @@
+package io.qonnect.qos.sheet;
+
+import io.qonnect.kb.cluster.FactState;
+import io.qonnect.kb.cluster.ValueTrend;
+import io.qonnect.kb.score.Offers;
+import io.qonnect.kb.score.Offers.Offer;
+import io.qonnect.qos.explain.RelativeGainCalculator;
+import io.qonnect.qos.objective.RawObjectiveValue;
+import io.qonnect.qos.sheet.ScoredCluster.ObjectiveScore;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Evaluates the moves of a running component when values come from readings, or when total scores tie. A cluster is
+ * offered as a move target if it meets three conditions. First, the cluster ranks above the current cluster. Second,
+ * the move gains enough even when the cluster's worst recent values are compared with the current cluster's best recent
+ * values. Third, the move {@link MoveSavingsEstimator saves more than it costs}. A gain that is announced for the next
+ * hour also counts, because leaving before a price jump is cheaper than leaving afterwards.
+ */
+final class MoveTargetEvaluator {
+
+    private static final int MAX_OFFERS = 4;
+    private static final Duration LOOKAHEAD = Duration.ofHours(1);
+
+    private final ScoreRequest request;
+    private final Duration moveTime;
+    private final ScoredCluster present;
+    private final boolean live;
+
+    private MoveTargetEvaluator(ScoreRequest request, String component, ScoredCluster present, boolean live) {
+        this.request = request;
+        this.moveTime = request.timing().moveTime(component);
+        this.present = present;
+        this.live = live;
+    }
+
+    /**
+     * Returns the worthwhile moves to better clusters; null = the leader can evaluate moves from the per-objective
+     * scores alone.
+     */
+    static @Nullable Offers offers(ScoreRequest request, String component, List<ScoredCluster> ranked) {
+        boolean live =
+                ranked.stream().flatMap(cluster -> cluster.parts().stream()).anyMatch(MoveTargetEvaluator::isLive);
+        Set<String> places = request.presentOf(component);
+        ScoredCluster present = ranked.stream()
+                .filter(cluster -> places.equals(Set.of(cluster.cluster())))
+                .findFirst()
+                .orElse(null);
+        if (present == null) {
+            return live ? Offers.NONE : null;
+        }
+        List<ScoredCluster> alternatives = ranked.stream()
+                .filter(cluster -> cluster.tierRank() == present.tierRank() && cluster.broken() == present.broken())
+                .filter(cluster ->
+                        cluster.equals(present) || !request.fullOf(component).contains(cluster.cluster()))
+                .toList();
+        MoveTargetEvaluator evaluator = new MoveTargetEvaluator(request, component, present, live);
+        List<ScoredCluster> better = alternatives.subList(0, alternatives.indexOf(present)).stream()
+                .filter(cluster -> live || cluster.total() > present.total() || evaluator.hasNewValues(cluster))
+                .toList();
+        return live || better.stream().anyMatch(cluster -> cluster.total() == present.total())
+                ? evaluator.evaluate(better, alternatives)
+                : null;
+    }
+
+    private static boolean isLive(ObjectiveScore part) {
+        return part.raw().live() != null || part.raw().isInOtherUnit();
+    }
+
+    private boolean hasNewValues(ScoredCluster other) {
+        List<String> metrics = present.parts().stream()
+                .flatMap(part -> part.model().metrics().stream())
+                .toList();
+        return request.timing().hasChanged(other.cluster(), metrics)
+                || request.timing().hasChanged(present.cluster(), metrics);
+    }
+
+    private Offers evaluate(List<ScoredCluster> better, List<ScoredCluster> alternatives) {
+        double minImprovement = request.spec().minImprovementPercent();
+        Map<String, Double> gains = new HashMap<>();
+        better.forEach(cluster -> gains.put(cluster.cluster(), gain(cluster, null)));
+        for (ScoredCluster alternative : alternatives) {
+            upcomingChanges(alternative)
+                    .forEach(time -> gains.merge(alternative.cluster(), gain(alternative, time), Math::max));
+        }
+        gains.values().removeIf(gain -> gain < minImprovement || gain <= 0);
+        List<ScoredCluster> gaining = alternatives.stream()
+                .filter(cluster -> gains.containsKey(cluster.cluster()))
+                .toList();
+        List<ScoredCluster> paying = gaining;
+        if (live && !gaining.isEmpty()) {
+            Map<String, Double> savings = MoveSavingsEstimator.savings(
+                    alternatives, present, request.timing().now(), moveTime);
+            paying = gaining.stream()
+                    .filter(cluster -> savings.getOrDefault(cluster.cluster(), 0.0) > 0)
+                    .sorted(Comparator.comparing(cluster -> -savings.getOrDefault(cluster.cluster(), 0.0)))
+                    .toList();
+        }
+        List<Offer> offers = paying.stream()
+                .limit(MAX_OFFERS)
+                .map(cluster ->
+                        new Offer(cluster.cluster(), Math.rint(gains.getOrDefault(cluster.cluster(), 0.0) * 10) / 10))
+                .toList();
+        return new Offers(
+                present.cluster(),
+                offers,
+                offers.isEmpty() && live && !better.isEmpty() ? heldBack(better.get(0)) : null);
+    }
+
+    private @Nullable String heldBack(ScoredCluster best) {
+        String head = best.cluster() + " scores better, but ";
+        double minImprovement = request.spec().minImprovementPercent();
+        if (gain(best, null) >= minImprovement) {
+            return head + "a move of " + moveTime.toSeconds() + " s would not pay before the values turn.";
+        }
+        if (RelativeGainCalculator.percent(best.candidate(true), present.candidate(true)) < minImprovement) {
+            return null;
+        }
+        if (Stream.concat(best.parts().stream(), present.parts().stream())
+                .anyMatch(part -> part.raw().state() != FactState.Fresh)) {
+            return head + "a value of one of the two clusters is not known now, and a move needs both.";
+        }
+        return head + "has not been better for long enough: the readings have just changed, or they swing.";
+    }
+
+    /**
+     * Returns the times within the next hour at which a value of the alternative cluster or of the current cluster is
+     * expected to change.
+     */
+    private Stream<Instant> upcomingChanges(ScoredCluster alternative) {
+        Instant end = request.timing().now().plus(LOOKAHEAD);
+        return Stream.concat(alternative.parts().stream(), present.parts().stream())
+                .flatMap(part -> Stream.ofNullable(part.raw().live()))
+                .flatMap(readings -> readings.changes().stream())
+                .filter(time -> time.isAfter(request.timing().now()) && !time.isAfter(end))
+                .distinct();
+    }
+
+    /**
+     * Returns a conservative estimate of the gain of a move, in per cent.
+     *
+     * @param time a future time, for which announced values are used but forecasts are not; null = now
+     */
+    private double gain(ScoredCluster offer, @Nullable Instant time) {
+        double sum = 0;
+        for (int i = 0; i < offer.parts().size(); i++) {
+            sum += offer.parts().get(i).weight()
+                    * advantage(offer.parts().get(i), present.parts().get(i), time);
+        }
+        return 100 * sum;
+    }
+
+    private static double advantage(ObjectiveScore offer, ObjectiveScore current, @Nullable Instant time) {
+        if (!isLive(offer) && !isLive(current)) {
+            return RelativeGainCalculator.advantage(offer.term(), current.term());
+        }
+        boolean higher = offer.model().higherIsBetter();
+        double offerValue = recent(offer.raw(), !higher, time);
+        double now = recent(current.raw(), higher, time);
+        if (Double.isNaN(offerValue) || Double.isNaN(now)) {
+            return 0;
+        }
+        double more = RelativeGainCalculator.share(
+                offerValue,
+                now,
+                Math.min(offer.raw().negligible(), current.raw().negligible()));
+        double lead = higher ? more : -more;
+        return offer.raw().state() == FactState.Fresh ? lead : Math.min(0, lead);
+    }
+
+    /** Computes a value from the highest or the lowest recent values of its readings. */
+    private static double recent(RawObjectiveValue raw, boolean highest, @Nullable Instant time) {
+        RawObjectiveValue.LiveInputs readings = raw.live();
+        return readings == null
+                ? raw.comparable()
+                : readings.formula().apply(fact -> {
+                    ValueTrend trend = fact.course();
+                    if (trend == null) {
+                        return Objects.requireNonNull(fact.value());
+                    }
+                    double recent =
+                            highest ? trend.recent().high() : trend.recent().low();
+                    return time != null && trend.outlook() == ValueTrend.Outlook.Calendar
+                            ? trend.valueAt(time, recent)
+                            : recent;
+                });
+    }
+}

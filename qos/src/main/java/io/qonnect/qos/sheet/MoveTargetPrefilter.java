@@ -1,0 +1,133 @@
+package io.qonnect.qos.sheet;
+
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.Constraint;
+import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.application.QosSpec;
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.FactState;
+import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.ScoreTerm;
+import io.qonnect.qos.explain.RelativeGainCalculator;
+import io.qonnect.qos.filter.ConstraintFilter;
+import io.qonnect.qos.filter.FilterInput;
+import io.qonnect.qos.filter.TierFilter;
+import io.qonnect.qos.objective.ObjectiveCalculator;
+import io.qonnect.qos.objective.Objectives;
+import io.qonnect.qos.objective.RawObjectiveValue;
+import io.qonnect.qos.objective.ScoredResourceDemand;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Rules out move targets without ranking the clusters, which is much faster than ranking. The gain of a move depends on
+ * only two clusters, so a cluster that gains too little cannot be a target, however the other clusters rank. Nothing is
+ * ruled out if a value is a reading, is unknown, or depends on the other clusters. Not thread safe.
+ */
+public final class MoveTargetPrefilter {
+    /** Allowance for rounding, in per cent. */
+    private static final double SLACK = 1e-6;
+
+    private final List<ClusterProfile> profiles;
+    private final Map<String, Integer> positions = new HashMap<>();
+    private final Map<Column, Values> columns = new HashMap<>();
+
+    private record Column(Objective objective, ScoredResourceDemand demand) {}
+
+    /**
+     * The values of all clusters for one objective.
+     *
+     * @param terms each cluster's value, by cluster index; empty = the value is a reading, is unknown, or depends on
+     *     other clusters
+     */
+    private record Values(List<Optional<ScoreTerm>> terms, Map<Integer, double[]> leads) {
+        /** Returns the advantage of every cluster over the current one; NaN = unknown. */
+        double[] advantagesOver(int present) {
+            return leads.computeIfAbsent(
+                    present,
+                    none -> terms.stream()
+                            .mapToDouble(term -> term.flatMap(offer -> terms.get(present)
+                                            .map(current -> RelativeGainCalculator.advantage(offer, current)))
+                                    .orElse(Double.NaN))
+                            .toArray());
+        }
+    }
+
+    /**
+     * Creates a prefilter. The prefilter stays valid until a cluster profile changes in anything other than capacity.
+     */
+    public MoveTargetPrefilter(Collection<ClusterProfile> profiles) {
+        this.profiles = List.copyOf(profiles);
+        this.profiles.forEach(profile -> positions.put(profile.cluster(), positions.size()));
+    }
+
+    /**
+     * Returns the clusters to which a component might move with enough gain, provided that these clusters pass the
+     * filters. The component's current cluster must be among the profiles of this prefilter.
+     */
+    public List<String> possibleOffers(ApplicationSpec spec, ComponentSpec component, String present) {
+        int current = Objects.requireNonNull(positions.get(present));
+        QosSpec qos = spec.qos();
+        double[] gains = new double[profiles.size()];
+        for (Objective objective : Objectives.weighted(qos)) {
+            double[] leads = columns.computeIfAbsent(
+                            new Column(objective, ScoredResourceDemand.of(qos, component)), key -> values(key, qos))
+                    .advantagesOver(current);
+            double weight = qos.weight(objective);
+            Arrays.setAll(gains, i -> gains[i] + 100 * weight * leads[i]);
+        }
+        boolean ranks =
+                component.tiers().size() > 1 || qos.constraints().stream().anyMatch(Constraint::preferred);
+        List<String> offers = new ArrayList<>();
+        for (int i = 0; i < gains.length; i++) {
+            // without a minimum improvement, no cluster is ruled out, because any higher total score justifies a move
+            boolean tooLittle = spec.minImprovementPercent() > 0 && gains[i] < spec.minImprovementPercent() - SLACK;
+            if (i != current
+                    && (!tooLittle
+                            || (ranks
+                                    && Candidate.RANK.compare(
+                                                    rank(qos, component, i, false), rank(qos, component, current, true))
+                                            < 0))) {
+                offers.add(profiles.get(i).cluster());
+            }
+        }
+        return offers;
+    }
+
+    private Candidate rank(QosSpec qos, ComponentSpec component, int position, boolean present) {
+        ClusterProfile profile = profiles.get(position);
+        int broken = ConstraintFilter.countViolatedPreferred(new FilterInput(component, qos, profile, present));
+        return new Candidate(profile.cluster(), 0, TierFilter.rank(component, profile.tier()), List.of(), broken);
+    }
+
+    private Values values(Column column, QosSpec qos) {
+        ObjectiveCalculator model = Objectives.of(column.objective(), qos);
+        List<RawObjectiveValue> all = model.of(profiles, column.demand());
+        boolean comparable = Objectives.higherIsBetter(column.objective()).isPresent()
+                && all.stream().noneMatch(RawObjectiveValue::isInOtherUnit);
+        List<Optional<ScoreTerm>> terms = new ArrayList<>();
+        for (int i = 0; i < all.size(); i++) {
+            RawObjectiveValue raw = all.get(i);
+            RawObjectiveValue alone =
+                    model.of(List.of(profiles.get(i)), column.demand()).get(0);
+            boolean steady = comparable
+                    && raw.state() == FactState.Fresh
+                    && raw.value() != null
+                    && raw.live() == null
+                    && raw.parts().equals(alone.parts())
+                    && (raw.unit().isEmpty() || raw.value().equals(alone.value()));
+            terms.add(
+                    steady
+                            ? Optional.of(new ScoredCluster.ObjectiveScore(column.objective(), model, 1, 0, raw).term())
+                            : Optional.empty());
+        }
+        return new Values(terms, new HashMap<>());
+    }
+}

@@ -1,0 +1,160 @@
+package io.qonnect.streams.assess;
+
+import io.qonnect.kb.cluster.Capacity;
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.Fact;
+import io.qonnect.kb.cluster.FactState;
+import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.cluster.reading.FactConverter;
+import io.qonnect.kb.cluster.reading.NodeAutoscalingLimitsReader;
+import io.qonnect.kb.report.ClusterCapacityCalculator;
+import io.qonnect.kb.report.Heartbeat;
+import io.qonnect.kb.report.NodeReport;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Builds the profile of a cluster from its registration and node reports. Declared values win over reported ones. */
+final class ClusterProfileAssembler {
+
+    private static final String NO_NODE =
+            "it has no node. Where an autoscaler adds some, declare how far: set cluster NAME max-cpu=... max-memory=...";
+
+    private static final List<String> REGION_LABELS =
+            List.of("topology.kubernetes.io/region", "swarmchestrate.tu-berlin.de/location");
+
+    private ClusterProfileAssembler() {}
+
+    static ClusterProfile of(ClusterState state, AssessSettings settings, long now) {
+        ClusterRegistration registration = state.registration();
+        List<NodeReport> counted = ClusterCapacityCalculator.usableNodes(state.nodes());
+        Capacity capacity = ClusterCapacityCalculator.of(
+                counted, NodeAutoscalingLimitsReader.maxCapacity(registration).orElse(null));
+        ClusterMetricAggregator fold =
+                new ClusterMetricAggregator(registration, counted, capacity, state.measuredAreStale());
+        ClusterProfile sent = state.lastPublished();
+        // if no node is usable, keep the last known values. The cluster accepts no new components anyway, and missing
+        // values would make its running components move away
+        ClusterProfile last = counted.isEmpty() ? sent : null;
+        Map<String, Fact> facts = fold.facts();
+        if (last != null) {
+            retainedNodeFacts(last, state.measuredAreStale()).forEach(facts::putIfAbsent);
+        }
+        String notReady = notReady(state, capacity, settings);
+        Map<String, String> common = last != null ? state.publishedNodeLabels() : labels(counted);
+        Map<String, String> labels =
+                state.lastLabels().fill(common, lastLabels(state.publishedNodeLabels(), counted, common), now);
+        String region = REGION_LABELS.stream()
+                .map(labels::get)
+                .filter(r -> r != null)
+                .findFirst()
+                .orElse(null);
+        if (registration != null) {
+            labels.putAll(registration.labels());
+            region = registration.region() == null ? region : registration.region();
+        }
+        return new ClusterProfile(
+                state.name(),
+                registration != null,
+                registration == null ? Tier.UNKNOWN : registration.tier(),
+                region,
+                registration == null ? null : registration.gatewayAddress(),
+                labels,
+                registration != null && registration.closed(),
+                notReady == null,
+                notReady,
+                state.lastFacts().fill(facts, lastFacts(sent, fold.unreportedMetrics()), now),
+                capacity,
+                state.incarnation(),
+                state.sequence());
+    }
+
+    private static @Nullable String notReady(ClusterState state, Capacity capacity, AssessSettings settings) {
+        Heartbeat heartbeat = state.heartbeat();
+        if (heartbeat == null) {
+            return "no heartbeat was ever received.";
+        }
+        if (state.isSilent()) {
+            return Objects.requireNonNullElse(
+                    state.restoredReason(), "no heartbeat for " + seconds(settings.silentAfter()) + ".");
+        }
+        if (!heartbeat.apiServerReachable()) {
+            return "its API server does not answer its agent.";
+        }
+        // an autoscaled cluster is ready without nodes: its autoscaler adds one only when a pod is pending
+        if (capacity.nodes() > 0 || capacity.growth() != null) {
+            return null;
+        }
+        return state.nodeCount() == 0 ? NO_NODE : "no node is ready and schedulable.";
+    }
+
+    private static String seconds(Duration duration) {
+        return duration.toMillis() % 1000 == 0 ? duration.toSeconds() + " s" : duration.toMillis() + " ms";
+    }
+
+    /**
+     * Returns the last published metric values that came from nodes, for a cluster that has no usable node now. Values
+     * without a time of observation, such as node sizes, do not expire.
+     */
+    private static Map<String, Fact> retainedNodeFacts(ClusterProfile sent, boolean measuredAreStale) {
+        Map<String, Fact> known = new TreeMap<>(sent.facts());
+        known.values()
+                .removeIf(fact -> fact.isReading()
+                        || fact.source().equals(FactConverter.DECLARED)
+                        || (measuredAreStale
+                                && fact.observedAt() != null
+                                && fact.source().equals(ClusterMetricAggregator.MEASURED)));
+        return known;
+    }
+
+    /** Returns the last valid values of the metrics that some node does not report now. */
+    private static Map<String, Fact> lastFacts(@Nullable ClusterProfile sent, Set<String> unreportedMetrics) {
+        Map<String, Fact> last = new TreeMap<>();
+        if (sent != null) {
+            last.putAll(sent.facts());
+        }
+        last.keySet().retainAll(unreportedMetrics);
+        last.values()
+                .removeIf(fact -> fact.state() != FactState.Fresh
+                        || fact.isReading()
+                        || fact.source().equals(FactConverter.DECLARED));
+        return last;
+    }
+
+    /**
+     * Returns the previously published labels that some nodes lack now. A label is left out if any node has a different
+     * value for that label.
+     */
+    private static Map<String, String> lastLabels(
+            Map<String, String> before, List<NodeReport> counted, Map<String, String> common) {
+        Map<String, String> last = new TreeMap<>(before);
+        last.keySet().removeAll(common.keySet());
+        last.entrySet()
+                .removeIf(e -> counted.stream()
+                        .map(node -> node.labels().get(e.getKey()))
+                        .filter(Objects::nonNull)
+                        .anyMatch(value -> !value.equals(e.getValue())));
+        return last;
+    }
+
+    /** Returns the labels that have the same value on all usable nodes. */
+    private static Map<String, String> labels(List<NodeReport> counted) {
+        Map<String, String> common = new TreeMap<>();
+        boolean first = true;
+        for (NodeReport node : counted) {
+            if (first) {
+                common.putAll(node.labels());
+                first = false;
+            } else {
+                common.entrySet()
+                        .removeIf(e -> !e.getValue().equals(node.labels().get(e.getKey())));
+            }
+        }
+        return common;
+    }
+}

@@ -1,0 +1,45 @@
+package io.qonnect.streams.assess;
+
+import io.qonnect.kb.event.Event.Severity;
+import io.qonnect.kb.event.EventReasons;
+import io.qonnect.kb.name.DnsLabel;
+import io.qonnect.kb.reader.ErrorCodes;
+import io.qonnect.kb.record.DeadLetterFactory;
+import io.qonnect.streams.core.Effect;
+import io.qonnect.streams.core.IncomingRecord;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the effects of a record that the Assess stage refuses: a dead letter and an event. */
+final class RefusalEffectFactory {
+    private RefusalEffectFactory() {}
+
+    static List<Effect> effects(
+            IncomingRecord record, @Nullable String cluster, String code, List<String> sentences, String reason) {
+        return List.of(
+                new Effect.WriteDeadLetter(DeadLetterFactory.of(
+                        record.topic(),
+                        record.partition(),
+                        record.offset(),
+                        record.key(),
+                        record.value(),
+                        code,
+                        sentences)),
+                new Effect.EmitEvent(
+                        Severity.Warning,
+                        reason,
+                        null,
+                        cluster != null && DnsLabel.is(cluster) ? cluster : null,
+                        "The record in " + record.place() + " is refused: " + sentences.get(0)));
+    }
+
+    static List<Effect> tooManyNodes(String cluster, IncomingRecord record) {
+        return effects(
+                record,
+                cluster,
+                ErrorCodes.TOO_MANY_NODES,
+                List.of("the report is of node number " + (AssessCore.MAX_NODES + 1) + " of " + cluster + "; at most "
+                        + AssessCore.MAX_NODES + " nodes of a cluster are counted. Make two clusters of it."),
+                EventReasons.REPORT_REFUSED);
+    }
+}

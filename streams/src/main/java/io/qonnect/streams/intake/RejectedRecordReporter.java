@@ -1,0 +1,44 @@
+package io.qonnect.streams.intake;
+
+import io.qonnect.kb.event.Event.Severity;
+import io.qonnect.kb.event.EventReasons;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.reader.Problem;
+import io.qonnect.kb.record.DeadLetterFactory;
+import io.qonnect.streams.core.Effect;
+import io.qonnect.streams.core.IncomingRecord;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the problems of a record into its dead letter and its event. */
+final class RejectedRecordReporter {
+    private static final int MAX_EVENT_LENGTH = 4_000;
+
+    private RejectedRecordReporter() {}
+
+    static List<Effect> of(IncomingRecord record, @Nullable AppKey application, List<Problem> problems) {
+        String count = problems.size() == 1 ? "1 problem" : problems.size() + " problems";
+        String what = application == null ? "A record" : application.toString();
+        return List.of(
+                new Effect.WriteDeadLetter(DeadLetterFactory.of(
+                        record.topic(), record.partition(), record.offset(), record.key(), record.value(), problems)),
+                new Effect.EmitEvent(
+                        Severity.Warning,
+                        EventReasons.SPEC_REFUSED,
+                        application == null ? null : application.toString(),
+                        null,
+                        what + " in " + record.place() + " is refused with " + count + ": " + sentences(problems),
+                        record.change().author()));
+    }
+
+    /**
+     * Joins all problems into one line, cut to {@link #MAX_EVENT_LENGTH} characters. The dead letter has the full list.
+     */
+    private static String sentences(List<Problem> problems) {
+        String all = problems.stream().map(Problem::sentence).collect(Collectors.joining(" "));
+        return all.length() <= MAX_EVENT_LENGTH
+                ? all
+                : all.substring(0, MAX_EVENT_LENGTH) + "... (the dead letter has all)";
+    }
+}

@@ -1,0 +1,66 @@
+package io.qonnect.streams.score;
+
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.placement.Placement;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Tracks the clusters that host each component, according to {@code placements}. Clusters from which it is being
+ * removed (state Retired) are left out.
+ */
+final class ComponentLocationTracker {
+    private final Map<AppKey, Map<String, Set<String>>> clusters = new HashMap<>();
+
+    private final Map<AppKey, Map<String, Duration>> moveTimes = new HashMap<>();
+
+    /** Records a placement. Returns whether any location or the duration of a move changed. */
+    boolean put(Placement placement) {
+        Set<String> now = placement.copies().stream()
+                .filter(copy -> copy.state() != CopyState.Retired)
+                .map(Placement.PlacedCopy::cluster)
+                .collect(Collectors.toUnmodifiableSet());
+        ComponentKey component = placement.component();
+        if (now.isEmpty()) {
+            return remove(component);
+        }
+        Set<String> before = clusters.computeIfAbsent(component.application(), a -> new TreeMap<>())
+                .put(component.component(), now);
+        Long seconds = placement.moveSeconds();
+        Duration moveTime = seconds == null ? null : Duration.ofSeconds(seconds);
+        boolean measured = moveTime != null
+                && !moveTime.equals(moveTimes
+                        .computeIfAbsent(component.application(), a -> new TreeMap<>())
+                        .put(component.component(), moveTime));
+        return measured || !now.equals(before);
+    }
+
+    /** Removes a component. Returns whether it was known. */
+    boolean remove(ComponentKey component) {
+        Map<String, Set<String>> components = clusters.get(component.application());
+        if (components == null || components.remove(component.component()) == null) {
+            return false;
+        }
+        if (components.isEmpty()) {
+            clusters.remove(component.application());
+            moveTimes.remove(component.application());
+        }
+        return true;
+    }
+
+    /** Returns the clusters that host each component of an application. */
+    Map<String, Set<String>> of(AppKey application) {
+        return clusters.getOrDefault(application, Map.of());
+    }
+
+    /** Returns how long the last planned move of each component took. */
+    Map<String, Duration> moveTimes(AppKey application) {
+        return moveTimes.getOrDefault(application, Map.of());
+    }
+}

@@ -1,0 +1,60 @@
+package io.qonnect.streams.score.kafka;
+
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.placement.Placement;
+import io.qonnect.streams.core.Effect;
+import io.qonnect.streams.history.UsageEstimator;
+import io.qonnect.streams.kafka.EffectRunner;
+import io.qonnect.streams.score.ScoreCore;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Function;
+import org.apache.kafka.streams.processor.PunctuationType;
+import org.apache.kafka.streams.processor.api.ProcessorContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a {@link UsageEstimator} in the task of the Score stage. The estimator has its own {@link EffectRunner}, so that
+ * a failure of the estimator does not stop scoring.
+ */
+final class UsageEstimatorRunner {
+    private final ProcessorContext<byte[], byte[]> context;
+    private final EffectRunner runner;
+    private final UsageEstimator estimator;
+
+    /**
+     * Effects of starting the estimator. They are deferred, because a processor cannot forward records during
+     * {@code init}.
+     */
+    private List<Effect> waiting;
+
+    /**
+     * Restores and starts the estimator.
+     *
+     * @param score the scoring state, which must already be restored
+     */
+    UsageEstimatorRunner(ProcessorContext<byte[], byte[]> context, String source, ScoreCore score) {
+        this.context = context;
+        // use a distinct source name, because each runner numbers its records independently
+        this.runner = new EffectRunner(context, ScoreTopology.HISTORY, source + "-history");
+        Instant now = Instant.ofEpochMilli(context.currentSystemTimeMs());
+        this.estimator = new UsageEstimator(score, now);
+        runner.restoreAll(estimator::restore);
+        this.waiting = estimator.start(now);
+        context.schedule(UsageEstimator.SAMPLE_INTERVAL, PunctuationType.WALL_CLOCK_TIME, at -> run(estimator::sample));
+    }
+
+    /**
+     * Passes a change of an application's spec or placements to {@link UsageEstimator#changed}, and executes the
+     * resulting effects.
+     */
+    void changed(AppKey application, @Nullable Placement placement) {
+        run(now -> estimator.changed(application, placement, now));
+    }
+
+    private void run(Function<Instant, List<Effect>> step) {
+        runner.run(waiting, null);
+        waiting = List.of();
+        runner.runTimed(() -> step.apply(Instant.ofEpochMilli(context.currentSystemTimeMs())));
+    }
+}

@@ -1,0 +1,53 @@
+package io.qonnect.testbed.command.bench;
+
+import io.qonnect.cli.Console;
+import io.qonnect.cli.ExitCode;
+import io.qonnect.cli.command.BaseCommand;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.testbed.bench.growth.CpuScalingBenchmark;
+import java.util.Collections;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Runs {@link CpuScalingBenchmark}. */
+@Command(
+        name = "growth",
+        description = "Measures the CPU time of one wish, one heartbeat and one reading as a federation grows. Runs the"
+                + " production cores in this process, with modelled agents and without Kafka.",
+        footer = {"", "Example:", "  qonnect bench growth --members 10,100 --applications 100,1000"})
+final class CpuScalingCommand extends BaseCommand {
+    @Option(
+            names = "--members",
+            paramLabel = "N",
+            split = ",",
+            description = "Numbers of clusters; default 10,100,1000.")
+    List<Integer> members = List.of(10, 100, 1_000);
+
+    @Option(
+            names = "--applications",
+            paramLabel = "N",
+            split = ",",
+            description = "Numbers of applications; default 100,1000,10000.")
+    List<Integer> applications = List.of(100, 1_000, 10_000);
+
+    @Override
+    public Integer call() {
+        int previous = 0;
+        for (int count : applications) {
+            if (count - previous < CpuScalingBenchmark.WISHES) {
+                throw RequestFailed.usage(
+                        "--applications must ascend in steps of at least " + CpuScalingBenchmark.WISHES + ".");
+            }
+            previous = count;
+        }
+        if (Collections.min(members) < MeasurementRunner.ALL_TIERS) {
+            throw RequestFailed.usage("--members must be at least 3, one for each tier.");
+        }
+        Console console = console();
+        console.raw(DisplayFormatter.json(
+                new CpuScalingBenchmark(line -> console.message("  " + line)).run(members, applications)));
+        return ExitCode.OK;
+    }
+}

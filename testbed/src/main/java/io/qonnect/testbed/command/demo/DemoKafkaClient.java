@@ -1,0 +1,163 @@
+package io.qonnect.testbed.command.demo;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.client.history.Savings;
+import io.qonnect.client.history.SavingsAggregator;
+import io.qonnect.client.kafka.RecordSender;
+import io.qonnect.client.kafka.TopicFollower;
+import io.qonnect.client.publish.ApplicationExporter;
+import io.qonnect.client.publish.ClusterRegistrationEditor;
+import io.qonnect.client.view.FederationView;
+import io.qonnect.kb.access.kafka.KafkaConnectionSettings;
+import io.qonnect.kb.application.Application;
+import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.application.RankingAlgorithm;
+import io.qonnect.kb.cluster.Metric;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.reading.Reading;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.topic.Topics;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** A user's view of the system: publishes specs and reads decisions and profiles from the topics. */
+final class DemoKafkaClient implements AutoCloseable {
+    private static final List<String> TOPICS =
+            List.of(Topics.APPLICATIONS, Topics.DECISIONS, Topics.CLUSTERS, Topics.CLUSTER_PROFILES);
+
+    private final Application application;
+    private final KafkaConnectionSettings kafka;
+    private final RecordSender sender;
+    private final FederationView view = new FederationView();
+    private final TopicFollower follower;
+
+    DemoKafkaClient(KafkaConnectionSettings kafka, Application application) {
+        this.application = application;
+        this.kafka = kafka;
+        this.sender = new RecordSender(kafka, "cli", "demo");
+        this.follower = new TopicFollower(
+                kafka, t -> TOPICS.contains(t) || Topics.clusterOfReports(t).isPresent(), view::accept);
+    }
+
+    /** Publishes the application with a single objective; returns its generation. */
+    long wish(Objective objective) {
+        return publish(document(objective));
+    }
+
+    /**
+     * Publishes the application with the objective of least carbon and a cooldown of one second, so that it moves
+     * promptly.
+     */
+    void publishWithCarbonObjective() {
+        ObjectNode document = document(Objective.carbon);
+        document.withObject("/spec/qos").put("algorithm", RankingAlgorithm.Proportional.name());
+        document.withObject("/spec/rescheduling").put("cooldown", "1s");
+        publish(document);
+    }
+
+    private ObjectNode document(Objective objective) {
+        return ApplicationExporter.document(application.key(), application.spec(), Map.of(objective, 1.0));
+    }
+
+    private long publish(ObjectNode document) {
+        return sender.send(Topics.SPECS, "io.qonnect.spec.v1", application.key().toString(), Json.bytes(document))
+                .offset();
+    }
+
+    /** Removes the declared carbon intensity of each cluster, because a declared value would override the readings. */
+    void removeDeclaredCarbon() {
+        follower.readToEnd();
+        view.clusters()
+                .forEach((name, declared) -> sender.send(
+                        Topics.CLUSTERS,
+                        "io.qonnect.cluster.v1",
+                        name,
+                        Json.bytes(ClusterRegistrationEditor.apply(declared, Map.of(Metric.CARBON.id(), "")))));
+    }
+
+    void publishReading(Map<String, Object> reading) {
+        sender.send(Topics.READINGS, Reading.TYPE, "demo", Json.bytes(reading));
+    }
+
+    /**
+     * Reads the {@code history} topic, starting at the time {@code since}, until the savings meet the condition or the
+     * timeout expires. Returns the savings computed last.
+     */
+    Savings awaitSavings(Instant since, Duration atMost, Predicate<Savings> condition) {
+        long end = System.nanoTime() + atMost.toNanos();
+        SavingsAggregator aggregator = new SavingsAggregator(since, application.key()::equals);
+        try (TopicFollower history = new TopicFollower(kafka, Topics.HISTORY::equals, aggregator::accept)) {
+            history.readToEnd();
+            while (!condition.test(aggregator.savings()) && System.nanoTime() - end < 0) {
+                history.pollMore(Duration.ofMillis(200));
+            }
+        }
+        return aggregator.savings();
+    }
+
+    /** Reads all topics to their end and returns their state. */
+    FederationView now() {
+        follower.readToEnd();
+        return view;
+    }
+
+    /** Reads the topics until a condition is true; returns false on timeout. */
+    boolean await(Duration atMost, Predicate<FederationView> condition) {
+        long end = System.nanoTime() + atMost.toNanos();
+        follower.readToEnd();
+        while (!condition.test(view)) {
+            if (System.nanoTime() - end > 0) {
+                return false;
+            }
+            follower.pollMore(Duration.ofMillis(50));
+        }
+        return true;
+    }
+
+    /**
+     * Waits until the newest decision has one serving copy of every component and no copy being prepared or drained;
+     * returns false on timeout.
+     */
+    boolean awaitServing(Duration atMost) {
+        return await(
+                atMost,
+                seen -> seen.decisionState()
+                        .decision(application.key())
+                        .filter(decision -> decision.copies().stream()
+                                        .filter(copy -> copy.state() == CopyState.Serving)
+                                        .count()
+                                == application.spec().components().size())
+                        .filter(decision -> decision.copies().stream()
+                                .noneMatch(copy ->
+                                        copy.state() == CopyState.Preparing || copy.state() == CopyState.Draining))
+                        .isPresent());
+    }
+
+    /** Returns the reasons for the placement of each component, from the newest effective decision. */
+    Map<String, List<String>> reasons() {
+        Map<String, List<String>> why = new LinkedHashMap<>();
+        now().decisionState()
+                .decision(application.key())
+                .ifPresent(d -> d.choices().forEach(c -> why.put(c.component(), c.why())));
+        return why;
+    }
+
+    /** Returns the name of the current lead. */
+    Optional<String> lead() {
+        var terms = now().terms();
+        return terms.isEmpty()
+                ? Optional.empty()
+                : Optional.of(terms.get(terms.size() - 1).lead());
+    }
+
+    @Override
+    public void close() {
+        sender.close();
+        follower.close();
+    }
+}

@@ -1,0 +1,97 @@
+package io.qonnect.testbed.command.demo.sensors;
+
+import io.qonnect.client.kafka.RecordSender;
+import io.qonnect.client.kafka.TopicFollower;
+import io.qonnect.client.view.TopicRecord;
+import io.qonnect.testbed.TestbedException;
+import io.qonnect.testbed.kafka.Broker;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+
+/** Creates the topics of the workflow, and compares the readings that go in with the alerts that come out. */
+final class SensorEventCounter implements AutoCloseable {
+    private static final String READINGS = "sensors.readings";
+    private static final String HOT = "sensors.hot";
+    private static final String ALERTS = "sensors.alerts";
+    private static final String MOVES = "sensors.moves";
+
+    /** Lowest temperature, in degrees Celsius, that passes the example's filter. */
+    private static final int HOT_FROM = 30;
+
+    private final Set<String> hot = new HashSet<>();
+    private final Map<String, Integer> alerts = new HashMap<>();
+    private final List<String> moves = new ArrayList<>();
+    private final TopicFollower follower;
+    private final RecordSender sender;
+
+    SensorEventCounter(Broker broker) throws InterruptedException {
+        try (Admin admin = broker.admin()) {
+            admin.createTopics(Stream.of(READINGS, HOT, ALERTS, MOVES)
+                            .map(name -> new NewTopic(name, 2, (short) 1))
+                            .toList())
+                    .all()
+                    .get();
+        } catch (ExecutionException refused) {
+            throw new TestbedException("Kafka does not create the topics of the sensors", refused);
+        }
+        follower = new TopicFollower(broker.access(), Set.of(READINGS, ALERTS, MOVES)::contains, this::accept);
+        sender = new RecordSender(broker.access());
+    }
+
+    private void accept(TopicRecord record) {
+        String text = new String(Objects.requireNonNull(record.value()), StandardCharsets.UTF_8);
+        String[] fields = text.split(";", -1);
+        if (record.topic().equals(MOVES)) {
+            moves.add(text);
+        } else if (record.topic().equals(ALERTS)) {
+            alerts.merge(fields[0], 1, Integer::sum);
+        } else if (Integer.parseInt(fields[1]) >= HOT_FROM) {
+            hot.add(fields[0]);
+        }
+    }
+
+    /** Returns a condition that holds once every high temperature reading so far has its alert. */
+    BooleanSupplier allAlertsArrived() {
+        follower.readToEnd();
+        Set<String> awaited = Set.copyOf(hot);
+        return () -> {
+            follower.readToEnd();
+            return alerts.keySet().containsAll(awaited);
+        };
+    }
+
+    SensorEventCounts count() {
+        follower.readToEnd();
+        return new SensorEventCounts(
+                hot.size(),
+                (int) hot.stream().filter(alerts::containsKey).count(),
+                alerts.values().stream().mapToInt(times -> times - 1).sum());
+    }
+
+    /** Whether the example's Pipe that forwards moves has reported a move that contains the given text. */
+    boolean hasMove(String text) {
+        follower.readToEnd();
+        return moves.stream().anyMatch(move -> move.contains(text));
+    }
+
+    void sendHotReading(String id) {
+        sender.send(READINGS, "reading", id, (id + ";" + HOT_FROM).getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public void close() {
+        follower.close();
+        sender.close();
+    }
+}

@@ -1,0 +1,58 @@
+package io.qonnect.testbed.federation;
+
+import io.qonnect.testbed.etcd.Etcd;
+import io.qonnect.testbed.kafka.Broker;
+import io.qonnect.testbed.process.ServerLocation;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** The Kafka brokers and the leads' etcd of a federation: one server each, or a cluster of several. */
+final class KafkaAndEtcdServers {
+    private final FederationOptions options;
+    private final ServerLocation location;
+    private final Consumer<AutoCloseable> closeAtEnd;
+    private volatile List<Broker> brokers = List.of();
+    private volatile List<Etcd> etcds = List.of();
+
+    KafkaAndEtcdServers(FederationOptions options, ServerLocation location, Consumer<AutoCloseable> closeAtEnd) {
+        this.options = options;
+        this.location = location;
+        this.closeAtEnd = closeAtEnd;
+    }
+
+    void startKafka() {
+        if (options.servers() > 1) {
+            brokers = Broker.start(options.servers(), options.folder(), location, closeAtEnd::accept);
+        } else {
+            brokers = List.of(Broker.start("broker", options.folder().resolve("broker"), location));
+            brokers.forEach(closeAtEnd);
+        }
+    }
+
+    void startEtcd(Path binary) {
+        Etcd.Options leads = Etcd.Options.LEADS.at(location);
+        etcds = options.servers() > 1
+                ? Etcd.start(options.servers(), binary, options.folder(), leads)
+                : List.of(Etcd.start("etcd", binary, options.folder().resolve("etcd"), leads));
+        etcds.forEach(closeAtEnd);
+    }
+
+    /** Returns the brokers; empty = the federation uses an external Kafka. */
+    List<Broker> brokers() {
+        return brokers;
+    }
+
+    List<Etcd> etcds() {
+        return etcds;
+    }
+
+    String bootstrapServers() {
+        return brokers.stream().map(Broker::bootstrapServers).collect(Collectors.joining(","));
+    }
+
+    String etcdEndpoints() {
+        return etcds.stream().map(Etcd::endpoint).collect(Collectors.joining(","));
+    }
+}

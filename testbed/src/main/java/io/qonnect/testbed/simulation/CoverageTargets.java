@@ -1,0 +1,44 @@
+package io.qonnect.testbed.simulation;
+
+import java.util.List;
+
+/**
+ * The rare code paths that a campaign (a series of runs) must reach to be meaningful. Each path is identified by the
+ * name of its counter in {@link SimulationOutcome#counts}.
+ */
+public final class CoverageTargets {
+    /** The counter names of the rare code paths, in display order. */
+    public static final List<String> NAMES = List.of(
+            "record StaleEpoch",
+            "stale command dropped",
+            "term ended: LeaseLost",
+            "term ended: HigherEpoch",
+            "term ended: AppendFailed",
+            "term ended: ForeignBarrier",
+            "record Gap",
+            "record ForeignTerm",
+            "event FailoverStarted",
+            "event CopyReturned",
+            "event MoveCompleted",
+            "event CopyFailed",
+            "event Deleted",
+            "event MoveStarted",
+            "moved by an offer",
+            "moved by a measurement",
+            "moved by a calendar",
+            "record compacted",
+            "older sheet after a newer one",
+            "decided by ClusterDrained",
+            "returned after long",
+            "event MassFailure",
+            "does not work there",
+            "pending for want of room",
+            "links sent",
+            "calls kept with a silent cluster",
+            "objects handed over",
+            "CronJob handed over",
+            "event LogTrimmed",
+            "event LogTrimFailed");
+
+    private CoverageTargets() {}
+}

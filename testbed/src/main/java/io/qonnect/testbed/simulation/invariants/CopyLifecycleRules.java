@@ -1,0 +1,288 @@
+package io.qonnect.testbed.simulation.invariants;
+
+import io.qonnect.kb.decision.ClusterChoice;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.ProviderBinding;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.score.Candidate;
+import io.qonnect.testbed.history.CopyTransitionChecker;
+import io.qonnect.testbed.simulation.Invariant;
+import io.qonnect.testbed.simulation.InvariantViolation;
+import io.qonnect.testbed.simulation.SimulatedFederation;
+import io.qonnect.testbed.simulation.model.SimMember;
+import io.qonnect.testbed.simulation.model.SimReadingSources;
+import io.qonnect.testbed.simulation.model.SimUsers;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks an effective decision against the previous decision of the same application. Applies the {@link CopyTransitionChecker},
+ * plus further rules that need the simulated pods or the settings of a run.
+ */
+public final class CopyLifecycleRules implements CopyTransitionChecker.ApplicationVersionLookup {
+    private static final Pattern OFFER = Pattern.compile("scores [0-9.]+ against [0-9.]+ of");
+
+    private final SimulatedFederation world;
+
+    private final CopyTransitionChecker transitionChecker;
+
+    /** The called components that each copy was bound to, by cluster/component/decision stamp. */
+    private final Map<String, List<ProviderBinding>> bindings = new HashMap<>();
+
+    /**
+     * Two kinds of start times: when each copy began to drain, and when each component was assigned to its current
+     * cluster.
+     */
+    private final Map<String, Instant> since = new HashMap<>();
+
+    /**
+     * The cluster in which each application's PersistentVolumeClaim has been used, regardless of which component lists
+     * the claim.
+     */
+    private final Map<AppKey, String> dataClusters = new HashMap<>();
+
+    CopyLifecycleRules(SimulatedFederation world) {
+        this.world = world;
+        this.transitionChecker = new CopyTransitionChecker(this, cluster -> true, CopyLifecycleRules::fail);
+    }
+
+    private static void fail(CopyTransitionChecker.RuleViolation violation) {
+        Invariant invariant = switch (violation.rule()) {
+            case Transition -> Invariant.S5;
+            case Stamping -> Invariant.S4;
+            case Succession -> Invariant.S6;
+        };
+        throw new InvariantViolation(
+                invariant, violation.place() + " at " + violation.decision().stamp() + ": " + violation.sentence());
+    }
+
+    @Override
+    public boolean isExclusive(Decision decision) {
+        return world.users.isExclusive(Objects.requireNonNull(decision.application()));
+    }
+
+    @Override
+    public boolean wants(Decision decision, String component) {
+        AppKey app = Objects.requireNonNull(decision.application());
+        return !decision.deleted() && world.users.names(app.component(component), decision.generation());
+    }
+
+    public void reported(String cluster, ComponentReport report) {
+        transitionChecker.reported(cluster, report);
+    }
+
+    void effective(@Nullable Decision before, Decision after) {
+        AppKey app = Objects.requireNonNull(after.application());
+        transitionChecker.check(before, after);
+        after.copies().forEach(c -> bindings.put(place(app, c) + "/" + c.stamp(), c.bindings()));
+        if (before == null) {
+            since.keySet().removeIf(k -> k.startsWith(app + "/"));
+        } else {
+            InvariantViolation.unless(
+                    after.generation() >= before.generation(),
+                    Invariant.S2,
+                    "%s is decided on generation %d after %d",
+                    app,
+                    after.generation(),
+                    before.generation());
+            InvariantViolation.unless(
+                    after.kind() != Decision.Kind.Refresh || after.copies().equals(before.copies()),
+                    Invariant.S3,
+                    "the refresh %s of %s changes a copy",
+                    after.stamp(),
+                    app);
+            before.copies().forEach(old -> checkTransition(app, old, find(after, old), after));
+        }
+        after.choices().forEach(c -> choice(app, before, after, c));
+        checkDataLocality(app, after);
+        Map<String, Instant> drains = new HashMap<>();
+        after.copies().stream()
+                .filter(c -> c.state() == CopyState.Draining)
+                .forEach(c -> drains.put(
+                        app + "/drains/" + c.component() + "/" + c.cluster(),
+                        since.getOrDefault(app + "/drains/" + c.component() + "/" + c.cluster(), after.at())));
+        since.keySet().removeIf(k -> k.startsWith(app + "/drains/"));
+        since.putAll(drains);
+    }
+
+    private void checkTransition(AppKey app, Copy old, @Nullable Copy now, Decision after) {
+        String place = place(app, old);
+        if (now == null) {
+            return;
+        }
+        boolean wanted = after.choices().stream().anyMatch(c -> c.component().equals(old.component()));
+        if (old.state() == CopyState.Draining && now.state() == CopyState.Retired && wanted) {
+            Instant startedAt =
+                    since.getOrDefault(app + "/drains/" + old.component() + "/" + old.cluster(), after.at());
+            InvariantViolation.unless(
+                    Duration.between(startedAt, after.at()).compareTo(SimulatedFederation.DRAIN_GRACE) >= 0,
+                    Invariant.S6,
+                    "%s is stopped before it has drained for its grace",
+                    place);
+        }
+        if (old.state() == CopyState.Serving && now.state() == CopyState.Draining) {
+            // check only callers in their chosen cluster; a caller that is moving away may drain together with the
+            // components that it calls
+            after.copies().stream()
+                    .filter(c -> CopyTransitionChecker.isChosen(after, c))
+                    .forEach(c -> checkNotInUse(app, old, c));
+        }
+    }
+
+    /** Checks that no healthy calling component still uses a copy that begins to drain. */
+    private void checkNotInUse(AppKey app, Copy provider, Copy consumer) {
+        boolean bound = consumer.bindings().stream().anyMatch(b -> b.provider().equals(provider.component()));
+        if (!bound || consumer.state() != CopyState.Serving || !consumer.wasAvailable()) {
+            return;
+        }
+        SimMember cluster = world.cluster(consumer.cluster());
+        Optional<Stamp> runs = cluster.runsCleanly(app.component(consumer.component()));
+        List<ProviderBinding> used = runs.map(
+                        stamp -> bindings.getOrDefault(place(app, consumer) + "/" + stamp, List.of()))
+                .orElse(List.of());
+        InvariantViolation.unless(
+                used.stream()
+                        .noneMatch(b -> b.provider().equals(provider.component())
+                                && b.cluster().equals(provider.cluster())),
+                Invariant.S6,
+                "%s drains while pods of %s use it",
+                place(app, provider),
+                place(app, consumer));
+    }
+
+    /**
+     * Checks that a component with data stays in the cluster with that data, unless its application version excludes
+     * that cluster.
+     */
+    private void checkDataLocality(AppKey app, Decision after) {
+        String component = world.users.versions.lister(app, SimUsers.CLAIM, after.generation());
+        if (after.deleted() || component == null) {
+            dataClusters.remove(app);
+            return;
+        }
+        String place = after.choices().stream()
+                .filter(c -> c.component().equals(component))
+                .map(ClusterChoice::cluster)
+                .findFirst()
+                .orElse("");
+        String home = dataClusters.get(app);
+        if (home != null && world.users.allows(app.component(component), home, after.generation())) {
+            InvariantViolation.unless(
+                    home.equals(place),
+                    Invariant.Data,
+                    "%s of %s has another place at %s, or none, and its data is in %s",
+                    component,
+                    app,
+                    after.stamp(),
+                    home);
+        }
+        Copy copy = after.copy(component, place);
+        if (copy != null
+                && copy.state() == CopyState.Serving
+                && world.users.hasData(app.component(component), copy.generation())) {
+            dataClusters.put(app, place);
+        }
+    }
+
+    /**
+     * Checks that a move to a better-scoring cluster, with an unchanged spec, respects the cooldown and the minimum
+     * improvement.
+     */
+    private void choice(AppKey app, @Nullable Decision before, Decision after, ClusterChoice now) {
+        String key = app + "/place/" + now.component();
+        ClusterChoice old = before == null
+                ? null
+                : before.choices().stream()
+                        .filter(c -> c.component().equals(now.component()))
+                        .findFirst()
+                        .orElse(null);
+        boolean moved = old == null || !old.cluster().equals(now.cluster());
+        if (!moved) {
+            return;
+        }
+        Matcher offer = OFFER.matcher(now.why().isEmpty() ? "" : String.join("\n", now.why()));
+        boolean sameWish = before != null && before.generation() == after.generation();
+        // The cooldown and the minimum improvement do not apply to a move away from a failed copy. Check the recorded
+        // failures, because a failed copy stays Serving while it has the only instance of an object.
+        boolean failed = old != null
+                && after.failures().getOrDefault(now.component(), Map.of()).containsKey(old.cluster());
+        if (before != null
+                && old != null
+                && sameWish
+                && !failed
+                && offer.find()
+                && serves(before, old)
+                && serves(after, old)) {
+            world.count("moved by an offer");
+            Candidate to = world.checker.sheets.cited(after, now.component(), now.cluster());
+            Candidate from = world.checker.sheets.cited(after, now.component(), old.cluster());
+            if (to != null && from != null) {
+                gains(key, to, from);
+            }
+            Instant until =
+                    since.getOrDefault(key, Instant.EPOCH).plusSeconds(world.users.cooldown(after.generation()));
+            InvariantViolation.unless(
+                    !after.at().isBefore(until),
+                    Invariant.Choosing,
+                    "%s moves at %s, and its cooldown is over at %s",
+                    key,
+                    after.at(),
+                    until);
+        }
+        since.put(key, after.at());
+    }
+
+    private void gains(String component, Candidate to, Candidate from) {
+        // skip moves by price: announced prices may promise a future gain that the current values do not show
+        if (FaultyReadingRules.isScoredBy(SimReadingSources.PRICE, to)) {
+            world.count("moved by a calendar");
+            return;
+        }
+        if (FaultyReadingRules.isScoredBy(SimReadingSources.WATER, to)) {
+            world.count("moved by a measurement");
+            FaultyReadingRules.checkMove(component, to, from);
+        }
+        double gain = MoveGainCalculator.of(to, from);
+        InvariantViolation.unless(
+                !(gain < SimulatedFederation.MIN_IMPROVEMENT - 0.001),
+                Invariant.Choosing,
+                "%s moves from %s to %s for a gain of %f %%",
+                component,
+                from.cluster(),
+                to.cluster(),
+                gain);
+    }
+
+    /** Whether a {@link Copy} of the application's newest version serves in the chosen cluster. */
+    private static boolean serves(Decision decision, ClusterChoice place) {
+        return decision.copies().stream()
+                .anyMatch(c -> c.component().equals(place.component())
+                        && c.cluster().equals(place.cluster())
+                        && c.state() == CopyState.Serving
+                        && c.generation() == decision.generation());
+    }
+
+    private static @Nullable Copy find(Decision decision, Copy like) {
+        return decision.copies().stream()
+                .filter(c ->
+                        c.component().equals(like.component()) && c.cluster().equals(like.cluster()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static String place(AppKey app, Copy copy) {
+        return copy.cluster() + "/" + app.component(copy.component());
+    }
+}

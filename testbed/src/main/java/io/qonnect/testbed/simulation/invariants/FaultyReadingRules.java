@@ -1,0 +1,64 @@
+package io.qonnect.testbed.simulation.invariants;
+
+import io.qonnect.kb.application.Objective;
+import io.qonnect.kb.cluster.FactState;
+import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.kb.score.ScoreTerm;
+import io.qonnect.testbed.simulation.Invariant;
+import io.qonnect.testbed.simulation.InvariantViolation;
+import io.qonnect.testbed.simulation.model.SimReadingSources;
+import java.util.stream.Stream;
+
+/**
+ * Checks that faulty readings cause no moves. The checks use the score sheets that the Score task writes and that the
+ * lead's decisions cite.
+ */
+public final class FaultyReadingRules {
+    private FaultyReadingRules() {}
+
+    /** Checks that no injected outlier among the meter readings has entered a cluster's score. */
+    public static void published(ScoreSheet sheet) {
+        sheet.components().stream()
+                .flatMap(component -> component.candidates().stream())
+                .forEach(candidate -> candidate.terms().stream()
+                        .filter(term -> term.objective().equals(SimReadingSources.WATER))
+                        .flatMap(term -> Stream.ofNullable(term.raw()))
+                        .forEach(value -> InvariantViolation.unless(
+                                value > 0.99 * SimReadingSources.LOWEST && value < 1.01 * SimReadingSources.HIGHEST,
+                                Invariant.Steady,
+                                "%s is scored by the outlier %f of %s",
+                                sheet.application(),
+                                value,
+                                candidate.cluster())));
+    }
+
+    /**
+     * Checks a move that is based on meter readings: the target cluster must have a fresh value that is better than the
+     * last value of the current cluster.
+     */
+    static void checkMove(String component, Candidate to, Candidate from) {
+        if (!isScoredBy(SimReadingSources.WATER, to) || !isScoredBy(SimReadingSources.WATER, from)) {
+            return;
+        }
+        ScoreTerm targetTerm = to.terms().get(0);
+        Double offered = targetTerm.raw();
+        Double present = from.terms().get(0).raw();
+        InvariantViolation.unless(
+                targetTerm.state() == FactState.Fresh && offered != null && present != null && offered < present,
+                Invariant.Steady,
+                "%s moves from %s with %s to %s with %s",
+                component,
+                from.cluster(),
+                from.terms(),
+                to.cluster(),
+                to.terms());
+    }
+
+    /** Whether a metric counts in the score of a cluster, by itself or as a part of another objective. */
+    static boolean isScoredBy(Objective metric, Candidate candidate) {
+        return candidate.terms().stream()
+                .anyMatch(
+                        term -> term.objective().equals(metric) || term.parts().containsKey(metric.name()));
+    }
+}

@@ -1,0 +1,99 @@
+package io.qonnect.testbed.simulation.invariants;
+
+import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.command.Command;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.testbed.simulation.Invariant;
+import io.qonnect.testbed.simulation.InvariantViolation;
+import io.qonnect.testbed.simulation.SimulatedFederation;
+import io.qonnect.testbed.simulation.model.SimObjectInventory;
+import io.qonnect.testbed.simulation.model.WishHistory;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Checks every deletion of an object that the application still lists in some component. The checks use the published
+ * application versions and the actual content of the clusters, not the lead's own record of objects.
+ */
+public final class ObjectHandoverRules {
+    private final SimulatedFederation world;
+    private final Map<Stamp, Decision> decisions = new HashMap<>();
+
+    ObjectHandoverRules(SimulatedFederation world) {
+        this.world = world;
+    }
+
+    void effective(Decision decision) {
+        AppKey app = Objects.requireNonNull(decision.application());
+        decisions.put(decision.stamp(), decision);
+        for (Copy copy : decision.copies()) {
+            if (copy.state() == CopyState.Serving && world.users.isRegrouped(app)) {
+                world.cluster(copy.cluster())
+                        .inventory
+                        .objectsOf(app.component(copy.component()))
+                        .values()
+                        .forEach(object -> object.reliedOn |= object.used && object.generation == copy.generation());
+            }
+        }
+    }
+
+    /** Checks an object that an agent has deleted. */
+    public void checkDeletion(String cluster, Command command, String id, SimObjectInventory.LiveObject object) {
+        AppKey app = command.component().application();
+        Decision cause = decisions.get(command.stamp());
+        WishHistory versions = world.users.versions;
+        if (cause == null
+                || !object.reliedOn
+                || !versions.listsThroughout(app, id, object.generation, cause.generation())) {
+            return;
+        }
+        String deletion = "%s deletes %s of %s at %s"
+                .formatted(cluster, id, command.component(), command.stamp().text());
+        InvariantViolation.unless(
+                !ObjectIds.isClaim(id), Invariant.Handover, "%s with its data, and every version lists it", deletion);
+        // also consult the newest decision: by the time a late command arrives, the copy that was to take over the
+        // object may have been stopped
+        List<Copy> present =
+                world.checker.reducer.decision(app).map(Decision::copies).orElse(List.of());
+        for (Copy copy : cause.copies()) {
+            InvariantViolation.unless(
+                    !(copy.cluster().equals(cluster)
+                            && copy.state().runs()
+                            && copy.generation() == cause.generation()
+                            && present.stream()
+                                    .anyMatch(now -> now.stamp().equals(copy.stamp())
+                                            && now.component().equals(copy.component())
+                                            && now.cluster().equals(cluster))
+                            && copy.component().equals(versions.lister(app, id, copy.generation()))
+                            && !hasMovedAway(app, id, copy, cause)),
+                    Invariant.Handover,
+                    "%s, and %s is to take it over there",
+                    deletion,
+                    copy.component());
+        }
+        InvariantViolation.unless(
+                ObjectIds.isShareable(id)
+                        || !versions.listsThroughout(app, id, object.generation, Long.MAX_VALUE)
+                        || world.clusters.values().stream().anyMatch(other -> other.inventory.serves(app, id)),
+                Invariant.Handover,
+                "%s; every version lists it, and it serves nowhere else",
+                deletion);
+    }
+
+    /**
+     * Whether the component that takes over the object already serves with that object in another cluster. If so, the
+     * deleted object is only a leftover of a finished move.
+     */
+    private boolean hasMovedAway(AppKey app, String id, Copy recipient, Decision cause) {
+        return cause.copiesOf(recipient.component()).stream()
+                .anyMatch(other -> other.state() == CopyState.Serving
+                        && !other.cluster().equals(recipient.cluster())
+                        && world.cluster(other.cluster()).inventory.serves(app, id));
+    }
+}

@@ -1,0 +1,51 @@
+package io.qonnect.testbed.simulation.invariants;
+
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.ProviderBinding;
+import io.qonnect.testbed.simulation.Invariant;
+import io.qonnect.testbed.simulation.InvariantViolation;
+
+/**
+ * Checks to which copy of a called component (provider) a decision binds each new or rebound caller (consumer). If the
+ * provider has a Serving or Preparing copy, the consumer must be bound to such a copy. For a provider with data, this
+ * rule applies only if that copy is in the cluster with the data, because a consumer should wait rather than read an
+ * empty database.
+ */
+final class ProviderBindingRules {
+    private ProviderBindingRules() {}
+
+    static void effective(Decision after) {
+        for (Copy consumer : after.copies()) {
+            if (isUp(consumer) && consumer.stamp().equals(after.stamp())) {
+                consumer.bindings().forEach(binding -> check(after, consumer, binding));
+            }
+        }
+    }
+
+    private static void check(Decision after, Copy consumer, ProviderBinding binding) {
+        String home = after.homes().get(binding.provider());
+        boolean any = false;
+        boolean bound = false;
+        for (Copy copy : after.copies()) {
+            if (copy.component().equals(binding.provider()) && isUp(copy)) {
+                any |= home == null || home.equals(copy.cluster());
+                bound |= copy.cluster().equals(binding.cluster());
+            }
+        }
+        InvariantViolation.unless(
+                bound || !any,
+                Invariant.S6,
+                "%s binds %s in %s to %s in %s, which does not serve, and another copy does or will",
+                after.stamp(),
+                consumer.component(),
+                consumer.cluster(),
+                binding.provider(),
+                binding.cluster());
+    }
+
+    private static boolean isUp(Copy copy) {
+        return copy.state() == CopyState.Serving || copy.state() == CopyState.Preparing;
+    }
+}

@@ -1,0 +1,160 @@
+package io.qonnect.testbed.simulation.invariants;
+
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.DecisionInputs;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.score.Candidate;
+import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.testbed.history.CopyTransitionChecker;
+import io.qonnect.testbed.simulation.Invariant;
+import io.qonnect.testbed.simulation.InvariantViolation;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks a decision against the score sheet that the decision cites. An outdated sheet, or a sheet computed for another
+ * application version, must never be used.
+ */
+public final class ScoreSheetRules {
+    /**
+     * The candidate clusters of each published {@link ScoreSheet}, by application/generation/profile offset and then by
+     * component@cluster.
+     */
+    private final Map<String, Map<String, Candidate>> listed = new HashMap<>();
+
+    /** Identifies the {@link ScoreSheet} on which each application's last decision was based. */
+    private final Map<AppKey, SheetReference> last = new HashMap<>();
+
+    private record SheetReference(String term, long generation, long profileOffset) {}
+
+    /** The newest {@link ScoreSheet} that each lead has read, by lead/application. */
+    private final Map<String, ScoreSheet> read = new HashMap<>();
+
+    /** Copies that a lead adopts because reports show them running, as term/sequence/component@cluster. */
+    private final Set<String> adopted = new HashSet<>();
+
+    /**
+     * Records the copies that an application's first decision adopts because they already run. The clusters of adopted
+     * copies need not be listed in any score sheet.
+     */
+    public void onFirstDecision(Decision decision, Predicate<Copy> isReported) {
+        decision.copies().stream().filter(isReported).forEach(copy -> adopted.add(key(decision, copy)));
+    }
+
+    public void read(String lead, ScoreSheet sheet) {
+        read.merge(lead + "/" + sheet.application(), sheet, (a, b) -> b.isOlderThan(a) ? a : b);
+    }
+
+    /** Forgets everything that a lead has read, because the lead was killed. */
+    public void forget(String lead) {
+        read.keySet().removeIf(k -> k.startsWith(lead + "/"));
+    }
+
+    /**
+     * Checks that a decision is based on the newest score sheet that its lead has read, whether or not the decision
+     * becomes effective.
+     */
+    public void checkDecision(Decision decision) {
+        DecisionInputs inputs = decision.cited();
+        ScoreSheet newest = read.get(decision.lead() + "/" + decision.application());
+        if (decision.kind() != Decision.Kind.Change || inputs == null || inputs.profileOffset() < 0 || newest == null) {
+            return;
+        }
+        InvariantViolation.unless(
+                inputs.generation() != newest.generation() || inputs.profileOffset() == newest.profileOffset(),
+                Invariant.S8,
+                "%s of %s is decided by the sheet of profile %d; %s has read that of profile %d",
+                decision.stamp(),
+                String.valueOf(decision.application()),
+                inputs.profileOffset(),
+                decision.lead(),
+                newest.profileOffset());
+    }
+
+    public void published(ScoreSheet sheet) {
+        Map<String, Candidate> places = listed.computeIfAbsent(
+                key(sheet.application(), sheet.generation(), sheet.profileOffset()), k -> new HashMap<>());
+        sheet.components()
+                .forEach(component -> component
+                        .candidates()
+                        .forEach(candidate -> places.merge(
+                                component.component() + "@" + candidate.cluster(),
+                                candidate,
+                                (a, b) -> b.terms().isEmpty() ? a : b)));
+    }
+
+    /**
+     * Returns the candidate for a component and cluster from the {@link ScoreSheet} that a decision is based on; null =
+     * the sheet does not list the cluster.
+     */
+    @Nullable
+    Candidate cited(Decision decision, String component, String cluster) {
+        DecisionInputs inputs = Objects.requireNonNull(decision.cited());
+        AppKey app = Objects.requireNonNull(decision.application());
+        return listed.getOrDefault(key(app, inputs.generation(), inputs.profileOffset()), Map.of())
+                .get(component + "@" + cluster);
+    }
+
+    void effective(@Nullable Decision before, Decision after) {
+        DecisionInputs inputs = after.cited();
+        if (after.kind() != Decision.Kind.Change || inputs == null || inputs.profileOffset() < 0) {
+            return;
+        }
+        AppKey app = Objects.requireNonNull(after.application());
+        Map<String, Candidate> places = listed.get(key(app, inputs.generation(), inputs.profileOffset()));
+        if (places == null) {
+            throw new InvariantViolation(
+                    Invariant.S8,
+                    after.stamp() + " of " + app + " cites a sheet of generation " + inputs.generation()
+                            + " by profile " + inputs.profileOffset() + ", and there is none");
+        }
+        SheetReference now = new SheetReference(after.term(), inputs.generation(), inputs.profileOffset());
+        SheetReference old = last.put(app, now);
+        InvariantViolation.unless(
+                old == null
+                        || !old.term.equals(now.term)
+                        || old.generation != now.generation
+                        || old.profileOffset <= now.profileOffset,
+                Invariant.S8,
+                "%s of %s is decided by %s, after %s",
+                after.stamp(),
+                app,
+                now,
+                old);
+        after.copies().stream()
+                .filter(c -> c.state() == CopyState.Preparing && (before == null || !ran(before, c)))
+                .filter(c -> before == null
+                        ? !adopted.contains(key(after, c))
+                        : !CopyTransitionChecker.takesOver(before, after, c, CopyState::runs))
+                .forEach(c -> InvariantViolation.unless(
+                        places.containsKey(c.component() + "@" + c.cluster()),
+                        Invariant.S8,
+                        "%s of %s starts %s in %s, which the sheet that it cites does not list",
+                        after.stamp(),
+                        app,
+                        c.component(),
+                        c.cluster()));
+    }
+
+    private static boolean ran(Decision before, Copy copy) {
+        return before.copies().stream()
+                .anyMatch(c -> c.component().equals(copy.component())
+                        && c.cluster().equals(copy.cluster())
+                        && c.state().runs());
+    }
+
+    private static String key(Decision decision, Copy copy) {
+        return decision.term() + "/" + decision.seq() + "/" + copy.component() + "@" + copy.cluster();
+    }
+
+    private static String key(AppKey app, long generation, long profileOffset) {
+        return app + "/" + generation + "/" + profileOffset;
+    }
+}

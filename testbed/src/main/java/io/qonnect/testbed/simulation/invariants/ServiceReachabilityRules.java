@@ -1,0 +1,219 @@
+package io.qonnect.testbed.simulation.invariants;
+
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.link.Links;
+import io.qonnect.kb.link.Route;
+import io.qonnect.kb.link.ServiceEndpoints;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.report.LinkReport;
+import io.qonnect.planner.output.LinkRecord;
+import io.qonnect.testbed.history.CopyTransitionChecker;
+import io.qonnect.testbed.simulation.Invariant;
+import io.qonnect.testbed.simulation.InvariantViolation;
+import io.qonnect.testbed.simulation.SimulatedFederation;
+import io.qonnect.testbed.simulation.model.SimCrossClusterLinks;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks two rules for one lead: a move must not finish before the new routes work, and callers must not lose the only
+ * endpoints of a Service. The checks use the link reports that this lead has read, and assume that every component may
+ * call every Service.
+ */
+public final class ServiceReachabilityRules {
+    private final SimulatedFederation world;
+    private final Map<AppKey, Map<String, LinkReport>> reports = new HashMap<>();
+
+    public ServiceReachabilityRules(SimulatedFederation world) {
+        this.world = world;
+    }
+
+    /** Forgets all reports, because the lead was killed. */
+    public void forget() {
+        reports.clear();
+    }
+
+    public void onReport(String cluster, @Nullable LinkReport report) {
+        if (report != null) {
+            reports.computeIfAbsent(report.application(), none -> new TreeMap<>())
+                    .put(cluster, report);
+        }
+    }
+
+    private LinkReport report(AppKey app, String cluster) {
+        return reports.getOrDefault(app, Map.of())
+                .getOrDefault(cluster, new LinkReport(app, List.of(), Map.of(), null));
+    }
+
+    private boolean exports(AppKey app, String cluster, String service) {
+        ServiceEndpoints endpoints = report(app, cluster).exports().get(service);
+        return endpoints != null && !endpoints.equals(ServiceEndpoints.NONE);
+    }
+
+    /** Checks a decision at the moment the lead makes it. */
+    public void checkDecision(Decision before, Decision after, Predicate<String> isReporting) {
+        AppKey app = Objects.requireNonNull(after.application());
+        if (!world.linked || world.users.isExclusive(app) || before.generation() != after.generation()) {
+            return;
+        }
+        for (Copy old : before.copies()) {
+            Copy now = after.copy(old.component(), old.cluster());
+            if (now != null && old.state() == CopyState.Serving && now.state() == CopyState.Draining) {
+                checkCallers(app, old, after, isReporting);
+            } else if (now != null
+                    && old.state() == CopyState.Preparing
+                    && now.state() == CopyState.Serving
+                    && CopyTransitionChecker.isChosen(after, now)
+                    && !now.claims()) {
+                before.copies().stream()
+                        .filter(other -> other.component().equals(old.component())
+                                && world.checker.lastCopyRules.works(after, app.component(other.component()), other))
+                        .forEach(replaced -> checkProviders(app, replaced, now, after));
+            }
+        }
+    }
+
+    /**
+     * Checks that a {@link Copy} begins to drain only after its callers have stopped routing calls to the copy. Callers
+     * that are moving are ignored, as are Services that a newer application version removes.
+     */
+    private void checkCallers(AppKey app, Copy draining, Decision after, Predicate<String> isReporting) {
+        for (Copy caller : after.copies()) {
+            if (caller.state() == CopyState.Serving
+                    && CopyTransitionChecker.isChosen(after, caller)
+                    && isReporting.test(caller.cluster())) {
+                InvariantViolation.unless(
+                        report(app, caller.cluster()).routes().stream()
+                                .filter(route -> world.users.versions.listsThroughout(
+                                        app, "Service/" + route.service(), after.generation(), Long.MAX_VALUE))
+                                .noneMatch(route -> route.component().equals(draining.component())
+                                        && route.cluster().equals(draining.cluster())),
+                        Invariant.Calls,
+                        "%s lets %s of %s drain in %s, and %s still calls it there",
+                        after.stamp().text(),
+                        draining.component(),
+                        app,
+                        draining.cluster(),
+                        caller.cluster());
+            }
+        }
+    }
+
+    /**
+     * Checks that a copy's successor can reach every Service that the replaced copy reaches in other components.
+     * Services that a newer application version removes are ignored.
+     */
+    private void checkProviders(AppKey app, Copy replaced, Copy successor, Decision after) {
+        for (Route previousRoute : report(app, replaced.cluster()).routes()) {
+            String provider =
+                    world.users.versions.lister(app, "Service/" + previousRoute.service(), after.generation());
+            if (provider != null
+                    && world.users.versions.listsThroughout(
+                            app, "Service/" + previousRoute.service(), after.generation(), Long.MAX_VALUE)
+                    && !provider.equals(successor.component())
+                    && exports(app, previousRoute.cluster(), previousRoute.service())) {
+                InvariantViolation.unless(
+                        report(app, successor.cluster()).routes().stream()
+                                .anyMatch(has -> has.service().equals(previousRoute.service()) && !has.empty()),
+                        Invariant.Calls,
+                        "%s lets %s of %s take over in %s, from where calls to %s fail",
+                        after.stamp().text(),
+                        successor.component(),
+                        app,
+                        successor.cluster(),
+                        previousRoute.service());
+            }
+        }
+    }
+
+    /**
+     * Checks that cross-cluster links keep routing a Service's calls to a Stranded {@link Copy} (a copy in a lost
+     * cluster) if no other copy has endpoints for the Service. Services that the application version no longer lists
+     * are exempt.
+     */
+    public void checkLinks(LinkRecord record, Function<AppKey, Optional<Decision>> decisions) {
+        byte[] value = record.value();
+        if (value == null || !record.recordKey().startsWith(Links.KEY)) {
+            return;
+        }
+        AppKey app = AppKey.parse(record.recordKey().substring(Links.KEY.length()));
+        List<Copy> running = decisions.apply(app).stream()
+                .flatMap(decision -> decision.copies().stream())
+                .filter(copy -> copy.state().runs())
+                .toList();
+        if (running.stream().noneMatch(copy -> copy.cluster().equals(record.cluster()))) {
+            return;
+        }
+        Decision decision = decisions.apply(app).orElseThrow();
+        for (Copy stranded : running.stream()
+                .filter(copy -> copy.state() == CopyState.Stranded)
+                .toList()) {
+            for (String service : world.users.versions.services(app, stranded)) {
+                if (world.users.versions.lister(app, "Service/" + service, decision.generation()) != null
+                        && isOnlyProvider(app, service, stranded, running, record.cluster(), decision)
+                        && !isHandedToRetiredCopy(app, service, stranded, decisions)) {
+                    world.count("calls kept with a silent cluster");
+                    InvariantViolation.unless(
+                            SimCrossClusterLinks.addresses(
+                                            Json.tryRead(value, Links.class).orElseThrow(), service)
+                                    .contains(world.cluster(stranded.cluster())
+                                            .links
+                                            .address()),
+                            Invariant.Calls,
+                            "%s loses the only endpoints of %s of %s, which are in %s",
+                            record.cluster(),
+                            service,
+                            app,
+                            stranded.cluster());
+                }
+            }
+        }
+    }
+
+    /**
+     * Whether the Service's pods were handed over to a newer {@link Copy} in the same cluster, and that newer copy has
+     * since been replaced and retired.
+     */
+    private boolean isHandedToRetiredCopy(
+            AppKey app, String service, Copy donor, Function<AppKey, Optional<Decision>> decisions) {
+        return decisions.apply(app).stream()
+                .flatMap(decision -> decision.copies().stream())
+                .anyMatch(recipient -> recipient.cluster().equals(donor.cluster())
+                        && recipient.generation() > donor.generation()
+                        && !recipient.state().runs()
+                        && world.users.versions.services(app, recipient).contains(service));
+    }
+
+    /**
+     * Whether the Stranded {@link Copy} is the caller's only provider of the Service. For a copy with
+     * PersistentVolumeClaims, the result is false as soon as a successor exists, because the two copies have different
+     * data.
+     */
+    private boolean isOnlyProvider(
+            AppKey app, String service, Copy stranded, List<Copy> running, String caller, Decision decision) {
+        return !stranded.cluster().equals(caller)
+                && exports(app, stranded.cluster(), service)
+                && running.stream()
+                        .filter(copy -> !copy.equals(stranded))
+                        .noneMatch(copy ->
+                                ((world.users.versions.services(app, copy).contains(service)
+                                                        || decision.objectsOf(copy.component(), copy.cluster())
+                                                                .held()
+                                                                .contains("Service/" + service))
+                                                && (stranded.claims()
+                                                        || copy.claims()
+                                                        || copy.cluster().equals(caller)))
+                                        || (exports(app, copy.cluster(), service)
+                                                && !copy.cluster().equals(stranded.cluster())));
+    }
+}

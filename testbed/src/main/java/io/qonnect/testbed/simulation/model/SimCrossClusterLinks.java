@@ -1,0 +1,186 @@
+package io.qonnect.testbed.simulation.model;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.link.Endpoint;
+import io.qonnect.kb.link.Links;
+import io.qonnect.kb.link.ProbePeers;
+import io.qonnect.kb.link.ServiceEndpoints;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.report.LinkReport;
+import io.qonnect.testbed.simulation.SimulatedFederation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The links (routes to Services in other clusters) of one simulated cluster. Models how the cluster's agent applies and
+ * reports links.
+ */
+public final class SimCrossClusterLinks {
+    private final SimulatedFederation world;
+    private final SimMember cluster;
+
+    /** The cross-cluster Service routes that are applied in the cluster. They survive restarts of the agent. */
+    private final Map<AppKey, Links> applied = new TreeMap<>();
+
+    /** Cross-cluster Service routes that the agent has read and not yet applied. */
+    private final Map<AppKey, Links> pending = new TreeMap<>();
+
+    private final Map<AppKey, Set<String>> exported = new TreeMap<>();
+    private final Map<AppKey, LinkReport> reported = new TreeMap<>();
+
+    /** The time until which the agent cannot apply cross-cluster Service routes. */
+    private long refusedUntil;
+
+    /** The time until which newly exported Services get no endpoints. */
+    private long exportsLateUntil;
+
+    SimCrossClusterLinks(SimulatedFederation world, SimMember cluster) {
+        this.world = world;
+        this.cluster = cluster;
+    }
+
+    /**
+     * Whether a record key in a command topic denotes cross-cluster routes or peer clusters, rather than a component.
+     */
+    public static boolean isKey(String key) {
+        return key.equals(ProbePeers.KEY) || key.startsWith(Links.KEY);
+    }
+
+    /** Returns the address that all pods in the cluster share. */
+    public String address() {
+        return "10." + (List.copyOf(world.clusters.keySet()).indexOf(cluster.name) + 1) + ".0.1";
+    }
+
+    void agentStarts() {
+        reported.clear();
+        pending.clear();
+    }
+
+    void read(String key, byte @Nullable [] value) {
+        if (key.startsWith(Links.KEY)) {
+            AppKey app = AppKey.parse(key.substring(Links.KEY.length()));
+            world.engine.trace(
+                    () -> cluster.name + " reads " + (value == null ? "the end of the" : "new") + " links of " + app);
+            pending.put(
+                    app,
+                    value == null
+                            ? Links.none(app)
+                            : Json.tryRead(value, Links.class).orElseThrow());
+        }
+    }
+
+    /** Makes the API server refuse all writes of cross-cluster Service routes for the given time. */
+    public void refuse(long nanos) {
+        refusedUntil = world.engine.now() + nanos;
+    }
+
+    /**
+     * Keeps newly exported Services without endpoints for the given time, as happens while a load balancer waits for
+     * its address.
+     */
+    public void delayExports(long nanos) {
+        exportsLateUntil = world.engine.now() + nanos;
+        world.engine.after(
+                nanos, cluster.name + " exports", () -> applied.keySet().forEach(this::report));
+    }
+
+    void heal() {
+        refusedUntil = 0;
+        delayExports(0);
+    }
+
+    void applyPending() {
+        if (world.engine.now() < refusedUntil) {
+            return;
+        }
+        pending.forEach((app, links) -> {
+            Stamp last = applied.getOrDefault(app, Links.none(app)).stamp();
+            if (links.stamp().equals(Stamp.NONE) || !links.stamp().isBelow(last)) {
+                applied.put(app, links);
+                report(app);
+            } else {
+                world.count("stale links dropped");
+            }
+        });
+        pending.clear();
+    }
+
+    void report(AppKey app) {
+        Links links = applied.get(app);
+        if (links == null) {
+            return;
+        }
+        Map<String, ServiceEndpoints> exports = new TreeMap<>();
+        for (JsonNode object : links.objects()) {
+            String service = object.at("/metadata/labels").path(Links.EXPORT).asText();
+            boolean late = world.engine.now() < exportsLateUntil
+                    && !exported.getOrDefault(app, Set.of()).contains(service);
+            if (!service.isEmpty() && !late && cluster.inventory.serves(app, "Service/" + service)) {
+                exports.put(
+                        service,
+                        new ServiceEndpoints(List.of(new Endpoint(address(), Map.of("http", 9080))), List.of()));
+            }
+        }
+        exported.put(app, exports.keySet());
+        LinkReport report = new LinkReport(app, links.routes(), exports, null);
+        if (!report.equals(reported.put(app, report))) {
+            world.engine.trace(() -> cluster.name + " reports links of " + app + ": exports " + exports.keySet()
+                    + ", calls "
+                    + links.routes().stream()
+                            .map(route -> route.service() + "@" + route.cluster() + (route.empty() ? " empty" : ""))
+                            .toList());
+            cluster.send(report);
+        }
+    }
+
+    /**
+     * Returns one message for each difference between an application's actual links and the links that the given copies
+     * need in the steady state.
+     */
+    public List<String> differences(AppKey app, List<Copy> copies) {
+        Links links = applied.getOrDefault(app, Links.none(app));
+        if (copies.stream().noneMatch(copy -> copy.cluster().equals(cluster.name))) {
+            return links.objects().isEmpty() ? List.of() : List.of(cluster.name + " still has links of " + app);
+        }
+        List<String> differences = new ArrayList<>();
+        for (Copy provider : copies) {
+            boolean remote = copies.stream()
+                            .noneMatch(copy -> copy.component().equals(provider.component()) && !copy.equals(provider))
+                    && !provider.cluster().equals(cluster.name)
+                    && provider.state() == CopyState.Serving;
+            for (String service : world.users.versions.services(app, provider)) {
+                List<String> addresses = addresses(links, service);
+                if (remote
+                        && !addresses.equals(
+                                List.of(world.cluster(provider.cluster()).links.address()))) {
+                    differences.add("%s calls %s of %s at %s, not in %s"
+                            .formatted(cluster.name, service, app, addresses, provider.cluster()));
+                }
+            }
+        }
+        return differences;
+    }
+
+    /** Returns the endpoints to which links send the calls of a Service. */
+    public static List<String> addresses(Links links, String service) {
+        return links.objects().stream()
+                .filter(object -> object.at("/metadata/labels")
+                        .path("kubernetes.io/service-name")
+                        .asText()
+                        .equals(service))
+                .map(slice -> slice.at("/endpoints/0/addresses/0").asText())
+                .toList();
+    }
+
+    boolean hasPending() {
+        return !pending.isEmpty();
+    }
+}

@@ -1,0 +1,117 @@
+package io.qonnect.testbed.simulation.model;
+
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.planner.lead.LeadInput;
+import io.qonnect.testbed.simulation.DiscreteEventEngine;
+import io.qonnect.testbed.simulation.SimulatedFederation;
+import io.qonnect.testbed.simulation.faults.Fault;
+import java.util.TreeSet;
+
+/**
+ * The Kafka producer of one lead replica. Also tracks how many effective decisions the replica knew at each append.
+ * Appends arrive in order after a delay, even if the replica was killed meanwhile. Once an append has an unknown
+ * outcome, all later appends of the term are lost.
+ */
+final class SimDecisionProducer {
+    private final SimulatedFederation world;
+    private final DiscreteEventEngine engine;
+    private final SimLead lead;
+    private final String name;
+    private long arrivesAfter;
+    private boolean broken;
+
+    /**
+     * Number of effective decisions that the replica knows. The replica's own decisions count as soon as they are sent.
+     */
+    private long known;
+
+    private final TreeSet<Long> inFlight = new TreeSet<>();
+
+    SimDecisionProducer(SimulatedFederation world, SimLead lead, String name) {
+        this.world = world;
+        this.engine = world.engine;
+        this.lead = lead;
+        this.name = name;
+    }
+
+    /** Sets the number of effective decisions before the first record that the replica reads. */
+    void begin(long effectiveBefore) {
+        known = effectiveBefore;
+    }
+
+    /** Drops all state, because the replica was killed. */
+    void forget() {
+        known = 0;
+        inFlight.clear();
+    }
+
+    /** Opens the producer at the beginning of a leadership term. */
+    void open() {
+        arrivesAfter = engine.now();
+        broken = false;
+    }
+
+    /**
+     * Closes the producer at the end of a leadership term. Decisions that the replica sent but has not read back from
+     * the log no longer count as known.
+     */
+    void close() {
+        known -= inFlight.size();
+        inFlight.clear();
+    }
+
+    /** Counts an effective decision that the replica has read. */
+    void effective(Decision decision) {
+        boolean own = decision.term().equals(lead.term()) && inFlight.remove(decision.seq());
+        known += own ? 0 : 1;
+    }
+
+    void append(Decision decision) {
+        if (decision.application() != null) {
+            world.checker.decided(decision, known);
+            known++;
+            inFlight.add(decision.seq());
+        } else if (decision.seq() == 0) {
+            world.foreignRecordWriter.termBegins(decision);
+        }
+        long delay = Math.max(engine.span("append", 1, 15), arrivesAfter - engine.now());
+        if (world.injects("append", Fault.AppendSlow)) {
+            delay += engine.span("append", 100, 4_000);
+        }
+        arrivesAfter = engine.now() + delay;
+        boolean fails = broken || world.injects("append", Fault.AppendUnknown);
+        boolean writeSucceeds = !broken && (!fails || engine.chance("append", 0.5));
+        broken = fails;
+        int incarnation = lead.incarnation();
+        String term = lead.term();
+        if (writeSucceeds) {
+            engine.after(delay, "append of " + name, () -> {
+                int offset = world.append(decision);
+                if (world.injects("twice", Fault.AppendTwice)) {
+                    world.append(decision);
+                }
+                if (!fails) {
+                    answer(engine.span("append", 1, 10), incarnation, term, () -> lead.acked(decision, offset));
+                }
+            });
+        }
+        if (fails) {
+            answer(delay, incarnation, term, () -> {
+                world.checker.leads.appendFailed(term);
+                lead.handle(new LeadInput.AppendFailed(decision.stamp(), "unknown outcome"));
+            });
+        }
+    }
+
+    /** Delivers the result of an append after a delay, unless the term has ended in the meantime. */
+    private void answer(long delay, int incarnation, String term, Runnable answer) {
+        engine.after(
+                delay,
+                name + " is answered",
+                () -> lead.runWhenAwake(incarnation, () -> {
+                    if (term.equals(lead.term())) {
+                        answer.run();
+                    }
+                }));
+    }
+}

@@ -1,0 +1,142 @@
+package io.qonnect.testbed.simulation.model;
+
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.planner.lead.LeadInput;
+import io.qonnect.planner.output.LinkInputForwarder;
+import io.qonnect.planner.output.LinkReconciler;
+import io.qonnect.planner.output.LinkRecord;
+import io.qonnect.planner.output.OutgoingRecord;
+import io.qonnect.planner.output.OutputReconciler;
+import io.qonnect.planner.output.OutputRecord;
+import io.qonnect.testbed.simulation.DiscreteEventEngine;
+import io.qonnect.testbed.simulation.SimulatedFederation;
+import io.qonnect.testbed.simulation.faults.Fault;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The output side of a lead replica: the production {@link OutputReconciler} and the simulated delivery of commands and
+ * placements.
+ */
+final class SimLeadOutputSender {
+    private static final String COMMANDS = "commands.";
+    private static final int BATCH = 40;
+
+    private final SimulatedFederation world;
+    private final DiscreteEventEngine engine;
+    private final String name;
+    private OutputReconciler reconciler = new OutputReconciler();
+
+    private LinkReconciler links = new LinkReconciler();
+
+    /** Decision stamp of the newest command read from the topic, by cluster/component. */
+    private final Map<String, Stamp> tails = new HashMap<>();
+
+    private boolean sending;
+
+    SimLeadOutputSender(SimulatedFederation world, String name) {
+        this.world = world;
+        this.engine = world.engine;
+        this.name = name;
+    }
+
+    /** Drops all state, because the replica was killed. */
+    void forget() {
+        reconciler = new OutputReconciler();
+        links = new LinkReconciler();
+        tails.clear();
+        sending = false;
+    }
+
+    void wish(Wish wish) {
+        reconciler.wish(wish);
+    }
+
+    void input(LeadInput input) {
+        if (world.linked) {
+            LinkInputForwarder.forward(input, links);
+        }
+    }
+
+    void decision(Decision effective) {
+        if (world.linked) {
+            links.decision(effective);
+        }
+        reconciler.decision(effective, null);
+    }
+
+    /** Handles a record read from an output topic. Returns false for any other topic. */
+    boolean tail(String topic, String key, @Nullable Object value) {
+        if (topic.startsWith(COMMANDS) && SimCrossClusterLinks.isKey(key)) {
+            links.tail(topic.substring(COMMANDS.length()), key, (byte[]) value);
+            return true;
+        }
+        if (topic.startsWith(COMMANDS)) {
+            String cluster = topic.substring(COMMANDS.length());
+            byte[] command = (byte[]) value;
+            Stamp stamp =
+                    command == null ? Stamp.NONE : world.log.command(command).stamp();
+            tails.put(cluster + "/" + key, stamp);
+            reconciler.commandTail(cluster, ComponentKey.parse(key), command);
+            return true;
+        }
+        if (topic.equals(SimKafkaTopics.PLACEMENTS)) {
+            reconciler.placementTail(ComponentKey.parse(key), (byte[]) value);
+            return true;
+        }
+        return false;
+    }
+
+    /**
+     * Sends pending commands and placements. A replica that is not allowed to send only updates its view of the topics.
+     */
+    void sendPending(boolean maySend, SimLead lead) {
+        if (!maySend) {
+            if (sending) {
+                reconciler.reset();
+                links.reset();
+            }
+            sending = false;
+            reconciler.checkDirty(BATCH);
+            return;
+        }
+        sending = true;
+        for (LinkRecord link : links.next(BATCH)) {
+            if (world.injects("links", Fault.CarryFailed)) {
+                links.failed(link);
+            } else {
+                world.count("links sent");
+                lead.checkSend(link);
+                engine.trace(() -> name + " sends " + (link.value() == null ? "the end of " : "") + link.recordKey()
+                        + " to " + link.cluster());
+                send(link);
+            }
+        }
+        for (OutgoingRecord outgoing : reconciler.next(BATCH)) {
+            if (world.injects("carry", Fault.CarryFailed)) {
+                reconciler.failed(outgoing);
+            } else {
+                lead.checkSend(outgoing, tails.getOrDefault(outgoing.cluster() + "/" + outgoing.key(), Stamp.NONE));
+                send(outgoing);
+                if (world.injects("carry", Fault.CarryTwice)) {
+                    send(outgoing);
+                }
+            }
+        }
+    }
+
+    private void send(OutputRecord outgoing) {
+        long delay = engine.span("carry", 1, 10);
+        if (world.injects("carry", Fault.CarryLate)) {
+            delay += engine.span("carry", 500, 5_000);
+        }
+        String cluster = outgoing.cluster();
+        String topic = cluster == null ? SimKafkaTopics.PLACEMENTS : SimKafkaTopics.commands(cluster);
+        engine.after(
+                delay, name + " sends " + topic, () -> world.log.append(topic, outgoing.recordKey(), outgoing.value()));
+    }
+}

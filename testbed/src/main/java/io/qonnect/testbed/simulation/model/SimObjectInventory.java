@@ -1,0 +1,217 @@
+package io.qonnect.testbed.simulation.model;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.agent.inventory.AppInventory;
+import io.qonnect.agent.inventory.InventoryEntry;
+import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.agent.reconcile.ObsoleteObjectFinder;
+import io.qonnect.agent.reconcile.Reconciler;
+import io.qonnect.agent.reconcile.handover.ObjectOwnershipTransfer;
+import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.command.Command;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.testbed.simulation.SimulatedFederation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The objects in one member cluster, and the component that each belongs to. The agent's production code decides which
+ * objects a command takes over, skips and drops; the writes to the API server are a model.
+ */
+public final class SimObjectInventory {
+    /** An object as the API server has it. */
+    public static final class LiveObject {
+        /** Generation of the command that wrote the object last. */
+        public long generation;
+
+        /**
+         * Whether the pods of the object's workload have ever been available. A PersistentVolumeClaim with this flag
+         * holds data.
+         */
+        public boolean used;
+
+        /** Whether users rely on the object, because the object was in use while its copy was Serving. */
+        public boolean reliedOn;
+    }
+
+    private final SimulatedFederation world;
+    private final SimMember cluster;
+    private final Map<AppKey, AppInventory> inventories = new TreeMap<>();
+    private final Map<AppKey, Map<String, LiveObject>> objects = new TreeMap<>();
+
+    SimObjectInventory(SimulatedFederation world, SimMember cluster) {
+        this.world = world;
+        this.cluster = cluster;
+    }
+
+    /** Executes a command that runs a component. Returns whether the component has taken over pods that serve. */
+    boolean run(Command wanted) {
+        ComponentKey key = wanted.component();
+        AppKey app = key.application();
+        Command command = ObjectOwnershipTransfer.effective(wanted, of(app));
+        List<ObjectRef> listed = Reconciler.refs(command);
+        boolean inherits = listed.stream()
+                .map(ObjectRef::id)
+                .anyMatch(id -> !ObjectIds.isShareable(id) && !has(key, id) && serves(app, id));
+        if (inherits) {
+            world.count("objects handed over");
+        }
+        InventoryEntry entry = record(command, listed);
+        for (JsonNode manifest : command.objects()) {
+            String id = ObjectIds.of(manifest);
+            LiveObject object = live(app).computeIfAbsent(id, none -> new LiveObject());
+            // Users stop relying on an object once any version of the application omits the object. This holds even if
+            // that version never reached this cluster and a later version lists the object again.
+            object.reliedOn &= world.users.versions.listsThroughout(app, id, object.generation, command.generation());
+            object.generation = command.keep().contains(id) ? object.generation : command.generation();
+            if (id.equals(SimCronJobs.ID)) {
+                cluster.cronJobs.apply(app, manifest);
+            }
+        }
+        remove(command, ObsoleteObjectFinder.of(command, entry));
+        return inherits;
+    }
+
+    /**
+     * Executes a command that stops a component. PersistentVolumeClaims with data are kept unless the stop is
+     * permanent.
+     */
+    void stop(Command command) {
+        Map<String, LiveObject> live = live(command.component().application());
+        remove(
+                command,
+                record(command, List.of()).objects().stream()
+                        .filter(ref -> command.forGood() || !holdsData(ref.id(), live.get(ref.id())))
+                        .toList());
+    }
+
+    private static boolean holdsData(String id, @Nullable LiveObject object) {
+        return ObjectIds.isClaim(id) && object != null && object.used;
+    }
+
+    /**
+     * Records a command in the agent's inventory of objects before it is executed, and transfers the listed objects
+     * from other components to the command's component.
+     */
+    private InventoryEntry record(Command command, List<ObjectRef> listed) {
+        AppKey app = command.component().application();
+        InventoryEntry before = of(app).components().get(command.component().component());
+        List<ObjectRef> mayExist = new ArrayList<>(listed);
+        List<ObjectRef> givenUp = new ArrayList<>();
+        if (before != null) {
+            mayExist.addAll(before.objects());
+            before.givenUp().stream().filter(ref -> !listed.contains(ref)).forEach(givenUp::add);
+        }
+        InventoryEntry entry = new InventoryEntry(
+                command.stamp(),
+                command.generation(),
+                command.action(),
+                mayExist,
+                null,
+                Map.of(),
+                Set.of(),
+                givenUp,
+                false,
+                false);
+        store(app, ObjectOwnershipTransfer.take(command, entry, of(app)));
+        return entry;
+    }
+
+    private void remove(Command command, List<ObjectRef> refs) {
+        ComponentKey key = command.component();
+        AppKey app = key.application();
+        for (ObjectRef ref : refs) {
+            LiveObject gone = live(app).get(ref.id());
+            if (gone != null && ObjectOwnershipTransfer.isUsedByAnother(ref, key, of(app))) {
+                // The shared object is not deleted, because another component's inventory entry lists it. That entry is
+                // outdated if the application version that last wrote the object assigned it to this component. In that
+                // case, mark the object as unused.
+                boolean wasLastUser =
+                        key.component().equals(world.users.versions.lister(app, ref.id(), gone.generation));
+                gone.used &= !wasLastUser;
+                gone.reliedOn &= !wasLastUser;
+            } else if (gone != null) {
+                live(app).remove(ref.id());
+                world.engine.trace(() -> cluster.name + " deletes " + ref.id() + " of " + key);
+                world.checker.handovers.checkDeletion(cluster.name, command, ref.id(), gone);
+                if (holdsData(ref.id(), gone)) {
+                    world.count("data deleted");
+                } else if (ref.id().equals(SimCronJobs.ID)) {
+                    cluster.cronJobs.delete(command);
+                }
+            }
+        }
+        Map<String, InventoryEntry> entries = new TreeMap<>(of(app).components());
+        entries.computeIfPresent(
+                key.component(),
+                (name, entry) -> entry.withObjects(entry.objects().stream()
+                        .filter(ref -> !refs.contains(ref))
+                        .toList()));
+        store(app, entries);
+    }
+
+    private void store(AppKey app, Map<String, InventoryEntry> entries) {
+        inventories.put(app, new AppInventory(app, null, false, entries, null));
+    }
+
+    private AppInventory of(AppKey app) {
+        return inventories.computeIfAbsent(app, AppInventory::none);
+    }
+
+    private Map<String, LiveObject> live(AppKey app) {
+        return objects.computeIfAbsent(app, none -> new TreeMap<>());
+    }
+
+    /** Returns the objects that belong to a component, by object id. */
+    public Map<String, LiveObject> objectsOf(ComponentKey key) {
+        InventoryEntry entry = of(key.application()).components().get(key.component());
+        Map<String, LiveObject> own = new TreeMap<>();
+        for (ObjectRef ref : entry == null ? List.<ObjectRef>of() : entry.objects()) {
+            own.compute(ref.id(), (id, none) -> live(key.application()).get(id));
+        }
+        return own;
+    }
+
+    boolean has(ComponentKey key, String id) {
+        return objectsOf(key).containsKey(id);
+    }
+
+    /** Returns the component to which an object belongs. */
+    Optional<ComponentKey> holder(AppKey app, String id) {
+        return of(app).components().keySet().stream()
+                .map(app::component)
+                .filter(key -> has(key, id))
+                .findFirst();
+    }
+
+    /** Notes that the pods of a command have become available. */
+    void available(Command command) {
+        Map<String, LiveObject> own = objectsOf(command.component());
+        command.objects().stream()
+                .map(ObjectIds::of)
+                .filter(own::containsKey)
+                .forEach(id -> Objects.requireNonNull(own.get(id)).used = true);
+    }
+
+    /** Whether an object exists and the pods of its workload serve. */
+    public boolean serves(AppKey app, String id) {
+        LiveObject object = live(app).get(id);
+        return object != null
+                && object.used
+                && holder(app, id).filter(cluster::serves).isPresent();
+    }
+
+    /** Returns the component that has the application's data in this cluster, whether or not the component runs. */
+    public Optional<ComponentKey> withData(AppKey app) {
+        return holdsData(SimUsers.CLAIM, live(app).get(SimUsers.CLAIM))
+                ? holder(app, SimUsers.CLAIM)
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,109 @@
+package io.qonnect.testbed.simulation.model;
+
+import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.placement.Placement;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.record.UnreadableRecordException;
+import io.qonnect.kb.score.RescoreRequest;
+import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.streams.core.Effect;
+import io.qonnect.streams.score.ScoreCore;
+import io.qonnect.testbed.simulation.SimulatedFederation;
+import io.qonnect.testbed.simulation.invariants.FaultyReadingRules;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Simulates the Kafka Streams stage Score: reads applications, cluster profiles and placements, and publishes how each
+ * cluster rates for each component.
+ */
+public final class SimScoringTask extends SimStreamsTask {
+    private static final List<String> TOPICS = List.of(
+            SimKafkaTopics.APPLICATIONS, SimKafkaTopics.PROFILES, SimKafkaTopics.PLACEMENTS, SimKafkaTopics.RESCORE);
+
+    private ScoreCore core = new ScoreCore();
+    private boolean begins = true;
+
+    /** The newest {@link ScoreSheet} of each application, judged by the input offsets that it was computed from. */
+    public final Map<AppKey, ScoreSheet> sheets = new TreeMap<>();
+
+    public SimScoringTask(SimulatedFederation world) {
+        super(world, "score", SimKafkaTopics.SHEETS);
+    }
+
+    @Override
+    List<String> topics() {
+        return TOPICS;
+    }
+
+    @Override
+    void begin() {
+        core = new ScoreCore();
+        begins = true;
+    }
+
+    @Override
+    void restore(String key, byte[] value) throws UnreadableRecordException {
+        core.restore(key, value);
+    }
+
+    @Override
+    List<Effect> record(String topic, int offset, SimKafkaTopics.Entry entry) {
+        advance();
+        Object value = entry.value();
+        if (value instanceof Wish wish) {
+            return core.wish(wish);
+        } else if (value instanceof ClusterProfile profile) {
+            return core.profile(profile, offset);
+        } else if (value instanceof RescoreRequest rescore) {
+            world.count("asked for more places");
+            return core.rescore(rescore);
+        }
+        return value instanceof byte[] bytes
+                ? core.placement(Json.tryRead(bytes, Placement.class).orElseThrow())
+                : core.placementGone(ComponentKey.parse(entry.key()));
+    }
+
+    @Override
+    List<Effect> tick() {
+        advance();
+        List<Effect> effects = new ArrayList<>();
+        while (core.hasPendingWork()) {
+            effects.addAll(core.next().orElse(List.of()));
+        }
+        return effects;
+    }
+
+    private void advance() {
+        if (world.hasReadings) {
+            core.advance(world.sources.time());
+        }
+    }
+
+    @Override
+    List<Effect> republish() {
+        core.queueRepublish(begins);
+        begins = false;
+        return List.of();
+    }
+
+    @Override
+    void published(int offset, Object value) {
+        ScoreSheet sheet = (ScoreSheet) value;
+        world.checker.sheets.published(sheet);
+        FaultyReadingRules.published(sheet);
+        ScoreSheet before = sheets.get(sheet.application());
+        if (before != null && sheet.isOlderThan(before)) {
+            world.count("older sheet after a newer one");
+        } else {
+            sheets.put(sheet.application(), sheet);
+        }
+        engine.trace(() -> "sheet of " + sheet.application() + " generation " + sheet.generation() + " by profile "
+                + sheet.profileOffset());
+    }
+}
