@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Plans when and up to which offset {@code decisions} is trimmed. Once the log exceeds its limits, the planner picks an
@@ -43,6 +44,9 @@ public final class DecisionLogTrimPlanner {
     private final Map<AppKey, NewestRecord> newest = new HashMap<>();
     private final TreeMap<Long, AppKey> byOffset = new TreeMap<>();
     private final Set<AppKey> refreshing = new LinkedHashSet<>();
+    /** Offsets of the last records of deleted applications. */
+    private final TreeSet<Long> deletions = new TreeSet<>();
+
     private long end;
     private long bytes;
     private long newestBytes;
@@ -77,7 +81,11 @@ public final class DecisionLogTrimPlanner {
             byOffset.remove(old.offset);
             newestBytes -= old.bytes;
         }
-        if (!effective.isLast()) {
+        if (effective.isLast()) {
+            deletions.add(offset);
+            // a standby is not told about trims, and would otherwise collect offsets forever
+            deletions.headSet(offset - limits.maxRecords(newest.size())).clear();
+        } else {
             newest.put(application, new NewestRecord(offset, size));
             byOffset.put(offset, application);
             newestBytes += size;
@@ -96,6 +104,7 @@ public final class DecisionLogTrimPlanner {
     public boolean onStartOffset(long offset) {
         start = Math.max(start, offset);
         barriers.headMap(start).clear();
+        deletions.headSet(start).clear();
         barriersByBytes.values().removeIf(barrier -> barrier < start);
         // The lead trims only at barriers, so a log that starts at another record was truncated externally. If the
         // first record has not been read yet, its kind is unknown, and a later call repeats this check.
@@ -129,13 +138,22 @@ public final class DecisionLogTrimPlanner {
      */
     public boolean barrierDue() {
         Map.Entry<Long, Long> last = barriers.lastEntry();
-        boolean due =
-                last == null ? cut : end - last.getKey() > maxRecords() / 4 || bytes - last.getValue() > maxBytes() / 4;
+        boolean due = last == null ? cut : isFarFrom(last.getKey(), last.getValue());
         if (barrierRequested || !due) {
             return false;
         }
         barrierRequested = true;
         return true;
+    }
+
+    /**
+     * Whether the log has grown by a quarter of its limits since a barrier. Adaptive limits count at their
+     * lowest, because a later trim can only use the barriers that exist by then.
+     */
+    private boolean isFarFrom(long barrierOffset, long bytesBeforeBarrier) {
+        long recordLimit = limits.adaptive() ? limits.shrunk().records() : maxRecords();
+        long byteLimit = limits.adaptive() ? limits.shrunk().bytes() : maxBytes();
+        return end - barrierOffset > recordLimit / 4 || bytes - bytesBeforeBarrier > byteLimit / 4;
     }
 
     /** Returns the applications whose newest decision must be appended again now, oldest first. */
@@ -193,10 +211,14 @@ public final class DecisionLogTrimPlanner {
     }
 
     private long maxRecords() {
-        return limits.maxRecords(newest.size());
+        return currentLimits().maxRecords(newest.size());
     }
 
     private long maxBytes() {
-        return limits.maxBytes(newestBytes);
+        return currentLimits().maxBytes(newestBytes);
+    }
+
+    private TrimLimits currentLimits() {
+        return limits.adaptedTo(newest.size(), deletions.size());
     }
 }

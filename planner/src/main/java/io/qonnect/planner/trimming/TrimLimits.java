@@ -9,12 +9,19 @@ package io.qonnect.planner.trimming;
  *     replica, and every command that shows history, reads and decodes all decisions
  * @param perApplication allowance for each application that has a decision: this many records, and this many times the
  *     size of the application's newest record; at least 4
+ * @param adaptive whether {@code records} and {@code bytes} shrink while most of the log is about deleted applications
  */
-public record TrimLimits(long records, long bytes, int perApplication) {
+public record TrimLimits(long records, long bytes, int perApplication, boolean adaptive) {
+    /** Number of deletions in the log from which a shorter log is worth losing the older history. */
+    private static final int MANY_DELETIONS = 1_000;
+
+    /** Divisor of adaptive limits. A much shorter log could lose records that a standby has not read yet. */
+    private static final int SHRINK_FACTOR = 10;
+
     private static final long BYTES = 64L << 20;
 
     /** Default limits. */
-    public static final TrimLimits DEFAULT = new TrimLimits(100_000, BYTES, 20);
+    public static final TrimLimits DEFAULT = new TrimLimits(100_000, BYTES, 20, true);
 
     public TrimLimits {
         if (records < 1 || bytes < 1 || perApplication < 4) {
@@ -25,7 +32,16 @@ public record TrimLimits(long records, long bytes, int perApplication) {
 
     /** Creates limits with the default number of bytes. */
     public TrimLimits(long records, int perApplication) {
-        this(records, BYTES, perApplication);
+        this(records, BYTES, perApplication, false);
+    }
+
+    /** Returns the limits for a log that has decisions of so many existing applications, and so many deletions. */
+    TrimLimits adaptedTo(int applications, int deletions) {
+        return adaptive && deletions >= Math.max(MANY_DELETIONS, applications) ? shrunk() : this;
+    }
+
+    TrimLimits shrunk() {
+        return new TrimLimits(records / SHRINK_FACTOR, bytes / SHRINK_FACTOR, perApplication, false);
     }
 
     /** Returns the maximum number of records for the given number of applications. */

@@ -98,7 +98,7 @@ class DecisionLogTrimPlannerTest {
 
     @Test
     void limitsLogBySizeInBytes() {
-        TrimLog large = new TrimLog(new TrimLimits(1_000, 40_000, 4));
+        TrimLog large = new TrimLog(new TrimLimits(1_000, 40_000, 4, false));
         large.bytes = 1_000;
         large.trimming.onStartOffset(0);
         for (int i = 0; i < 10; i++) {

@@ -68,7 +68,9 @@ public final class ReplicaConfigReader {
         TrimLimits limits = TrimLimits.DEFAULT;
         long records = environment.number(LOG_RECORDS, 1, MAX_LOG_SIZE, limits.records());
         long megabytes = environment.number(LOG_MEGABYTES, 1, MAX_LOG_SIZE, limits.bytes() >> 20);
-        return new TrimLimits(records, megabytes << 20, limits.perApplication());
+        boolean adaptive = environment.optional(LOG_RECORDS).isEmpty()
+                && environment.optional(LOG_MEGABYTES).isEmpty();
+        return new TrimLimits(records, megabytes << 20, limits.perApplication(), adaptive);
     }
 
     private List<String> endpoints() {

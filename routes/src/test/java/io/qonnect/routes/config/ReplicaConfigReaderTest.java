@@ -28,6 +28,9 @@ class ReplicaConfigReaderTest {
         assertThat(trim(environment())).isEqualTo(TrimLimits.DEFAULT);
         assertThat(trim(environment("QONNECT_LOG_RECORDS", "500")).records()).isEqualTo(500);
         assertThat(trim(environment("QONNECT_LOG_MEGABYTES", "2")).bytes()).isEqualTo(2 << 20);
+        assertThat(trim(environment("QONNECT_LOG_RECORDS", "100000")).adaptive())
+                .isFalse();
+        assertThat(trim(environment("QONNECT_LOG_MEGABYTES", "64")).adaptive()).isFalse();
     }
 
     @Test
