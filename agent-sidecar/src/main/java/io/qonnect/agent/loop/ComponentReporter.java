@@ -68,7 +68,7 @@ final class ComponentReporter {
         boolean newlyScheduled = report.podsScheduled()
                 && (last == null || !last.podsScheduled() || !last.stamp().equals(report.stamp()));
         if (newlyScheduled) {
-            nodes.forceReportAll();
+            nodes.podsScheduled();
         }
     }
 

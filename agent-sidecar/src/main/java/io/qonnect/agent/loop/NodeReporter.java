@@ -6,7 +6,9 @@ import io.qonnect.kb.report.NodeReport;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
@@ -83,15 +85,17 @@ final class NodeReporter {
     }
 
     /**
-     * Includes every node in the next batch of reports, even if the node has not changed. For example, after a
-     * component's pods are scheduled, QONNECT's lead process needs new node reports to release the capacity that it
-     * reserved for those pods. Calls in quick succession share one batch.
+     * Makes sure that a node report follows, which the lead needs to release the capacity that it reserved for the pods.
+     * The nodes that got the pods have either been reported or wait for the next batch, so the other nodes are not sent.
      */
-    void forceReportAll() {
-        nodes.keySet().forEach(name -> {
-            forced.add(name);
-            changed(name);
-        });
+    void podsScheduled() {
+        List<String> waiting = changed.stream().filter(nodes::containsKey).toList();
+        force(waiting.isEmpty() ? nodes.keySet().stream().limit(1).toList() : waiting);
+    }
+
+    private void force(Collection<String> names) {
+        forced.addAll(names);
+        names.forEach(this::changed);
     }
 
     /**
@@ -104,7 +108,7 @@ final class NodeReporter {
         if (!millis.equals(latency) || isOld) {
             latency = millis;
             latencyReportedAt = now;
-            forceReportAll();
+            force(nodes.keySet());
         }
     }
 

@@ -23,7 +23,9 @@ class NodeReporterTest {
         assertThat(reports.nodes).containsExactly("a", "b");
 
         for (int i = 0; i < 100; i++) {
-            nodes.forceReportAll();
+            nodes.changed("a");
+            nodes.changed("b");
+            nodes.podsScheduled();
             threads.pass(1);
         }
         threads.pass(1_000);
@@ -39,7 +41,7 @@ class NodeReporterTest {
         threads.pass(1_000);
         assertThat(reports.nodes).containsExactly("a");
 
-        nodes.forceReportAll();
+        nodes.podsScheduled();
         threads.pass(1_000);
         nodes.changed("a");
         threads.pass(1_000);
@@ -92,6 +94,25 @@ class NodeReporterTest {
         threads.pass(1_000);
         assertThat(reports.nodes).hasSize(4);
         assertThat(reports.latency).isEmpty();
+    }
+
+    @Test
+    void reportsOneOfManyNodesForAScheduledPod() {
+        for (int i = 0; i < 500; i++) {
+            nodes.seen(node("node-" + i));
+        }
+        nodes.listed();
+        reports.nodes.clear();
+
+        nodes.changed("node-7");
+        nodes.podsScheduled();
+        threads.pass(1_000);
+        assertThat(reports.nodes).containsExactly("node-7");
+
+        nodes.changed("removed");
+        nodes.podsScheduled();
+        threads.pass(1_000);
+        assertThat(reports.nodes).containsExactly("node-7", "node-0");
     }
 
     private static NodeView node(String name) {
