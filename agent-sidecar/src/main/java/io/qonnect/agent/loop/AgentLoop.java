@@ -17,13 +17,14 @@ import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.name.KeyRanges;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.ComponentReport;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.OptionalDouble;
 import java.util.Set;
@@ -54,8 +55,8 @@ public final class AgentLoop {
     private final ComponentReporter reporter;
     private final JobResultRecorder jobResults;
     private final ComponentInspector inspector;
-    private final Map<AppKey, AppInventory> inventories = new TreeMap<>();
-    private final Map<ComponentKey, ComponentState> components = new TreeMap<>();
+    private final NavigableMap<AppKey, AppInventory> inventories = new TreeMap<>();
+    private final NavigableMap<ComponentKey, ComponentState> components = new TreeMap<>();
     private ApplicationReconcileListener listener = application -> {};
     private boolean listed;
 
@@ -122,10 +123,8 @@ public final class AgentLoop {
      * another cluster, the command restores the component's own version of that Service.
      */
     public void runAgain(AppKey application) {
-        components.forEach((key, state) -> {
-            if (key.application().equals(application)
-                    && state.command != null
-                    && state.command.action() == Command.Action.Run) {
+        KeyRanges.componentsOf(application, components).forEach((key, state) -> {
+            if (state.command != null && state.command.action() == Command.Action.Run) {
                 startWork(key, state);
             }
         });
@@ -313,7 +312,7 @@ public final class AgentLoop {
         if (owner.application().isEmpty() || owner.component().isEmpty()) {
             // the labels of cross-cluster link objects and of operator-created pods name no component, so check every
             // component that could own the object
-            List.copyOf(components.keySet()).stream()
+            List.copyOf(KeyRanges.componentsIn(owner.namespace(), components).keySet()).stream()
                     .filter(key -> mayOwn(key, owner))
                     .forEach(this::reportIfChanged);
             return;
@@ -326,9 +325,6 @@ public final class AgentLoop {
     }
 
     private boolean mayOwn(ComponentKey key, ObjectOwner owner) {
-        if (!key.application().namespace().equals(owner.namespace())) {
-            return false;
-        }
         if (!owner.application().isEmpty()) {
             return key.application().name().equals(owner.application());
         }

@@ -4,10 +4,12 @@ import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.reconcile.Reconciler;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.KeyRanges;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.concurrent.locks.Lock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +38,7 @@ final class NamespaceCleanup {
     private final Reconciler reconciler;
     private final AgentTaskExecutor taskExecutor;
     private final NamespaceLocks locks;
-    private final Map<AppKey, AppInventory> inventories;
+    private final NavigableMap<AppKey, AppInventory> inventories;
     private final Duration retention;
 
     /**
@@ -63,7 +65,7 @@ final class NamespaceCleanup {
             Reconciler reconciler,
             AgentTaskExecutor taskExecutor,
             NamespaceLocks locks,
-            Map<AppKey, AppInventory> inventories,
+            NavigableMap<AppKey, AppInventory> inventories,
             Duration retention) {
         this.retention = retention;
         this.reconciler = reconciler;
@@ -91,9 +93,8 @@ final class NamespaceCleanup {
     }
 
     private void removeIfUnused(String namespace, boolean forGood, int attempts) {
-        List<AppInventory> existing = inventories.values().stream()
-                .filter(inventory -> inventory.application().namespace().equals(namespace))
-                .toList();
+        List<AppInventory> existing =
+                List.copyOf(KeyRanges.applicationsIn(namespace, inventories).values());
         if (existing.stream().noneMatch(AppInventory::runs)) {
             existing.stream()
                     .filter(AppInventory::namespaceCreated)

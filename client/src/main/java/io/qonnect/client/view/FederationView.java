@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,7 +45,10 @@ public final class FederationView {
     private final Map<String, ClusterProfile> profiles = new TreeMap<>();
     private final Map<ComponentKey, Placement> placements = new TreeMap<>();
     private final Map<AppKey, ScoreSheet> sheets = new TreeMap<>();
-    private final Map<String, Map<ComponentKey, ComponentReport>> reports = new TreeMap<>();
+
+    /** Component reports by cluster and record key, which is all that a tombstone names. */
+    private final Map<String, Map<String, ComponentReport>> reports = new TreeMap<>();
+
     private final Map<String, Heartbeat> heartbeats = new TreeMap<>();
     private final Map<String, ServedApi> servedApis = new TreeMap<>();
     private final Map<String, Long> lastReports = new TreeMap<>();
@@ -116,8 +120,7 @@ public final class FederationView {
         if (cluster.isPresent() && entry.value() == null) {
             network.accept(cluster.get(), entry.key(), null);
             clusterLog.report(cluster.get(), entry, null);
-            Optional.ofNullable(reports.get(cluster.get()))
-                    .ifPresent(all -> all.keySet().removeIf(key -> (Report.COMPONENT_KEY + key).equals(entry.key())));
+            Optional.ofNullable(reports.get(cluster.get())).ifPresent(all -> all.remove(entry.key()));
         } else if (cluster.isPresent()) {
             read(entry, Report.class).ifPresent(report -> store(cluster.get(), entry, report));
         } else if (entry.topic().equals(Topics.deadLetters(Topics.SPECS))) {
@@ -215,7 +218,7 @@ public final class FederationView {
         ComponentReport body = report.component();
         if (body != null) {
             recordStamp(body.stamp(), "the agent of " + cluster + " for " + body.component());
-            reports.computeIfAbsent(cluster, c -> new TreeMap<>()).put(body.component(), body);
+            reports.computeIfAbsent(cluster, c -> new HashMap<>()).put(Report.COMPONENT_KEY + body.component(), body);
         }
     }
 
@@ -266,7 +269,7 @@ public final class FederationView {
 
     /** Returns the last report of a cluster's agent on a component. */
     public Optional<ComponentReport> report(String cluster, ComponentKey component) {
-        return Optional.ofNullable(reports.getOrDefault(cluster, Map.of()).get(component));
+        return Optional.ofNullable(reports.getOrDefault(cluster, Map.of()).get(Report.COMPONENT_KEY + component));
     }
 
     /** Returns an immutable copy of what a dry run needs of each cluster. */

@@ -2,6 +2,7 @@ package io.qonnect.client.view;
 
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.report.LinkReport;
 import io.qonnect.kb.report.NetworkReport;
 import io.qonnect.kb.report.Report;
@@ -10,10 +11,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The agents' reports on cross-cluster Service links and on the connections between clusters. Not thread safe. */
 public final class NetworkView {
+    private static final Pattern LINKS_KEY = Pattern.compile(Report.LINKS_KEY + "([^/]+)/([^/]+)");
+
     private final Map<String, Map<AppKey, LinkReport>> links = new TreeMap<>();
     private final Map<String, NetworkReport> networks = new TreeMap<>();
 
@@ -21,7 +26,10 @@ public final class NetworkView {
     void accept(String cluster, @Nullable String key, @Nullable Report report) {
         Map<AppKey, LinkReport> own = links.computeIfAbsent(cluster, none -> new TreeMap<>());
         if (report == null) {
-            own.keySet().removeIf(application -> (Report.LINKS_KEY + application).equals(key));
+            Matcher names = LINKS_KEY.matcher(String.valueOf(key));
+            if (names.matches() && DnsLabel.is(names.group(1)) && DnsLabel.is(names.group(2))) {
+                own.remove(new AppKey(names.group(1), names.group(2)));
+            }
             return;
         }
         Optional.ofNullable(report.links()).ifPresent(body -> own.put(body.application(), body));

@@ -2,7 +2,7 @@ package io.qonnect.kb.name;
 
 /** Checks names. Every name must be an RFC 1123 label: 1 to 63 of a-z, 0-9 and '-', no '-' at either end. */
 public final class DnsLabel {
-    private static final int MAX_LENGTH = 63;
+    static final int MAX_LENGTH = 63;
 
     private DnsLabel() {}
 
