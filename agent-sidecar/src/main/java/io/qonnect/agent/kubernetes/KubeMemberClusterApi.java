@@ -114,6 +114,15 @@ public final class KubeMemberClusterApi implements MemberClusterApi {
         }
     }
 
+    @Override
+    public List<Optional<JsonNode>> findAll(List<ObjectRef> refs) throws ApiFailure {
+        return ConcurrentRequests.sendAll(
+                refs.stream()
+                        .<ConcurrentRequests.Request<Optional<JsonNode>>>map(ref -> () -> find(ref))
+                        .toList(),
+                readers);
+    }
+
     private Optional<JsonNode> ifPresent(String path) throws ApiFailure {
         try {
             return Optional.of(http.get(path));

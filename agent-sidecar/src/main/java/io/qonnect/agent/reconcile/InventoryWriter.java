@@ -32,9 +32,14 @@ final class InventoryWriter {
      *
      * @param before last inventory entry of the component; null = there is none
      * @param namespaceMissing whether the namespace is about to be created
+     * @param alreadyRead objects that need not be read while the inventory is written
      */
     WriteResult writeAhead(
-            Command command, AppInventory known, @Nullable InventoryEntry before, boolean namespaceMissing)
+            Command command,
+            AppInventory known,
+            @Nullable InventoryEntry before,
+            boolean namespaceMissing,
+            Set<ObjectRef> alreadyRead)
             throws ApiFailure {
         boolean runs = command.action() == Command.Action.Run;
         Set<ObjectRef> mayExist = new TreeSet<>(Reconciler.refs(command));
@@ -70,7 +75,9 @@ final class InventoryWriter {
                 known.namespaceCreated() || namespaceMissing,
                 ObjectOwnershipTransfer.take(command, entry, known),
                 null);
-        return next.equals(known) ? new WriteResult(known, Map.of()) : api.write(next, refs);
+        List<ObjectRef> unread =
+                refs.stream().filter(ref -> !alreadyRead.contains(ref)).toList();
+        return next.equals(known) ? new WriteResult(known, Map.of()) : api.write(next, unread);
     }
 
     /**

@@ -13,6 +13,7 @@ import io.qonnect.agent.reconcile.replace.ConfigChangePropagator;
 import io.qonnect.agent.reconcile.replace.ConfigHashSalter;
 import io.qonnect.kb.command.Command;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +31,7 @@ final class LocalCommandAdjuster {
      * Returns the command with the cluster-specific changes.
      *
      * @param before the component's inventory entry; null = it has none
-     * @param read receives the ConfigMaps and Secrets that exist, so that they need not be read again
+     * @param read receives the ConfigMaps and Secrets as they were read, so that they need not be read again
      */
     static Command complete(
             Command command,
@@ -48,10 +49,11 @@ final class LocalCommandAdjuster {
             return command;
         }
         Map<ObjectRef, JsonNode> live = new HashMap<>();
+        Iterator<Optional<JsonNode>> responses = api.findAll(concerned).iterator();
         for (ObjectRef ref : concerned) {
-            Optional<JsonNode> found = api.find(ref);
+            Optional<JsonNode> found = responses.next();
             found.ifPresent(existing -> live.put(ref, existing));
-            if (found.isPresent() && ConfigChangePropagator.isConfiguration(ref)) {
+            if (ConfigChangePropagator.isConfiguration(ref)) {
                 read.put(ref, found);
             }
         }

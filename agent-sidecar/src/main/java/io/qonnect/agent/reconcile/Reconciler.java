@@ -121,7 +121,7 @@ public final class Reconciler {
             if (command.action() == Command.Action.Run) {
                 effective = LocalCommandAdjuster.complete(effective, before, api, objectLabels, read);
             }
-            WriteResult written = inventoryWriter.writeAhead(effective, known, before, namespaceMissing);
+            WriteResult written = inventoryWriter.writeAhead(effective, known, before, namespaceMissing, read.keySet());
             current = written.inventory();
             read.putAll(written.read());
             return command.action() == Command.Action.Run

@@ -171,6 +171,13 @@ class LocalCommandAdjusterTest {
                 .hasSize(1);
     }
 
+    @Test
+    void readsEachConfigMapAndSecretOnce() {
+        run(1, settings(1, false), secret("first"));
+
+        assertThat(api.reads()).isEqualTo(2);
+    }
+
     private void madeByOlderAgent(ObjectNode... objects) throws ApiFailure {
         for (ObjectNode object : objects) {
             api.apply(labels.mark(object, WEB, new Stamp(7, 1)), true);

@@ -116,6 +116,15 @@ public interface MemberClusterApi {
      */
     WriteResult write(AppInventory inventory, List<ObjectRef> meanwhile) throws ApiFailure;
 
+    /** Reads objects like {@link #find}, and returns them in the same order. The requests may run concurrently. */
+    default List<Optional<JsonNode>> findAll(List<ObjectRef> refs) throws ApiFailure {
+        List<Optional<JsonNode>> found = new ArrayList<>();
+        for (ObjectRef ref : refs) {
+            found.add(find(ref));
+        }
+        return found;
+    }
+
     /**
      * Applies objects that do not depend on each other, and returns them as stored, in the same order. The requests may
      * run concurrently. After a failure, any of the other objects may have been applied.
