@@ -3,9 +3,13 @@ package io.qonnect.kb.link;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A range of IP addresses.
@@ -14,6 +18,7 @@ import java.util.regex.Pattern;
  * @param bits the address family, followed by the common leading bits of the addresses as binary digits
  */
 public record AddressRange(String text, String bits) {
+    private static final int MAX_PREFIX_LENGTH = 128;
     private static final String BYTE = "(?:25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
 
     /** Matches a CIDR range with a literal IP address, so that the JDK parses the address without a DNS lookup. */
@@ -43,5 +48,41 @@ public record AddressRange(String text, String bits) {
 
     public boolean overlaps(AddressRange other) {
         return bits.startsWith(other.bits) || other.bits.startsWith(bits);
+    }
+
+    /**
+     * Returns the ranges that admit everybody: those of each IP family whose addresses are all covered, by one range
+     * such as {@code 0.0.0.0/0} or by several together.
+     */
+    public static List<String> coveringAFamily(Collection<String> texts) {
+        return texts.stream()
+                .flatMap(text -> parse(text).stream())
+                .collect(Collectors.groupingBy(range -> range.text.contains(":")))
+                .values()
+                .stream()
+                .filter(AddressRange::coverEverything)
+                .flatMap(List::stream)
+                .map(AddressRange::text)
+                .toList();
+    }
+
+    private static boolean coverEverything(List<AddressRange> ofOneFamily) {
+        BigInteger everything = BigInteger.ONE.shiftLeft(MAX_PREFIX_LENGTH);
+        BigInteger covered = BigInteger.ZERO;
+        AddressRange counted = null;
+        // in this order, a range comes right before the ranges that it contains
+        for (AddressRange range : ofOneFamily.stream()
+                .sorted(Comparator.comparing(AddressRange::bits))
+                .toList()) {
+            if (counted == null || !counted.overlaps(range)) {
+                counted = range;
+                covered = covered.add(everything.shiftRight(range.prefixLength()));
+            }
+        }
+        return covered.equals(everything);
+    }
+
+    private int prefixLength() {
+        return Integer.parseInt(text.substring(text.indexOf('/') + 1));
     }
 }

@@ -43,6 +43,7 @@ public record LoadBalancerSettings(
 
     /** Whether the source ranges block any client address. */
     public boolean limitsSources() {
-        return !sourceRanges.isEmpty() && sourceRanges.stream().noneMatch(range -> range.endsWith("/0"));
+        return !sourceRanges.isEmpty()
+                && AddressRange.coveringAFamily(sourceRanges).isEmpty();
     }
 }

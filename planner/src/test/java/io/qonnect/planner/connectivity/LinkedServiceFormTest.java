@@ -158,6 +158,19 @@ class LinkedServiceFormTest {
     }
 
     @Test
+    void loadBalancerDropsSourceRangesThatTogetherAdmitEverybody() {
+        LoadBalancerSettings limited = new LoadBalancerSettings(Map.of(), null, List.of("203.0.113.0/24"));
+        ProvidedService open = provide(
+                "", "'loadBalancerSourceRanges': ['192.0.0.0/2', '0.0.0.0/1', '0.0.0.0/2', '128.0.0.0/2', 'fd00::/8']");
+        ProvidedService half = provide("", "'loadBalancerSourceRanges': ['0.0.0.0/1', '0.0.0.0/2', '64.0.0.0/2']");
+
+        assertThat(ranges(balancer(open, limited))).containsExactly("fd00::/8", "203.0.113.0/24");
+        assertThat(ranges(balancer(half, limited))).hasSize(4);
+        assertThat(new LoadBalancerSettings(Map.of(), null, List.of("::/1", "8000::/1")).limitsSources())
+                .isFalse();
+    }
+
+    @Test
     void istioEntryHasThePortUnderTheNameOfItsTarget() {
         fixture.flat(Driver.ISTIO);
         provide(

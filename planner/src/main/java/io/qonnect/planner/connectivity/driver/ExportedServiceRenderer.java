@@ -2,6 +2,7 @@ package io.qonnect.planner.connectivity.driver;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.link.AddressRange;
 import io.qonnect.kb.link.LinkLabels;
 import io.qonnect.kb.link.LinkObjectKind;
 import io.qonnect.kb.link.Links;
@@ -83,7 +84,11 @@ public final class ExportedServiceRenderer {
         Set<String> ranges = ownSourceRanges(service);
         // If the cluster restricts source addresses, drop a range such as 0.0.0.0/0 from the provider's Service,
         // because that range would admit everybody.
-        ranges.removeIf(range -> range.endsWith("/0") && declared.limitsSources());
+        if (declared.limitsSources()) {
+            ranges.removeIf(range -> range.endsWith("/0"));
+            // several narrower ranges can admit everybody, too
+            AddressRange.coveringAFamily(ranges).forEach(ranges::remove);
+        }
         ranges.addAll(declared.sourceRanges());
         ranges.forEach(range -> spec.withArray("loadBalancerSourceRanges").add(range));
     }
