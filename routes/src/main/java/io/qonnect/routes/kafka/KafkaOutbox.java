@@ -11,8 +11,10 @@ import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
@@ -35,7 +37,8 @@ public final class KafkaOutbox implements LeadLoopAdapters.Outbox, AutoCloseable
     private static final int LINGER_MILLIS = 200;
 
     private final String source;
-    private final KafkaProducer<byte[], byte[]> producer;
+    private final Producer<byte[], byte[]> producer;
+    private final AtomicLong newestRequest = new AtomicLong();
 
     private final ThreadPoolExecutor thread = new ThreadPoolExecutor(
             1,
@@ -48,7 +51,15 @@ public final class KafkaOutbox implements LeadLoopAdapters.Outbox, AutoCloseable
                     "An event or a request to Score is dropped, because the queue is full. waiting={}", MAX_WAITING));
 
     public KafkaOutbox(KafkaSettings settings) {
-        source = settings.name();
+        this(settings.name(), producer(settings));
+    }
+
+    KafkaOutbox(String source, Producer<byte[], byte[]> producer) {
+        this.source = source;
+        this.producer = producer;
+    }
+
+    private static Producer<byte[], byte[]> producer(KafkaSettings settings) {
         Map<String, Object> config = settings.producer("outbox");
         config.put(ProducerConfig.LINGER_MS_CONFIG, LINGER_MILLIS);
         config.put(
@@ -57,7 +68,7 @@ public final class KafkaOutbox implements LeadLoopAdapters.Outbox, AutoCloseable
         // idempotence is off, because a producer whose request for an id is refused never retries that request
         // (KAFKA-20237). Duplicates do no harm here
         config.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, false);
-        producer = new KafkaProducer<>(config);
+        return new KafkaProducer<>(config);
     }
 
     @Override
@@ -83,12 +94,13 @@ public final class KafkaOutbox implements LeadLoopAdapters.Outbox, AutoCloseable
                 source,
                 id(),
                 null));
-        thread.execute(this::flushIfIdle);
+        long request = newestRequest.incrementAndGet();
+        thread.execute(() -> flushIfNewest(request));
     }
 
-    /** Sends the collected records, unless more are queued. Records of a burst thus still share their requests. */
-    private void flushIfIdle() {
-        if (thread.getQueue().isEmpty()) {
+    /** Sends the collected records, unless a newer request to Score is queued. A burst is thus flushed only once. */
+    private void flushIfNewest(long request) {
+        if (request == newestRequest.get()) {
             try {
                 producer.flush();
             } catch (InterruptException closing) {
