@@ -49,6 +49,7 @@ public final class ListWatch<T> implements Runnable, AutoCloseable {
     private final String path;
     private final Function<JsonNode, T> view;
     private final Sink<T> sink;
+    private final Sleeper sleeper;
     private final WatchOutageTracker health = new WatchOutageTracker();
 
     /** Last resource version received, from which the next watch continues. Empty = list the collection again. */
@@ -70,6 +71,11 @@ public final class ListWatch<T> implements Runnable, AutoCloseable {
 
     private volatile boolean closed;
     private volatile @Nullable Call watching;
+
+    /** Pauses the watch before a retry. */
+    interface Sleeper {
+        void sleep(long millis) throws InterruptedException;
+    }
 
     /** Receives all changes, from one thread. */
     public interface Sink<T> {
@@ -96,6 +102,11 @@ public final class ListWatch<T> implements Runnable, AutoCloseable {
      * @param view converts an object; called once for each, in this watch's thread
      */
     public ListWatch(KubeHttp http, String path, Function<JsonNode, T> view, Sink<T> sink) {
+        this(http, path, view, sink, TimeUnit.MILLISECONDS::sleep);
+    }
+
+    ListWatch(KubeHttp http, String path, Function<JsonNode, T> view, Sink<T> sink, Sleeper sleeper) {
+        this.sleeper = sleeper;
         this.http = http;
         this.path = path;
         this.view = view;
@@ -287,7 +298,7 @@ public final class ListWatch<T> implements Runnable, AutoCloseable {
         }
         try {
             long millis = Math.max(pauseMillis, atLeastMillis);
-            TimeUnit.MILLISECONDS.sleep(millis + ThreadLocalRandom.current().nextLong(millis / 2 + 1));
+            sleeper.sleep(millis + ThreadLocalRandom.current().nextLong(millis / 2 + 1));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }

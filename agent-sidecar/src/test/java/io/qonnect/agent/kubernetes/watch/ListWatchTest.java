@@ -18,6 +18,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,7 +30,8 @@ class ListWatchTest {
             "{\"type\": \"BOOKMARK\", \"object\": {\"metadata\": {\"resourceVersion\": \"2\"}}}\n";
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
-    private final List<Long> lists = Collections.synchronizedList(new ArrayList<>());
+    private final AtomicInteger lists = new AtomicInteger();
+    private final List<Long> pauses = Collections.synchronizedList(new ArrayList<>());
     private HttpServer server;
     private ListWatch<String> watch;
     private CountDownLatch listed = new CountDownLatch(0);
@@ -44,7 +46,7 @@ class ListWatchTest {
         server.createContext("/", this::answer);
         server.start();
         KubeHttp http = FakeApiServer.http(server, 0);
-        watch = new ListWatch<>(http, "/api/v1/pods", this::view, new Nobody());
+        watch = new ListWatch<>(http, "/api/v1/pods", this::view, new Nobody(), pauses::add);
     }
 
     @AfterEach
@@ -57,10 +59,9 @@ class ListWatchTest {
     void backsOffIfVersionsKeepExpiring() throws Exception {
         list(5);
 
-        // expect the first relist at once, and the next relists after at least 50, 100 and 200 ms
-        assertThat(millisBetween(1, 2)).isGreaterThanOrEqualTo(45);
-        assertThat(millisBetween(2, 3)).isGreaterThanOrEqualTo(95);
-        assertThat(millisBetween(3, 4)).isGreaterThanOrEqualTo(195);
+        assertThat(pauses.get(0)).isBetween(50L, 75L);
+        assertThat(pauses.get(1)).isBetween(100L, 150L);
+        assertThat(pauses.get(2)).isBetween(200L, 300L);
     }
 
     @Test
@@ -69,8 +70,7 @@ class ListWatchTest {
 
         list(12);
 
-        // with back-off pauses, these lists would take 11 s
-        assertThat(millisBetween(0, 11)).isLessThan(5_000);
+        assertThat(pauses).isEmpty();
     }
 
     /** With as few as 900 pods, the JSON of all pages together exceeds the agent's memory. */
@@ -100,15 +100,11 @@ class ListWatchTest {
         assertThat(thread.isAlive()).isFalse();
     }
 
-    private long millisBetween(int first, int second) {
-        return TimeUnit.NANOSECONDS.toMillis(lists.get(second) - lists.get(first));
-    }
-
     private void answer(HttpExchange exchange) throws IOException {
         boolean watching = String.valueOf(exchange.getRequestURI().getQuery()).contains("watch=true");
         if (!watching) {
             steps.add("page");
-            lists.add(System.nanoTime());
+            lists.incrementAndGet();
             listed.countDown();
         }
         byte[] body = (watching ? events : page()).getBytes(StandardCharsets.UTF_8);
@@ -121,7 +117,7 @@ class ListWatchTest {
         if (pages == 0) {
             return "{\"metadata\": {\"resourceVersion\": \"1\"}, \"items\": []}";
         }
-        String more = lists.size() < pages ? ", \"continue\": \"more\"" : "";
+        String more = lists.get() < pages ? ", \"continue\": \"more\"" : "";
         return "{\"kind\": \"PodList\", \"metadata\": {\"resourceVersion\": \"1\"" + more + "}, \"items\": ["
                 + "{\"metadata\": {\"name\": \"pod 1\"}}, {\"metadata\": {\"name\": \"pod 2\"}}]}";
     }

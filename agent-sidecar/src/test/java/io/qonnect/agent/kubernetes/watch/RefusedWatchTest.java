@@ -1,10 +1,10 @@
-package io.qonnect.agent.kubernetes;
+package io.qonnect.agent.kubernetes.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.qonnect.agent.kubernetes.watch.ListWatch;
+import io.qonnect.agent.kubernetes.FakeApiServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -36,13 +36,11 @@ class RefusedWatchTest {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final CountDownLatch testEnds = new CountDownLatch(1);
     private final AtomicInteger lists = new AtomicInteger();
-    private final BlockingQueue<Asked> asked = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> asked = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Long> pauses = new LinkedBlockingQueue<>();
     private final BlockingQueue<Refusal> refusals = new LinkedBlockingQueue<>();
     private HttpServer server;
     private ListWatch<String> watch;
-
-    /** A watch request that the server received, with its resource version and its time. */
-    private record Asked(String version, long nanos) {}
 
     /**
      * The server's response to a watch request.
@@ -57,7 +55,8 @@ class RefusedWatchTest {
         server.setExecutor(threads);
         server.createContext("/", this::answer);
         server.start();
-        watch = new ListWatch<>(FakeApiServer.http(server, 30_000), "/api/v1/pods", pod -> "", new Nobody());
+        watch = new ListWatch<>(
+                FakeApiServer.http(server, 30_000), "/api/v1/pods", pod -> "", new Nobody(), pauses::add);
     }
 
     @AfterEach
@@ -75,8 +74,8 @@ class RefusedWatchTest {
 
         threads.execute(watch);
 
-        assertThat(ask().version()).isEqualTo("7");
-        assertThat(ask().version()).isEqualTo("7");
+        assertThat(nextWatchVersion()).isEqualTo("7");
+        assertThat(nextWatchVersion()).isEqualTo("7");
         assertThat(lists).hasValue(1);
     }
 
@@ -86,8 +85,9 @@ class RefusedWatchTest {
 
         threads.execute(watch);
 
-        long first = ask().nanos();
-        assertThat(TimeUnit.NANOSECONDS.toMillis(ask().nanos() - first)).isGreaterThanOrEqualTo(990);
+        nextWatchVersion();
+        nextWatchVersion();
+        assertThat(pauses.remove()).isBetween(1_000L, 1_500L);
         assertThat(lists).hasValue(1);
     }
 
@@ -97,8 +97,9 @@ class RefusedWatchTest {
 
         threads.execute(watch);
 
-        long first = ask().nanos();
-        assertThat(TimeUnit.NANOSECONDS.toMillis(ask().nanos() - first)).isGreaterThanOrEqualTo(990);
+        nextWatchVersion();
+        nextWatchVersion();
+        assertThat(pauses.remove()).isBetween(1_000L, 1_500L);
         assertThat(lists).hasValue(1);
     }
 
@@ -114,7 +115,7 @@ class RefusedWatchTest {
         threads.execute(watch);
 
         for (int i = 0; i < 3; i++) {
-            assertThat(ask().version()).isEqualTo("7");
+            assertThat(nextWatchVersion()).isEqualTo("7");
         }
         assertThat(lists).hasValue(2);
     }
@@ -125,8 +126,8 @@ class RefusedWatchTest {
 
         threads.execute(watch);
 
-        ask();
-        ask();
+        nextWatchVersion();
+        nextWatchVersion();
         assertThat(lists).hasValue(2);
     }
 
@@ -138,7 +139,7 @@ class RefusedWatchTest {
         threads.execute(watch);
 
         for (int i = 0; i < 3; i++) {
-            ask();
+            nextWatchVersion();
         }
         assertThat(lists).hasValue(3);
     }
@@ -147,8 +148,8 @@ class RefusedWatchTest {
         return "{\"type\": \"ERROR\", \"object\": " + status + "}\n";
     }
 
-    private Asked ask() throws InterruptedException {
-        Asked next = asked.poll(20, TimeUnit.SECONDS);
+    private String nextWatchVersion() throws InterruptedException {
+        String next = asked.poll(20, TimeUnit.SECONDS);
         assertThat(next).as("the next watch").isNotNull();
         return next;
     }
@@ -161,7 +162,7 @@ class RefusedWatchTest {
             return;
         }
         Refusal refusal = refusals.poll();
-        asked.add(new Asked(query.replaceAll(".*resourceVersion=", ""), System.nanoTime()));
+        asked.add(query.replaceAll(".*resourceVersion=", ""));
         if (refusal == null) {
             exchange.sendResponseHeaders(200, 0);
             exchange.getResponseBody().flush();
