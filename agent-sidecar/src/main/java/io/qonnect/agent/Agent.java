@@ -7,11 +7,9 @@ import io.qonnect.agent.kafka.ReportProducer;
 import io.qonnect.agent.kubernetes.ApiDiscovery;
 import io.qonnect.agent.kubernetes.KubeMemberClusterApi;
 import io.qonnect.agent.kubernetes.client.KubeClients;
-import io.qonnect.agent.kubernetes.stores.ActiveAgentStore;
 import io.qonnect.agent.kubernetes.stores.FenceLeaseStore;
 import io.qonnect.agent.kubernetes.watch.KubeEventReader;
 import io.qonnect.agent.kubernetes.watch.MemberClusterWatch;
-import io.qonnect.agent.kubernetes.watch.ObjectChangeWatch;
 import io.qonnect.agent.latency.LatencyProbe;
 import io.qonnect.agent.link.ClusterLinkController;
 import io.qonnect.agent.link.ProbeServer;
@@ -31,9 +29,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -49,12 +45,6 @@ import org.slf4j.LoggerFactory;
 final class Agent implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Agent.class);
     private static final int WORKERS = 8;
-
-    /**
-     * Time without a response after which the agent probes the API server's {@code /livez}. Also the timeout of that
-     * probe.
-     */
-    private static final Duration API_SERVER_TIMEOUT = Duration.ofSeconds(4);
 
     /**
      * Time that Kafka has to acknowledge the last heartbeat. A kubelet kills a process 30 s after asking it to stop.
@@ -80,7 +70,6 @@ final class Agent implements AutoCloseable {
 
     private final ThreadedAgentTaskExecutor threads = new ThreadedAgentTaskExecutor(WORKERS);
     private final KubeMemberClusterApi api;
-    private final ActiveAgentStore activeAgents;
     private final String incarnation = UUID.randomUUID().toString();
     private final KubeClients clients;
     private final CountDownLatch watchesListed = new CountDownLatch(1);
@@ -101,8 +90,7 @@ final class Agent implements AutoCloseable {
     private final ClusterLinkTaskRunner links;
     private final @Nullable ProbeServer probePort;
     private final CommandReader commands;
-    private final ApiServerProbe probe;
-    private final ObjectChangeWatch activeAgentWatch;
+    private final ActiveAgentMonitor monitor;
     private boolean active = true;
 
     /**
@@ -110,9 +98,6 @@ final class Agent implements AutoCloseable {
      * nothing.
      */
     private volatile boolean tookOver;
-
-    /** Number of times that a new agent has taken over this cluster, including this agent's takeover. */
-    private volatile long takeoverNumber;
 
     /** Whether the cluster was restored to an earlier state, so that a new agent has to replace this one. */
     private volatile boolean clusterRestored;
@@ -122,15 +107,8 @@ final class Agent implements AutoCloseable {
         this.metrics = metrics;
         this.clients = KubeClients.of(settings.kubeconfig());
         this.api = new KubeMemberClusterApi(clients.calls());
-        this.activeAgents = new ActiveAgentStore(clients.calls());
-        this.probe = new ApiServerProbe(
-                this::checkActiveAgent,
-                () -> clients.calls().isAlive(API_SERVER_TIMEOUT),
-                this::isProbeIdle,
-                API_SERVER_TIMEOUT);
-        this.activeAgentWatch = new ObjectChangeWatch(
-                clients.watches(), ActiveAgentStore.COLLECTION, ActiveAgentStore.NAME, probe::wake);
         this.fencing = new FenceLeaseClient(new FenceLeaseStore(clients.calls()), incarnation, settings.heartbeat());
+        this.monitor = new ActiveAgentMonitor(clients, incarnation, fencing, this::stepDown, this::onClusterRestored);
         this.watchdog = new WatchdogDetector(fencing, settings.heartbeat(), closed);
         this.heartbeatTimer = new HeartbeatTimer(threads, this::sendHeartbeat);
         this.ready = new ReadyFile(settings.readyFile());
@@ -169,14 +147,6 @@ final class Agent implements AutoCloseable {
                 // heartbeat follows these reports
                 () -> threads.runInLoop(caughtUp::countDown),
                 traces);
-    }
-
-    /**
-     * Returns whether the API server may be polled less often: a watch would show that another agent took over, and no
-     * {@link Watchdog} expects this agent to renew its Lease.
-     */
-    private boolean isProbeIdle() {
-        return activeAgentWatch.isConnected() && !fencing.hasWatchdogLease();
     }
 
     private void onWatchesListed() {
@@ -274,7 +244,7 @@ final class Agent implements AutoCloseable {
         }
         try {
             api.inventories();
-            takeoverNumber = activeAgents.take(incarnation, Instant.now());
+            monitor.takeOver();
             List<AppInventory> stored = api.inventories();
             tookOver = true;
             watchdog.end();
@@ -282,8 +252,7 @@ final class Agent implements AutoCloseable {
                 loop.remember(stored);
                 loop.listed();
             });
-            probe.start();
-            activeAgentWatch.start();
+            monitor.start();
             LOG.info("this agent acts now cluster={} applications={}", settings.cluster(), stored.size());
             return true;
         } catch (ApiFailure failure) {
@@ -336,34 +305,6 @@ final class Agent implements AutoCloseable {
     }
 
     /**
-     * Checks that this agent is still the active one, and renews the Lease that the {@link Watchdog} reads.
-     *
-     * @return whether the API server answered, even if with an error; a server that rejects the agent's credentials
-     *     counts as unreachable
-     */
-    private boolean checkActiveAgent() {
-        try {
-            if (!activeAgents.isHeldBy(incarnation)) {
-                Optional<ActiveAgentStore.ActiveAgent> activeAgent = activeAgents.activeAgent();
-                if (activeAgent.isEmpty()) {
-                    takeoverNumber = activeAgents.take(incarnation, Instant.now());
-                } else if (activeAgent.get().turn() < takeoverNumber) {
-                    onClusterRestored();
-                    return true;
-                } else if (!activeAgent.get().incarnation().equals(incarnation)) {
-                    stepDown(activeAgent.get().incarnation());
-                    return true;
-                }
-            }
-            fencing.renewLeaseIfDue();
-            return true;
-        } catch (ApiFailure failure) {
-            LOG.debug("the active agent cannot be read why={}", failure.getMessage());
-            return failure.isServerResponse();
-        }
-    }
-
-    /**
      * Stops all work after another agent has taken over. The process stays alive: if it exited, it would be restarted,
      * take over again, and so make the other agent exit, endlessly.
      */
@@ -387,8 +328,7 @@ final class Agent implements AutoCloseable {
         watch.close();
         links.close();
         heartbeatTimer.stop();
-        probe.stop();
-        activeAgentWatch.close();
+        monitor.close();
         threads.close();
     }
 
@@ -409,7 +349,7 @@ final class Agent implements AutoCloseable {
     private Heartbeat heartbeat(boolean isLast) {
         return new Heartbeat(
                 settings.heartbeat().toMillis(),
-                probe.isReachable(),
+                monitor.isApiServerReachable(),
                 isLast,
                 fencing.fenceMillis(),
                 api.missingKinds(),

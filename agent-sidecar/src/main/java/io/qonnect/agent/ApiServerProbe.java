@@ -77,7 +77,6 @@ final class ApiServerProbe {
 
     private void probe() throws InterruptedException {
         while (stopped.getCount() > 0) {
-            wakeUps.drainPermits();
             boolean answered = request.getAsBoolean();
             if (answered) {
                 answeredAt = System.nanoTime();
@@ -85,6 +84,7 @@ final class ApiServerProbe {
             reachable = answered || livez.getAsBoolean();
             long interval = answered && idle.getAsBoolean() ? IDLE_PROBE_MILLIS : PROBE_MILLIS;
             var unused = wakeUps.tryAcquire(reachable ? interval : RETRY_MILLIS, TimeUnit.MILLISECONDS);
+            wakeUps.drainPermits();
         }
     }
 

@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -25,13 +24,11 @@ public final class ObservedCluster {
     private static final Duration DEFAULT_STABILITY = Duration.ofSeconds(4);
 
     private final Clock clock;
+    private final PodIndex pods;
     private final Map<ObjectRef, WorkloadView> workloads = new HashMap<>();
     private final Map<ObjectRef, WorkloadView> finished = new HashMap<>();
-    private final Map<String, PodView> pods = new HashMap<>();
-    private final NavigableMap<ObjectOwner, Map<String, PodView>> podsByOwner = new TreeMap<>();
     private final Map<ObjectOwner, Set<ObjectRef>> workloadsByOwner = new HashMap<>();
     private final Map<String, ReplicaSetView> replicaSets = new HashMap<>();
-    private final Map<String, Resources> requestedByNode = new HashMap<>();
     private final Map<ObjectRef, ObjectView> objects = new HashMap<>();
     /** The last state of every CronJob, also after its deletion. */
     private final Map<ObjectRef, ObjectView> cronJobs = new TreeMap<>();
@@ -40,7 +37,6 @@ public final class ObservedCluster {
     private final Map<ObjectRef, ImageBuildResult> builds = new HashMap<>();
     private final Map<String, Optional<HealthIssue>> causes = new HashMap<>();
     private final Set<String> kinds = new HashSet<>();
-    private final Map<String, Instant> readySeen = new HashMap<>();
     private final Map<ObjectRef, List<EventMessage>> events = new HashMap<>();
     private BiConsumer<String, String> onKind = (apiVersion, kind) -> {};
     private Duration minStability = DEFAULT_STABILITY;
@@ -57,6 +53,7 @@ public final class ObservedCluster {
      */
     public ObservedCluster(Clock clock) {
         this.clock = clock;
+        this.pods = new PodIndex(clock, workloads);
     }
 
     Instant now() {
@@ -96,24 +93,9 @@ public final class ObservedCluster {
             workloadsByOwner
                     .computeIfAbsent(seen.owner(), owner -> new TreeSet<>())
                     .add(seen.ref());
-            Stream.of("", seen.owner().application())
-                    .distinct()
-                    .flatMap(application -> podGroups(seen.owner().namespace(), application))
-                    .filter(group -> !group.getKey().equals(seen.owner()) && mayBelongTo(group.getKey(), seen.owner()))
-                    .flatMap(group -> group.getValue().values().stream())
-                    .filter(pod -> pod.workload().equals(seen.ref()))
-                    .toList()
-                    .forEach(this::pod);
+            pods.assignPodsOf(seen);
         }
         return before;
-    }
-
-    /** Returns the pods of an application by owner, without visiting those of other applications. */
-    private Stream<Map.Entry<ObjectOwner, Map<String, PodView>>> podGroups(String namespace, String application) {
-        return podsByOwner
-                .subMap(new ObjectOwner(namespace, application, ""), new ObjectOwner(namespace, application + '\0', ""))
-                .entrySet()
-                .stream();
     }
 
     private void removeFromOwner(@Nullable WorkloadView workload) {
@@ -121,15 +103,6 @@ public final class ObservedCluster {
             workloadsByOwner.computeIfPresent(
                     workload.owner(), (owner, refs) -> refs.remove(workload.ref()) && refs.isEmpty() ? null : refs);
         }
-    }
-
-    /**
-     * Returns whether a pod can belong to a workload of {@code owner}. The pod must be in the same namespace, and its
-     * labels ({@code labelled}) must name either the same application or no owner.
-     */
-    private static boolean mayBelongTo(ObjectOwner labelled, ObjectOwner owner) {
-        return labelled.namespace().equals(owner.namespace())
-                && (labelled.isNobody() || labelled.application().equals(owner.application()));
     }
 
     /**
@@ -227,7 +200,7 @@ public final class ObservedCluster {
      */
     public void recordCrashCause(ObjectRef pod, Optional<HealthIssue> cause) {
         String id = pod.namespace() + "/" + pod.name();
-        if (pods.containsKey(id)) {
+        if (pods.get(id) != null) {
             causes.put(id, cause);
         }
     }
@@ -276,67 +249,16 @@ public final class ObservedCluster {
 
     /** Stores a pod and returns its previous state. */
     public @Nullable PodView pod(PodView reportedPod) {
-        Instant readySince = readySince(reportedPod, pods.get(reportedPod.id()));
         if (reportedPod.ready()) {
             causes.remove(reportedPod.id());
         }
-        PodView before = remove(reportedPod.id());
-        PodView seen = reportedPod.withOwner(ownerOf(reportedPod, before));
-        if (readySince != null) {
-            readySeen.put(reportedPod.id(), readySince);
-            seen = seen.withStableSince(readySince);
-        }
-        pods.put(seen.id(), seen);
-        podsByOwner.computeIfAbsent(seen.owner(), o -> new TreeMap<>()).put(seen.name(), seen);
-        count(seen, 1);
-        return before;
-    }
-
-    /**
-     * Returns the owner of a pod, taken from its workload where possible. The pod's own labels are not reliable: pods
-     * of an adopted workload have no owner labels, and pods of a workload that another component took over still name
-     * the previous owner.
-     */
-    private ObjectOwner ownerOf(PodView pod, @Nullable PodView before) {
-        WorkloadView workload = workloads.get(pod.workload());
-        if (workload != null && mayBelongTo(pod.owner(), workload.owner())) {
-            return workload.owner();
-        }
-        return before != null && !before.owner().isNobody() && mayBelongTo(pod.owner(), before.owner())
-                ? before.owner()
-                : pod.owner();
-    }
-
-    /**
-     * Returns when a pod that had been seen unready became ready; null = the pod is not ready, or was already ready
-     * when first seen. The time is taken from the agent's clock when the change is observed, since a busy cluster may
-     * report the change late.
-     */
-    private @Nullable Instant readySince(PodView reportedPod, @Nullable PodView before) {
-        if (!reportedPod.ready() || before == null) {
-            return null;
-        }
-        return before.ready() ? readySeen.get(reportedPod.id()) : now();
+        return pods.put(reportedPod);
     }
 
     /** Removes a pod and returns its last state. */
     public @Nullable PodView podGone(String id) {
         causes.remove(id);
-        return remove(id);
-    }
-
-    private @Nullable PodView remove(String id) {
-        readySeen.remove(id);
-        PodView before = pods.remove(id);
-        if (before != null) {
-            Map<String, PodView> siblings = podsByOwner.getOrDefault(before.owner(), new TreeMap<>());
-            siblings.remove(before.name());
-            if (siblings.isEmpty()) {
-                podsByOwner.remove(before.owner());
-            }
-            count(before, -1);
-        }
-        return before;
+        return pods.remove(id);
     }
 
     /** Returns the pod with this namespace and name; null = there is none. */
@@ -346,7 +268,7 @@ public final class ObservedCluster {
 
     /** Returns the pods of an owner, including those being deleted. */
     public Collection<PodView> podsOf(ObjectOwner owner) {
-        return podsByOwner.getOrDefault(owner, Map.of()).values();
+        return pods.ofOwner(owner);
     }
 
     /** Returns the issue of the first object whose deletion is blocked by a finalizer; null = none is blocked. */
@@ -366,9 +288,7 @@ public final class ObservedCluster {
 
     /** Returns all pods of applications. */
     Stream<PodView> ownPods() {
-        return podsByOwner.entrySet().stream()
-                .filter(pods -> !pods.getKey().application().isEmpty())
-                .flatMap(pods -> pods.getValue().values().stream());
+        return pods.ofApplications();
     }
 
     /** Returns all workloads of applications. */
@@ -383,12 +303,6 @@ public final class ObservedCluster {
 
     /** Returns the sum of the requests of the pods on a node. Finished pods do not count, as for the scheduler. */
     public Resources requestedOn(String node) {
-        return requestedByNode.getOrDefault(node, Resources.ZERO);
-    }
-
-    private void count(PodView pod, int sign) {
-        if (pod.bound() && !pod.finished()) {
-            requestedByNode.merge(pod.node(), pod.requests().times(sign), Resources::plus);
-        }
+        return pods.requestedOn(node);
     }
 }
