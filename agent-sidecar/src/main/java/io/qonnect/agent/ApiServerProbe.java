@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
  * counts as unreachable only when {@code /livez}, which is never queued, does not respond either.
  */
 final class ApiServerProbe {
-    /** Interval of the periodic request that shows whether the API server is reachable. */
+    /** Interval of the request that shows whether the API server is reachable. */
     private static final long PROBE_MILLIS = 1_000;
 
     /**

@@ -59,8 +59,8 @@ final class ClusterLinkTaskRunner implements ClusterLinkListener, AutoCloseable 
     private final PeerProbeScheduler agents;
 
     /**
-     * Probes the addresses to which applications want the latency measured. A separate thread keeps unresponsive
-     * addresses from delaying the measurements between clusters.
+     * Measures the latency to the addresses that applications name. A separate thread keeps unresponsive addresses from
+     * delaying the measurements between clusters.
      */
     private final PeerProbeScheduler addresses;
 

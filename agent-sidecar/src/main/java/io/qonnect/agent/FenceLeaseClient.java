@@ -38,8 +38,8 @@ final class FenceLeaseClient implements ExclusiveComponentWriteGuard {
     }
 
     /**
-     * Returns how many milliseconds the agent may be silent before the watchdog stops workloads; null = the cluster has
-     * no watchdog.
+     * Returns how many milliseconds the agent may be silent before the watchdog stops exclusive workloads; null = the
+     * cluster has no watchdog.
      */
     synchronized @Nullable Long fenceMillis() {
         return fenceController.fenceMillis(System.nanoTime());

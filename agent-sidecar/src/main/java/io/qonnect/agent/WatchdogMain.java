@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts the watchdog of exclusive components (allowed in only one cluster at a time). Its settings are environment
+ * Starts the watchdog of exclusive components, which must never run in two clusters. Its settings are environment
  * variables, see {@link WatchdogSettings}. The watchdog is a separate process because it has to work when the agent is
  * dead. Exit code 2 means invalid settings.
  */

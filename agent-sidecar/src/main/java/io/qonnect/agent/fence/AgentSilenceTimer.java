@@ -75,8 +75,7 @@ public final class AgentSilenceTimer {
     }
 
     /**
-     * Returns whether exclusive components (allowed in only one cluster at a time) must not run, as the agent may have
-     * been silent for the whole fence timeout.
+     * Returns whether exclusive components must not run, as the agent may have been silent for the whole fence timeout.
      */
     public boolean isExpired(long now) {
         return now - lastHeartbeatAt >= fenceTimeout;

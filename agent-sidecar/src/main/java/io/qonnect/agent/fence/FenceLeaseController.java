@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FenceLeaseController {
     /**
-     * Number of heartbeats that may be lost before exclusive components (allowed in only one cluster at a time) are no
-     * longer started. This many heartbeat intervals are shorter than half of any fence timeout.
+     * Number of heartbeats that may be lost before exclusive components are no longer started. This many heartbeat
+     * intervals are shorter than half of any fence timeout.
      */
     private static final int MAX_LOST_HEARTBEATS = 14;
 
@@ -62,9 +62,8 @@ public final class FenceLeaseController {
     }
 
     /**
-     * Returns whether exclusive components (allowed in only one cluster at a time) may be changed. This requires that
-     * Kafka acknowledges the agent's heartbeats, and that the watchdog, if there is one, has noticed that the agent is
-     * alive.
+     * Returns whether exclusive components may be changed. This requires that Kafka acknowledges the agent's
+     * heartbeats, and that the watchdog, if there is one, has noticed that the agent is alive.
      */
     public boolean hasRecentAck(long now) {
         boolean noticed = watchdog.knownFenceMillis() == 0 || renewals >= RENEWALS_UNTIL_NOTICED;
@@ -88,8 +87,8 @@ public final class FenceLeaseController {
     }
 
     /**
-     * Returns how many milliseconds the agent may be silent before the watchdog stops workloads; null = the cluster has
-     * no watchdog.
+     * Returns how many milliseconds the agent may be silent before the watchdog stops exclusive workloads; null = the
+     * cluster has no watchdog.
      */
     public @Nullable Long fenceMillis(long now) {
         return watchdog.fenceMillis(now);

@@ -55,9 +55,8 @@ public final class HeartbeatAckTracker {
     }
 
     /**
-     * Returns whether a command is recent enough to start an exclusive component (allowed in only one cluster at a
-     * time). {@code position} identifies the last report that QONNECT's lead process had read when it decided on the
-     * command.
+     * Returns whether a command is recent enough to start an exclusive component. {@code position} identifies the last
+     * report that QONNECT's lead process had read when it decided on the command.
      */
     public boolean isCommandFresh(@Nullable ReportPosition position, long now) {
         return position != null

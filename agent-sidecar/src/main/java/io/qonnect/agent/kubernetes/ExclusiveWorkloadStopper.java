@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Stops the workloads of exclusive components (allowed in only one cluster at a time) in a cluster. Reads them page by
- * page, so that memory use does not depend on their number.
+ * Stops a cluster's workloads of exclusive components, which must never run in two clusters. Reads them page by page,
+ * so that memory use does not depend on their number.
  */
 public final class ExclusiveWorkloadStopper {
     private static final QueryParameter MANAGER = new QueryParameter("fieldManager", "qonnect-watchdog");

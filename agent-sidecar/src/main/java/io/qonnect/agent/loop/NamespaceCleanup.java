@@ -77,7 +77,7 @@ final class NamespaceCleanup {
     /**
      * Called when a component has left the namespace, possibly the last one.
      *
-     * @param forGood whether the component was deleted rather than moved; otherwise it may come back
+     * @param forGood whether the component was deleted; otherwise it moved and may come back
      */
     void left(String namespace, boolean forGood) {
         if (forGood) {

@@ -16,7 +16,7 @@ public record HealthIssue(String reason, String message, boolean lasting, boolea
     /** Reasons with which the kubelet reports a failed image pull. */
     public static final Set<String> FAILED_PULL = Set.of("ErrImagePull", "ImagePullBackOff");
 
-    /** Creates an issue that is a fault rather than a normal wait. */
+    /** Creates an issue that is not {@link #pausing}. */
     public HealthIssue(String reason, String message, boolean lasting) {
         this(reason, message, lasting, false);
     }

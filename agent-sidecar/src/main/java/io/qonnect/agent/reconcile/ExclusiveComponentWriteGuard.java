@@ -4,7 +4,7 @@ import io.qonnect.kb.report.ReportPosition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether the agent may change exclusive components (allowed in only one cluster at a time) now. Called by
+ * Decides whether the agent may now change exclusive components (allowed in only one cluster at a time). Called by
  * workers.
  */
 public interface ExclusiveComponentWriteGuard {
@@ -21,7 +21,10 @@ public interface ExclusiveComponentWriteGuard {
         }
     };
 
-    /** Returns whether Kafka has recently acknowledged a heartbeat of this agent. */
+    /**
+     * Returns whether Kafka has recently acknowledged a heartbeat of this agent, and the watchdog, if there is one, has
+     * noticed that the agent is alive.
+     */
     boolean hasRecentAck();
 
     /**

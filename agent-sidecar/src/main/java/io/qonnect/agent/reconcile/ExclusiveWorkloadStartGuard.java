@@ -70,9 +70,9 @@ public final class ExclusiveWorkloadStartGuard {
     }
 
     /**
-     * Creates an exclusive workload (allowed in only one cluster at a time) with zero replicas, before the workload is
-     * started. From then on the watchdog sees the workload, and stopping the workload changes its resource version. A
-     * start that comes too late, for example because this process was paused, then fails with a version conflict.
+     * Creates an exclusive workload with zero replicas, before the workload is started. From then on the watchdog sees
+     * the workload, and stopping the workload changes its resource version. A start that comes too late, for example
+     * because this process was paused, then fails with a version conflict.
      */
     void prepare(ObjectNode marked) throws ApiFailure {
         OwnershipLabeler.expect(marked, api.apply(FencedWorkloadMarker.stopped(marked), true));

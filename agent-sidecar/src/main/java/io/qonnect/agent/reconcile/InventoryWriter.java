@@ -27,7 +27,7 @@ final class InventoryWriter {
     }
 
     /**
-     * Writes the decision stamp and every object that may be created to the inventory, before the first object is
+     * Records in the inventory the decision stamp and every object that may be created, before the first object is
      * touched.
      *
      * @param before last inventory entry of the component; null = there is none

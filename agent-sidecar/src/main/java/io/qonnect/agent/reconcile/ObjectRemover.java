@@ -48,8 +48,8 @@ final class ObjectRemover {
     }
 
     /**
-     * Removes all objects of a component that should no longer run here. Claims that hold data are kept unless the
-     * component was deleted rather than moved.
+     * Removes all objects of a component that should no longer run here. Volume claims that hold data are kept unless
+     * the component was deleted.
      *
      * @return the objects that are still being deleted
      */

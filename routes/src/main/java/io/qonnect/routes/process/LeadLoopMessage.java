@@ -24,8 +24,8 @@ public sealed interface LeadLoopMessage {
     record CommandTail(String cluster, ComponentKey key, byte @Nullable [] value) implements LeadLoopMessage {}
 
     /**
-     * The newest record of a key of {@code commands.<cluster>} that holds an application's cross-cluster links or the
-     * peer clusters; null = tombstone.
+     * An application's newest cross-cluster links, or the newest peers to probe, in {@code commands.<cluster>}; null =
+     * tombstone.
      */
     @SuppressWarnings("ArrayRecordComponent") // equals() is never called on this record
     record LinkTail(String cluster, String key, byte @Nullable [] value) implements LeadLoopMessage {}

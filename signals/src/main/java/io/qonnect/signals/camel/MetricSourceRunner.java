@@ -13,10 +13,13 @@ import org.apache.camel.impl.DefaultCamelContext;
 
 /** Runs one Camel route for each metric source. The route passes the values of the source's Kamelet to a sink. */
 public final class MetricSourceRunner implements AutoCloseable {
-    /** Receives the metric values (readings) that all sources publish. Each call runs on the thread of its source. */
+    /**
+     * Receives the readings of all sources. A reading holds a metric's values, or the reason why there are none. Each
+     * call runs on the thread of its source.
+     */
     @FunctionalInterface
     public interface Sink {
-        /** Delivers a polled metric value. Throws if the delivery fails; the source then polls again soon. */
+        /** Delivers a reading. Throws if the delivery fails; the source then polls again soon. */
         void accept(String source, String reading) throws IOException, InterruptedException;
     }
 

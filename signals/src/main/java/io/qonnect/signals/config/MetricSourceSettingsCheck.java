@@ -82,8 +82,8 @@ final class MetricSourceSettingsCheck {
     }
 
     /**
-     * Validates name, subject, metric and unit with the parser that the consumer of published values uses, so that it
-     * will not reject them.
+     * Validates name, subject, metric and unit with the parser of the Streams process, so that Streams will not reject
+     * them.
      */
     private void readings() {
         ObjectNode sample = JsonNodeFactory.instance

@@ -25,8 +25,8 @@ public final class KafkaReadingPublisher implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KafkaReadingPublisher.class);
 
     /**
-     * Timeout for sending a metric value. The timeout is short, because a measurement counts as current from the time
-     * Kafka receives it, however late that is.
+     * Timeout for sending a record. The timeout is short, because a measurement counts as current from the time Kafka
+     * receives it, however late that is.
      */
     private static final int TIMEOUT_MILLIS = 10_000;
 
@@ -62,7 +62,7 @@ public final class KafkaReadingPublisher implements AutoCloseable {
         this.producer = producer;
     }
 
-    /** Writes a metric value, and blocks until Kafka has stored it. */
+    /** Writes one record of metric values, and blocks until Kafka has stored it. */
     public void write(String source, String reading) throws IOException, InterruptedException {
         ProducerRecord<String, String> record = new ProducerRecord<>(Topics.READINGS, source, reading);
         RecordHeaders.addTo(

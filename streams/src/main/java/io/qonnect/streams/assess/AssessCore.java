@@ -277,7 +277,7 @@ public final class AssessCore {
 
     /**
      * Returns, for each pair of source and metric, whether the source is silent. A source is silent if it has no valid
-     * value for at least one of the subjects that it measures.
+     * value for at least one of its subjects, such as a cluster.
      */
     public Map<List<String>, Boolean> silentSources() {
         return readings.all().stream()

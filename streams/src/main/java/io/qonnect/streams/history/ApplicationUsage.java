@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The last known components of one application, and their consumption since its last total was written to
+ * The last known components of one application, and their consumption since the application's last total was written to
  * {@code history}.
  */
 final class ApplicationUsage {

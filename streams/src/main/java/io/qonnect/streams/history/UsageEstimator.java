@@ -77,7 +77,7 @@ public final class UsageEstimator {
 
     /**
      * Starts to track the usage of all applications, after all stored values were restored. The stored locations are
-     * updated to the current placements, because an older version of Streams may have run in between. Such a version
+     * updated to the current placements, because an older release of Streams may have run in between. Such a release
      * stores no locations, even when components move or are deleted.
      */
     public List<Effect> start(Instant now) {

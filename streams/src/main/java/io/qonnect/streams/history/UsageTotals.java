@@ -53,9 +53,9 @@ final class UsageTotals {
     }
 
     /**
-     * Makes an estimate comparable with that for the component's current cluster, {@code home}. Money, energy and
-     * carbon are handled separately: a quantity is dropped if {@code home} lacks it, and is taken from {@code instead}
-     * if only {@code amounts} lacks it.
+     * Makes an estimate comparable with {@code home}, the estimate for the component's current cluster. Money, energy
+     * and carbon are handled separately: a quantity is dropped if {@code home} lacks it, and is taken from
+     * {@code instead} if only {@code amounts} lacks it.
      */
     private static EstimatedConsumption comparable(
             EstimatedConsumption amounts, EstimatedConsumption home, EstimatedConsumption instead) {

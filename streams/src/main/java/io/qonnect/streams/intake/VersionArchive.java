@@ -17,8 +17,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Assigns the versions of each application to slots, its reusable {@link VersionTopicKeys} in the topic
- * {@code versions}. This class keeps only the generation in each slot; the contents are only in the topic.
+ * Assigns the versions of each application to slots: reusable {@link VersionTopicKeys} in the topic {@code versions}.
+ * This class keeps only the generation in each slot; the contents are only in the topic.
  */
 final class VersionArchive {
     /** Prefix of the state keys, followed by the application. */

@@ -71,9 +71,7 @@ final class AuxiliaryRecordWriter implements AutoCloseable {
     private long pendingRecords;
     private long waitingBytes;
 
-    /**
-     * Whether a commit has timed out waiting for auxiliary records. Reset when no auxiliary record is pending any more.
-     */
+    /** Whether a commit has timed out waiting for auxiliary records. Reset when none is pending any more. */
     private boolean stuck;
 
     /**
@@ -196,7 +194,7 @@ final class AuxiliaryRecordWriter implements AutoCloseable {
 
     /**
      * Waits until all auxiliary records are written; called before a commit. After one timeout, later commits skip the
-     * wait until no auxiliary record is pending any more. Pending auxiliary records are lost if the process is killed.
+     * wait until none is pending any more. Pending records are lost if the process is killed.
      */
     synchronized void awaitPending() {
         long startNanos = System.nanoTime();

@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Tracks the clusters that host each component, according to {@code placements}. Clusters from which it is being
- * removed (state Retired) are left out.
+ * Tracks the clusters that host each component, according to {@code placements}. Clusters from which a component is
+ * being removed (state Retired) are left out.
  */
 final class ComponentLocationTracker {
     private final Map<AppKey, Map<String, Set<String>>> clusters = new HashMap<>();

@@ -23,8 +23,8 @@ public final class StandInServiceRegistry {
     private final Map<AppKey, List<JsonNode>> withLocalPods = new HashMap<>();
 
     /**
-     * Records the newest links of an application. Returns whether the new links remove a Service that routed calls to
-     * other clusters, in which case the component has to manage that Service again.
+     * Records the newest links of an application. Returns whether the new links drop a stand-in (a Service that routes
+     * calls to other clusters), in which case the component has to manage that Service again.
      */
     public synchronized boolean recordLinks(Links links) {
         List<JsonNode> standIns = links.objects().stream()

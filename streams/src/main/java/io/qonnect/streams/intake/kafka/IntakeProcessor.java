@@ -85,8 +85,8 @@ final class IntakeProcessor extends ContextualProcessor<byte[], byte[], byte[], 
     }
 
     /**
-     * Starts to republish all application versions, unless the previous run is still in progress. Restarting an
-     * unfinished run each time would mean that the last versions are never republished.
+     * Starts to republish the current version of every application, unless the previous run is still in progress.
+     * Restarting an unfinished run each time would mean that the last applications are never republished.
      */
     private void beginUnlessRunning() {
         if (republishCursor == null) {

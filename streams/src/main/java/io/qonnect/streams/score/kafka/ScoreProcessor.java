@@ -157,9 +157,9 @@ final class ScoreProcessor extends ContextualProcessor<byte[], byte[], byte[], b
     }
 
     /**
-     * Scores applications whose inputs changed for up to {@link #SLICE}. When there are none, at most one unchanged
-     * score sheet is republished per slice, because republishing is not urgent and every consumer has to read the
-     * sheet.
+     * Spends up to {@link #SLICE} scoring the applications whose inputs changed. When there are none, at most one
+     * unchanged score sheet is republished per slice, because republishing is not urgent and every consumer has to read
+     * the sheet.
      */
     private void slice() {
         long startNanos = System.nanoTime();
