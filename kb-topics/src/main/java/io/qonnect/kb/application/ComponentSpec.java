@@ -91,7 +91,7 @@ public record ComponentSpec(
                 null);
     }
 
-    /** Creates a component without a start deadline that takes over no existing objects. */
+    /** Creates a component that has no start deadline and takes over no existing objects. */
     public ComponentSpec(
             String name,
             List<Tier> tiers,

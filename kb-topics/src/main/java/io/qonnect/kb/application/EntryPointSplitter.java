@@ -39,8 +39,7 @@ public final class EntryPointSplitter {
     }
 
     /**
-     * Returns the entry point objects among these manifests, plus all objects that the entry point objects need
-     * directly or indirectly.
+     * Returns the entry point objects among these manifests, plus all objects that they need directly or indirectly.
      */
     public static List<JsonNode> entryPointObjects(List<JsonNode> manifests) {
         List<JsonNode> taken = new ArrayList<>(

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.regex.Pattern;
 
 /**
- * Makes a Camel K integration that must never run in two clusters use a Deployment, so that the cluster's watchdog
- * process can scale it to zero.
+ * Runs an exclusive Camel K integration (limited to one cluster at a time) as a Deployment, so that the cluster's
+ * watchdog can scale it to zero.
  */
 public final class StoppableIntegrationConfigurer {
     private static final Pattern CRON_URI = Pattern.compile("\\bcron:|cron-source");

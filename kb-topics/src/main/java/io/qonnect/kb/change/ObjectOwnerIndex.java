@@ -45,8 +45,8 @@ public final class ObjectOwnerIndex {
     public void own(AppKey application, ApplicationSpec spec) {
         Set<String> objects = objects(application, spec);
         release(application);
-        // keep existing owners, because a restored older version may list objects that now belong to another
-        // application
+        // keep existing owners, because a restored older application version may list objects that now belong to
+        // another application
         objects.forEach(object -> owners.putIfAbsent(object, application));
         owned.put(application, Set.copyOf(objects));
     }

@@ -40,7 +40,7 @@ public record Fact(
         }
     }
 
-    /** Creates a fact that neither comes from an external source nor overrides the value of one. */
+    /** Creates a fact that neither comes from an external source nor overrides such a source's value. */
     public Fact(
             @Nullable Double value,
             String unit,

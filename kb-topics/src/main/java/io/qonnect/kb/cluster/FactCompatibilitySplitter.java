@@ -40,8 +40,8 @@ public final class FactCompatibilitySplitter {
     }
 
     /**
-     * Merges the metric values that all versions read with the extended ones of {@value #FIELD}. If a metric is in
-     * both, the value in {@code facts} wins, because an older tool must have written it after the extended value.
+     * Merges the metric values that all versions of QONNECT read with the extended ones of {@value #FIELD}. If a metric
+     * is in both, the value in {@code facts} wins, because an older tool must have written it after the extended value.
      */
     static <T> Map<String, T> merged(@Nullable Map<String, T> facts, @Nullable Map<String, T> more) {
         Map<String, T> all = new TreeMap<>(more == null ? Map.of() : more);

@@ -31,7 +31,7 @@ public record CopyObjects(
         inherited = inherited == null ? List.of() : inherited.stream().sorted().toList();
     }
 
-    /** Creates the record of a component that took over no objects from another component. */
+    /** Creates the record of a copy that has inherited no objects from another component. */
     public CopyObjects(String component, String cluster, List<String> listed, List<String> held, boolean orphaned) {
         this(component, cluster, listed, held, List.of(), orphaned);
     }

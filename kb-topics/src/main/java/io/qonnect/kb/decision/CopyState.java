@@ -3,8 +3,8 @@ package io.qonnect.kb.decision;
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 
 /**
- * State of a component in one cluster (a {@link Copy}), with the states that can follow. A copy that its cluster's
- * watchdog has stopped returns to Preparing from any state.
+ * State of a component in one cluster (a {@link Copy}), with the states that can follow. An exclusive copy that its
+ * cluster's watchdog has stopped returns to Preparing from any state.
  */
 public enum CopyState {
     /**

@@ -74,7 +74,7 @@ public record Decision(
         /** Repetition of the last decision, with unchanged content, so that the older log can be trimmed. */
         Refresh,
         /**
-         * A kind that only a newer version knows. An accepted record of this kind makes
+         * A kind that only a newer version knows. If a record of this kind takes effect, it makes
          * {@link DecisionLogReducer#isBehind} true.
          */
         @JsonEnumDefaultValue

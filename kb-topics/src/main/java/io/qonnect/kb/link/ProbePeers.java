@@ -8,7 +8,7 @@ import java.util.List;
  * Record of the topic {@code commands.<cluster>} with the key {@code peers}: the targets to which this cluster's agent
  * measures the connection time. A target is another agent, or an address that an application names.
  *
- * @param withoutDriver whether the cluster routes no calls to other clusters, so that its agent only measures addresses
+ * @param withoutDriver whether the cluster has no connectivity driver, so that its agent only measures addresses
  */
 public record ProbePeers(
         List<Peer> peers,

@@ -1,8 +1,8 @@
 package io.qonnect.kb.name;
 
 /**
- * Position of a decision among all placement decisions, ordered by epoch, then seq. Every decision, placement, command,
- * applied object and report has a stamp.
+ * Position of a decision among all decisions that took effect, ordered by epoch, then seq. Every decision, placement,
+ * command, applied object and report has a stamp.
  *
  * @param epoch number of the leader's term; grows with every term, at least 0
  * @param seq position within the term, gapless, at least 0

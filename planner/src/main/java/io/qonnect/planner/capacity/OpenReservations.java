@@ -132,7 +132,7 @@ final class OpenReservations {
         return old != null || wasToReturn;
     }
 
-    /** Ends the reservations of decisions newer than the given decision stamp. Returns whether there was one. */
+    /** Ends the reservations of decisions newer than the given stamp. Returns whether there was one. */
     boolean releaseAbove(ComponentKey component, Stamp stamp) {
         return end(component, reservations -> reservations.tailMap(stamp, false));
     }

@@ -38,7 +38,7 @@ public record PlanningResult(
      * The content of a decision without its author and stamp.
      *
      * @param generation generation of the application spec that was planned
-     * @param deleted whether that spec is a deletion
+     * @param deleted whether that generation is a deletion
      * @param copies all copies
      * @param pending components that fit nowhere
      * @param choices reasons for each component with a cluster

@@ -48,7 +48,7 @@ public final class DryRunLead {
     }
 
     /**
-     * Plans one spec (wish), which must not be a deletion.
+     * Plans one application version, which must not be a deletion.
      *
      * @return the immediate decision for the application, which may only start a move; empty = no decision is possible
      */

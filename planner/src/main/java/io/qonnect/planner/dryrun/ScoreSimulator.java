@@ -48,7 +48,7 @@ final class ScoreSimulator {
         });
     }
 
-    /** Adds a spec (wish) and marks its application as needing a score sheet. */
+    /** Adds a spec and marks its application as needing a score sheet. */
     void wish(Wish wish) {
         if (wish.wanted().isPresent()) {
             applications.put(wish.application(), new ScoredApplication(wish, decisions.get(wish.application())));

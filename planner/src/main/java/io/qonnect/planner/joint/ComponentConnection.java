@@ -104,10 +104,7 @@ record ComponentConnection(
                 : ways.between(table.clusters().get(consumer), table.clusters().get(provider));
     }
 
-    /**
-     * Whether a round-trip time violates a Required limit, or is unknown (NaN) where unknown round-trip times are
-     * excluded.
-     */
+    /** Whether a round-trip time violates a Required limit, or is unknown (NaN) where unknown ones are excluded. */
     boolean forbids(double millis) {
         return (limit != null && !limit.preferred() && exceeds(millis))
                 || (Double.isNaN(millis) && table.excludesUnknown());

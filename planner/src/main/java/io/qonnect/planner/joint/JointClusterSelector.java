@@ -64,7 +64,7 @@ public final class JointClusterSelector {
     }
 
     /**
-     * Chooses the moves that are needed. If no move is needed, searches for a better-scoring cluster.
+     * Chooses the moves that are needed. If no move is needed, searches for a better placement of the application.
      *
      * @param hasMovePermit whether the application may move to a given cluster now; called only if a better placement
      *     was found

@@ -1,7 +1,7 @@
 package io.qonnect.planner.joint;
 
 /**
- * One possible placement of a component in a joint placement.
+ * One option for a component in a joint placement.
  *
  * @param cluster index of the target cluster, or {@link #NOWHERE}
  * @param cost the option's {@link PlacementCost}, excluding the cost of connections

@@ -11,18 +11,15 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The round-trip times between the clusters in which an application may run, and the score loss that each round-trip
- * time causes. A connection within a cluster loses nothing. A connection over the longest known round-trip time loses
- * the full weight of the {@code latency} objective.
+ * The round-trip times between the clusters in which an application may run, and the score loss that each causes. A
+ * connection within a cluster loses nothing. A connection over the longest known round-trip time loses the full weight
+ * of the {@code latency} objective.
  */
 public final class RoundTripTimeTable {
-    /**
-     * Minimum scale for normalizing round-trip times, in milliseconds, so that round-trip times within a site cost
-     * little.
-     */
+    /** Minimum scale for normalizing round-trip times, in milliseconds, so that those within a site cost little. */
     private static final double MIN_SCALE = 10;
 
-    /** Additional score loss of an unknown round-trip time, on top of the loss of the longest known round-trip time. */
+    /** Additional score loss of an unknown round-trip time, on top of the loss of the longest known one. */
     private static final double UNKNOWN_PENALTY = 0.001;
 
     /** Looks up the round-trip times between clusters. */
@@ -45,8 +42,8 @@ public final class RoundTripTimeTable {
      *
      * @param clusterNames all clusters that the components are in or may move to, and the addresses that the components
      *     name
-     * @param weighedBefore whether earlier choices weighed round-trip times; if so, round-trip times are weighed even
-     *     if no round-trip time is known now
+     * @param weighedBefore whether earlier choices weighed round-trip times; if so, they are weighed even if none is
+     *     known now
      */
     public RoundTripTimeTable(
             ApplicationSpec spec, Collection<String> clusterNames, Source source, boolean weighedBefore) {

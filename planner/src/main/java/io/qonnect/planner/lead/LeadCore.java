@@ -266,7 +266,7 @@ public final class LeadCore {
                     null,
                     null,
                     settings.name() + " leads, epoch " + leadership.epoch())));
-            // the previous leader may have died before it reported the mass-failure block on failovers
+            // the previous leader may have died before it reported that a mass failure blocks failovers
             clusters.liveness()
                     .massFailure()
                     .ifPresent(stop -> effects.add(

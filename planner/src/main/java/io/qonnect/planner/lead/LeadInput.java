@@ -128,9 +128,9 @@ public sealed interface LeadInput {
     record ReportsReadTo(String cluster, long askedNanos) implements LeadInput {}
 
     /**
-     * An operator ran {@code qonnect resume}. Without an application, the command ends a mass-failure block on
-     * failovers. With an application, the command retries the components that failed repeatedly, and clears the record
-     * of missed service levels.
+     * An operator ran {@code qonnect resume}. Without an application, the command allows failovers again after a mass
+     * failure. With an application, the command retries the components that failed repeatedly, and clears the record of
+     * missed service levels.
      *
      * @param seen stamp of the decision that the operator saw; null exactly when application is null
      * @param author who ran the command, for the event; null = unknown

@@ -57,10 +57,7 @@ public final class LeadView {
         return clusters.registered().stream().collect(Collectors.toMap(cluster -> cluster, clusters::state));
     }
 
-    /**
-     * Whether the mass-failure block on failovers is in force: so many clusters are silent that no cluster is declared
-     * Lost.
-     */
+    /** Whether a mass failure blocks failovers: so many clusters are silent that no cluster is declared Lost. */
     public boolean isMassFailure() {
         return clusters.liveness().massFailure().isPresent();
     }

@@ -264,7 +264,8 @@ public final class ClusterLivenessTracker {
     }
 
     /**
-     * Ends the mass-failure block on failovers on an operator's request: clusters past their timeout become Lost now.
+     * Allows failovers again after a mass failure, on an operator's request: clusters past their timeout become Lost
+     * now.
      */
     public List<LivenessChange> resume(long nanos) {
         List<LivenessChange> changes = new ArrayList<>();
@@ -348,8 +349,8 @@ public final class ClusterLivenessTracker {
     }
 
     /**
-     * Returns the mass-failure block on failovers if it is in force: too many clusters became silent at once, and none
-     * is declared Lost.
+     * Returns the mass failure that blocks failovers, if any: too many clusters became silent at once, and none is
+     * declared Lost.
      */
     public Optional<LivenessChange> massFailure() {
         return stop.asChange();

@@ -8,7 +8,8 @@ import java.util.Optional;
 /**
  * Prevents clusters from being declared Lost during an apparent mass failure. The breaker trips when at least two
  * clusters are silent together, and the silent clusters exceed a given share of all clusters that are not Lost. The
- * fault is then probably on the leader's side. It resets when enough heartbeats arrive again or an operator resumes.
+ * fault is then probably on the leader's side. The breaker resets when enough heartbeats arrive again or an operator
+ * resumes.
  */
 final class FailoverCircuitBreaker {
     private final double share;

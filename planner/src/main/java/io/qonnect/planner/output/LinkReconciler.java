@@ -61,7 +61,7 @@ public final class LinkReconciler {
     /** Hashes of records that were sent and not yet read back, oldest first, by cluster and key. */
     private final Map<List<String>, Deque<String>> unread = new HashMap<>();
 
-    /** Applications whose decision was read before their spec (wish). */
+    /** Applications whose decision was read before their spec. */
     private final Set<AppKey> unreadWishes = new HashSet<>();
     /**
      * Applications that other applications call, and whose cross-cluster links are postponed until all unread specs

@@ -48,7 +48,10 @@ public final class ServiceReadings {
                 : null;
     }
 
-    /** Adds a reading if the spec (wish) sets a limit for it. Returns whether the application must be planned again. */
+    /**
+     * Adds a reading if the application spec sets a limit for it. Returns whether the application must be planned
+     * again.
+     */
     public boolean add(ServiceReading reading, Wish wish, Decision decision, long nanos) {
         String name = reading.component().component();
         ServiceLevel level = wish.wanted()

@@ -11,8 +11,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The progress of a component towards its newest application version. Both the states shown by {@code get} and the
- * labels of the metrics are derived from this record.
+ * The progress of a component towards the newest version of its application. Both the states shown by {@code get} and
+ * the labels of the metrics are derived from this record.
  *
  * @param phase the component's current phase
  * @param decided whether a decision has taken the newest version into account

@@ -11,9 +11,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Rejects clusters that violate a Required constraint, or whose value for the constrained metric is stale or unknown. A
- * metric that oscillates around the limit, or whose source is lost, blocks new placements but does not evict running
- * components.
+ * Rejects clusters that violate a Required constraint, or whose value for the constrained metric is stale or unknown.
+ * An externally published value that oscillates around the limit, or whose source is lost, blocks new placements but
+ * does not evict running components.
  */
 public final class ConstraintFilter implements Filter {
     @Override

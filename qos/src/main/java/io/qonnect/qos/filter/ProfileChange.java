@@ -27,7 +27,7 @@ public final class ProfileChange {
     private final ClusterProfile before;
     private final ClusterProfile after;
 
-    /** Ids of the metrics whose values differ between the old and the new cluster profile. */
+    /** Ids of the metrics whose {@link Fact}s differ between the old and the new cluster profile. */
     private final Set<String> metrics = new TreeSet<>();
 
     private final boolean staticAttributesDiffer;

@@ -19,10 +19,7 @@ public enum RejectionCode {
     /** The leader tried the cluster, could not place the component there, and asked for other candidates. */
     PASSED_OVER("PassedOver", Scope.NEW),
 
-    /**
-     * The application names a ranking algorithm that this version does not know. Only a newer version accepts such an
-     * application.
-     */
+    /** The application names a ranking algorithm that only a newer version of QONNECT knows and accepts. */
     ALGORITHM_UNKNOWN("AlgorithmUnknown", Scope.ALL);
 
     /** Whether a rejection also evicts a component that already runs in the cluster. */

@@ -43,8 +43,8 @@ final class MoveTargetEvaluator {
     }
 
     /**
-     * Returns the worthwhile moves to better clusters; null = the leader can evaluate moves from the per-objective
-     * scores alone.
+     * Returns the worthwhile moves to better clusters; null = the leader can evaluate moves from the score sheet's
+     * per-objective values and scores alone.
      */
     static @Nullable Offers offers(ScoreRequest request, String component, List<ScoredCluster> ranked) {
         boolean live =

@@ -101,7 +101,7 @@ final class ScoreSheetTruncator {
     }
 
     /**
-     * Drops the last candidates if the score sheet would otherwise have no space for the per-objective scores that are
+     * Drops the last candidates if the score sheet would otherwise have no space for the per-objective values that are
      * needed to compute the gain of a move.
      */
     private static List<ScoredCluster> trimToFit(List<ScoredCluster> listed, Set<String> present, int bytes) {

@@ -45,7 +45,7 @@ public record EtcdConnectionSettings(
         endpoints = List.copyOf(endpoints);
     }
 
-    /** Creates connection settings without credentials that trust the JVM's default authorities. */
+    /** Creates connection settings that have no credentials and trust the JVM's default authorities. */
     public static EtcdConnectionSettings open(List<String> endpoints) {
         return new EtcdConnectionSettings(endpoints, null, null, null, null, null);
     }

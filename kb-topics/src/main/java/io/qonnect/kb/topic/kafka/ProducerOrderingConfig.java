@@ -3,8 +3,8 @@ package io.qonnect.kb.topic.kafka;
 /** Producer setting that keeps the records of a partition in order, even when the partition's leader changes. */
 public final class ProducerOrderingConfig {
     /**
-     * Record of the topic {@code max.in.flight.requests.per.connection}. Records that are produced while a request is
-     * in flight are batched into the next request.
+     * Value of {@code max.in.flight.requests.per.connection}. Records that are produced while a request is in flight
+     * are batched into the next request.
      */
     public static final int MAX_IN_FLIGHT_REQUESTS = 1;
 

@@ -20,9 +20,9 @@ final class BetterClusterMovePolicy {
     }
 
     /**
-     * Whether the component may move to a better-scoring cluster. A component that is given up or is trying another
-     * cluster after a missed service level may not. Any other component may move if its application spec is new, if a
-     * failed move is being retried on another cluster, or if it serves and has no unfinished move.
+     * Whether the component may move to a better-scoring cluster. A component that is given up or is on trial after a
+     * missed service level may not. Any other component may move if its application spec is new, if a failed move is
+     * being retried on another cluster, or if it serves and has no unfinished move.
      */
     boolean mayMove(ComponentSpec component, CopyDraft present) {
         if (draft.exhausted(component.name()) || SlowClusterFilter.isOnTrial(draft, component.name())) {

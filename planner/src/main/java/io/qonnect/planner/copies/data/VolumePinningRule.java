@@ -66,9 +66,9 @@ public final class VolumePinningRule {
     }
 
     /**
-     * Whether the newest application version may never take effect for a component, so that the version must not change
-     * which cluster is recorded as holding the data. That is so while the version has no score sheet, or if the version
-     * gives one component volume claims that are in different clusters.
+     * Whether the newest application version may never take effect for a component, and so must not change which
+     * cluster is recorded as holding the data. That is so while that version has no score sheet, or if it gives one
+     * component volume claims that are in different clusters.
      */
     private static boolean isUndecided(DecisionDraft draft, String component) {
         return draft.input.waitsForSheet() || draft.heldUpByData.contains(component);

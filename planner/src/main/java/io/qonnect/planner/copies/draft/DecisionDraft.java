@@ -387,7 +387,7 @@ public final class DecisionDraft {
     }
 
     /**
-     * Allows a component that fits nowhere else to stay in its present cluster, so that its newest application version
+     * Allows a component that fits nowhere else to stay in its present cluster, so that the newest application version
      * takes effect in that cluster.
      */
     public void allowStay(String component) {

@@ -85,7 +85,7 @@ public record PlanningInput(
         return current == null || current.generation() < wish.generation();
     }
 
-    /** Whether the newest application version cannot be decided yet, because its clusters have not been scored. */
+    /** Whether the newest application version cannot be decided yet, because its score sheet has not arrived. */
     public boolean waitsForSheet() {
         return newGeneration() && !wish.deleted() && usableSheet() == null;
     }

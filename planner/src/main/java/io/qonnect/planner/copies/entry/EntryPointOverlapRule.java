@@ -48,8 +48,8 @@ public final class EntryPointOverlapRule {
 
     /**
      * Sets a replaced entry point in a Lost cluster to Draining instead of Retired. If only the cluster's agent was
-     * down, the old entry point never stopped claiming the DNS name, so users may still reach the old entry point when
-     * the agent returns.
+     * down, the old entry point never stopped claiming the DNS name, so users may still reach it when the agent
+     * returns.
      */
     private static void drainAfterLoss(DecisionDraft draft, CopyDraft copy) {
         if (copy.is(CopyState.Retired)
@@ -77,8 +77,8 @@ public final class EntryPointOverlapRule {
     private static void announce(DecisionDraft draft, ComponentSpec component, CopyDraft copy, boolean announced) {
         if (copy.unannounced == announced) {
             copy.unannounced = !announced;
-            // update the copy, because commands are rendered from the newest application version (wish) only; this is
-            // safe because an entry point has no pods to restart
+            // update the copy, because commands are rendered from the newest application version only; this is safe
+            // because an entry point has no pods to restart
             copy.updateTo(component, draft.input.wish().generation());
         }
     }

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * on its policy, either stays there or follows the pods. An entry point that stays also ignores a drain and waits for a
  * Lost cluster, because its address cannot be recreated elsewhere.
  *
- * <p>If the application spec restricts an entry point's clusters, {@link ClusterChoiceRule} places the entry point
- * instead, until the entry point serves in an allowed cluster.
+ * <p>If the application spec restricts an entry point's clusters, {@link ClusterChoiceRule} places it instead, until it
+ * serves in an allowed cluster.
  */
 public final class EntryPointPlacementRule {
     private EntryPointPlacementRule() {}

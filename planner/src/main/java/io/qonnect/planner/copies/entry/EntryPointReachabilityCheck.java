@@ -25,9 +25,8 @@ public final class EntryPointReachabilityCheck {
     private EntryPointReachabilityCheck() {}
 
     /**
-     * Returns a component's scores without the clusters that its entry point cannot reach, if the entry point has the
-     * policy Stays. An entry point in a Lost cluster excludes no cluster, so that the entry point does not block a
-     * failover.
+     * Returns a component's scores without the clusters that its entry point cannot reach, if that has the policy
+     * Stays. An entry point in a Lost cluster excludes no cluster, so that it does not block a failover.
      */
     public static ComponentScores reachable(DecisionDraft draft, ComponentSpec component, ComponentScores scores) {
         ComponentScores left = scores;

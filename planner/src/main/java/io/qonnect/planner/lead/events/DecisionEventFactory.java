@@ -208,7 +208,7 @@ public final class DecisionEventFactory {
     /**
      * Returns the event that records who ran {@code qonnect resume}; empty if the author is unknown.
      *
-     * @param application the resumed application; null = the command ended the mass-failure block on failovers
+     * @param application the resumed application; null = the command allowed failovers again after a mass failure
      */
     public List<Event> resumed(Instant at, @Nullable AppKey application, @Nullable String author) {
         if (author == null) {
