@@ -101,7 +101,7 @@ public final class Gateway implements AutoCloseable {
     }
 
     /**
-     * Reads the credentials for the hub, and opens the port of the webhook. The hub cluster does not have to be
+     * Reads the credentials for the hub cluster, and opens the port of the webhook. The hub does not have to be
      * reachable yet.
      */
     private void prepareHub(HubSettings settings, List<String> problems) {

@@ -135,9 +135,7 @@ public final class AppDescriptionFormatter {
                 .toList();
     }
 
-    /**
-     * Returns the reasons why a cluster was chosen: the first sentence, followed by the other sentences with an indent.
-     */
+    /** Returns why a cluster was chosen: the first sentence, followed by the other sentences with an indent. */
     private static Stream<String> reasons(ClusterChoice choice) {
         return IntStream.range(0, choice.why().size())
                 .mapToObj(i -> (i == 0 ? "" : "  ")

@@ -119,7 +119,7 @@ public final class ResourceListings {
     }
 
     /**
-     * Returns the listing of leaders.
+     * Returns the listing of present and former leaders.
      *
      * @param leaseEpoch returns the epoch of the leader that holds the lease, see {@link LeadStatus#all}
      */

@@ -127,7 +127,7 @@ public record FederationSnapshot(
             standbys = Map.copyOf(standbys);
         }
 
-        /** The epoch of the present leader; 0 = no leader holds the lease. */
+        /** The epoch of the present leader; 0 = nobody holds the lease. */
         public long epoch() {
             return lead == null ? 0 : base + lead.revision();
         }

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks whether there is a leader, and whether leaders change too often. */
+/** Checks whether there is a leader, and whether the leader changes too often. */
 final class LeadChecks {
     /** Number of leader terms within {@link #RECENTLY} that indicates more than a single incident. */
     private static final int MANY_TERMS = 4;

@@ -48,7 +48,7 @@ final class ScoringChecks {
 
     /**
      * Checks whether a Streams application keeps up with its input. Finding scores for every accepted application is
-     * not enough, because the Kafka Streams process may not have read the newest application versions yet.
+     * not enough, because Streams may not have read the newest application versions yet.
      */
     private static Optional<Finding> group(FederationSnapshot snapshot, FederationSnapshot.Group group) {
         boolean scores = group.id().equals(Topics.SCORE_GROUP);

@@ -64,7 +64,7 @@ public final class EtcdHttpClient {
         http = client.build();
     }
 
-    /** Creates a client that uses the certificates and the login from the environment, as a leader does. */
+    /** Creates a client that uses the certificates and the login from the environment, as the lead process does. */
     public static EtcdHttpClient of(Map<String, String> environment, String endpoint) {
         List<String> problems = new ArrayList<>();
         EtcdConnectionSettings access = EtcdConnectionSettings.of(environment, List.of(endpoint), problems);

@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds up the records of the {@code history} topic, in the order of the topic. Each usage total in them covers a period
- * of time. The part of that period that lies before the requested start, or that an earlier total has covered, is not
+ * Adds up the records of the {@code history} topic, in the order of the topic. Each usage total covers a period of
+ * time. The part of that period that lies before the requested start, or that an earlier total has covered, is not
  * counted.
  */
 public final class SavingsAggregator {

@@ -94,7 +94,7 @@ public final class ApplicationVersionCollector {
 
     private Stream<CompressedApplicationVersion> kept(AppKey application) {
         NavigableMap<Long, CompressedApplicationVersion> byGeneration = new TreeMap<>(Comparator.reverseOrder());
-        // prefer the record with a time: an older version of the Kafka Streams process rewrites an application version
+        // prefer the record with a time: an older release of the Kafka Streams process rewrites an application version
         // without its author and time
         wishes.getOrDefault(application.toString(), Map.of())
                 .values()

@@ -24,7 +24,7 @@ public record Rollback(Version from, Version to, Application application, byte[]
     /**
      * Plans a rollback.
      *
-     * @param generation null = the newest version before the current version, skipping deletions
+     * @param generation null = the newest version before the current one, skipping deletions
      * @throws RequestFailed NotAccepted when there is no such version, Refused when it is no longer valid
      */
     public static Rollback of(ApplicationVersionCollector collector, AppKey key, @Nullable Long generation) {

@@ -38,7 +38,7 @@ public final class VersionHistory {
         return all.get(0);
     }
 
-    /** Returns the newest version before the current version, skipping deletions. */
+    /** Returns the newest version before the current one, skipping deletions. */
     public Version previous() {
         return all.stream()
                 .skip(1)

@@ -55,7 +55,7 @@ public record AppExplanation(
 
     /**
      * Explains the placement using the metric readings at the given time. Scores that depend on readings are recomputed
-     * here, because new scores are published only when they can change the choice of a cluster.
+     * here, because new scores are published only when the readings can change the choice of a cluster.
      */
     public static AppExplanation at(Instant now, FederationView view, AppKey application, Optional<String> only) {
         return of(

@@ -27,7 +27,7 @@ public enum AppState {
     Disconnected,
     /** Old component copies remain to be removed. */
     Retiring,
-    /** The application is deleted, and component copies of it remain. */
+    /** The application is deleted, and copies of its components remain. */
     Deleting,
     /** The application is deleted, and no component copy remains. */
     Deleted;

@@ -79,7 +79,7 @@ public record ComponentStatus(
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean idle,
             @JsonIgnore boolean hasReadyPods,
             @JsonIgnore boolean stalls) {
-        /** Whether the agent reports that the component copy cannot become available by itself. */
+        /** Whether the agent reports that the copy cannot become available by itself. */
         public boolean failed() {
             return ReportedCopy.isFailure(seen);
         }
@@ -90,8 +90,8 @@ public record ComponentStatus(
         }
 
         /**
-         * Whether a finalizer blocks the removal of one of the component copy's objects. Such a block lasts until
-         * somebody intervenes.
+         * Whether a finalizer blocks the removal of one of the copy's objects. Such a block lasts until somebody
+         * intervenes.
          */
         public boolean blockedByFinalizer() {
             return TERMINATING.equals(code);

@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** The versions of the leader and of the Kafka Streams process, taken from the newest record that each has written. */
+/**
+ * The software versions of the leader and of the Kafka Streams process, taken from the newest record that each has
+ * written.
+ */
 final class ControlPlaneVersions {
     private static final Map<String, String> WRITERS = Map.of(
             Topics.DECISIONS, "the lead",

@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
  * The result of a dry run: what an application version would change if it were published now.
  *
  * @param application {@code ns/name}
- * @param places the place of each component in the order of the application version, followed by components that would
- *     be removed
+ * @param places the place of each component in the order of the spec, followed by components that would be removed
  * @param explanation the reasons
  * @param deletions the objects that the application version no longer lists, volume claims first
  * @param endedCalls the calls that would no longer be routed between clusters, a sentence for each Service

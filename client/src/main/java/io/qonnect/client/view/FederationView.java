@@ -199,7 +199,7 @@ public final class FederationView {
         }
     }
 
-    /** Adds a valid placement decision whose content is not needed, because a later decision replaces it. */
+    /** Adds a decision that took effect but whose content is not needed, because a later decision replaces it. */
     void acceptSuperseded(long offset, Decision header) {
         verdicts.merge(reducer.accept(offset, header), 1L, Long::sum);
         terms.accept(header);
@@ -248,7 +248,7 @@ public final class FederationView {
         return Optional.ofNullable(sheets.get(application));
     }
 
-    /** The state built from the decision log: the newest valid placement decision of each application. */
+    /** The state built from the decision log: each application's newest decision that took effect. */
     public DecisionLogReducer decisionState() {
         return reducer;
     }

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The status of a leader according to the decision log. A standby that has never led is not in the log.
+ * The status of a lead replica according to the decision log. A standby that has never led is not in the log.
  *
  * @param lead name of the leader
  * @param state whether it leads now
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param decisions number of decisions in that term
  */
 public record LeadStatus(String lead, State state, long epoch, Instant since, Instant last, long decisions) {
-    /** Whether a leader candidate leads now, or only led in the past. */
+    /** Whether a lead replica leads now, or only led in the past. */
     public enum State {
         Leading,
         Led,
@@ -28,10 +28,10 @@ public record LeadStatus(String lead, State state, long epoch, Instant since, In
     }
 
     /**
-     * Returns all leaders, the newest term first.
+     * Returns the present and former leaders, the newest term first.
      *
-     * @param leaseEpoch epoch of the leader that holds the lease; 0 = no leader holds it, null = not known. The log
-     *     alone does not tell a dead leader from an idle one.
+     * @param leaseEpoch epoch of the leader that holds the lease; 0 = nobody holds it, null = not known. The log alone
+     *     does not tell a dead leader from an idle one.
      */
     public static List<LeadStatus> all(FederationView view, @Nullable Long leaseEpoch) {
         Map<String, LeadStatus> newest = new LinkedHashMap<>();

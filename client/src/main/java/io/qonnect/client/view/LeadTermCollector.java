@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Collects from the decision log who was leader, and when. */
+/** Derives from the decision log who was leader, and when. */
 public final class LeadTermCollector {
     private final List<Term> terms = new ArrayList<>();
 
@@ -20,7 +20,7 @@ public final class LeadTermCollector {
      */
     public record Term(long epoch, String lead, Instant since, Instant last, long decisions) {}
 
-    /** Records a decision that took effect under its leader's term. */
+    /** Adds a decision that took effect to its leader's term. */
     void accept(Decision decision) {
         long counts = decision.kind() == Decision.Kind.Barrier ? 0 : 1;
         int newest = terms.size() - 1;

@@ -47,9 +47,7 @@ public final class MoveCollector {
             String why,
             @JsonIgnore @Nullable String cause,
             @Nullable Instant arrived) {
-        /**
-         * Returns the time from the decision until the new component copy served; empty = the new copy has not served.
-         */
+        /** Returns the time from the decision until the new copy served; empty = the new copy has not served. */
         public Optional<Duration> duration() {
             return Optional.ofNullable(arrived).map(a -> Duration.between(at, a));
         }

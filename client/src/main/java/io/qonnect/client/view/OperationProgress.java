@@ -64,8 +64,7 @@ public record OperationProgress(
      * Returns the progress of a published spec.
      *
      * @param offset the spec's offset in the {@code specs} topic
-     * @param hash hash of the spec's normal form; it identifies an unchanged application version, which keeps its old
-     *     generation
+     * @param hash hash of the spec's normal form; it identifies an unchanged spec, which keeps its old generation
      */
     public static OperationProgress ofSpec(FederationView view, AppKey key, long offset, String hash) {
         Optional<DeadLetter> refused = view.refusedSpec(offset);

@@ -33,7 +33,7 @@ public final class PublishWarnings {
     }
 
     /**
-     * Returns remarks on what a new version removes from the current version: data first, then calls.
+     * Returns remarks on what a new version removes from the current one: data first, then calls.
      *
      * @param wishes the newest versions of all applications
      */

@@ -48,7 +48,7 @@ final class ApplicationChangeHandlers {
     /** Limits how many documents are parsed at once, because parsing a document takes many times its size in memory. */
     private final Semaphore readers = new Semaphore(2);
 
-    /** The body of a rollback request. A null generation means the version before the current version. */
+    /** The body of a rollback request. A null generation means the version before the current one. */
     record RollbackRequest(@Nullable Long generation) {}
 
     /** The request body that sets the weight of each placement objective, such as cost or energy. */

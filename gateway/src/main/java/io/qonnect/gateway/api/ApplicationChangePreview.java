@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a change of an application would do if it were made now.
  *
- * @param generation the number of the current version, for {@code If-Match}; null = the application was never published
+ * @param generation the application's current generation, for {@code If-Match}; null = the application was never
+ *     published
  * @param places the present and the future cluster of each component
  * @param explanation the reasons; null for a deletion
  * @param deletions the objects that would be deleted, volume claims first

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The settings for mirroring the Application resources of a Kubernetes cluster (the hub) to Kafka.
  *
  * @param owner the name by which the hub cluster owns applications
- * @param kubeconfig the hub cluster's kubeconfig; null = the hub cluster is the cluster in which the gateway runs
+ * @param kubeconfig the hub cluster's kubeconfig; null = the gateway runs in the hub cluster
  * @param webhook null = the gateway serves no validating webhook
  */
 public record HubSettings(

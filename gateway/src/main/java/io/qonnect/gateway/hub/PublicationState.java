@@ -121,7 +121,7 @@ record PublicationState(
     }
 
     /**
-     * Whether the namespace's limits or one of its applications have changed after the given offset. The Intake
+     * Whether the namespace's limits or any of its applications have changed after the given offset. The Intake
      * validator might then decide differently on the same record.
      */
     private static boolean hasChangedSince(FederationView view, String namespace, long offset) {

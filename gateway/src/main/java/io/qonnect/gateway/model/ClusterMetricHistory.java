@@ -73,10 +73,7 @@ public final class ClusterMetricHistory {
         }
     }
 
-    /**
-     * Returns the time series for a key. A new, empty time series is created if the key has none or the unit has
-     * changed.
-     */
+    /** Returns the time series for a key. An empty one is created if the key has none or the unit has changed. */
     private static <K> MetricTimeSeries curve(Map<K, MetricTimeSeries> curves, K key, String unit) {
         return curves.compute(
                 key, (same, old) -> old != null && old.unit().equals(unit) ? old : new MetricTimeSeries(unit));

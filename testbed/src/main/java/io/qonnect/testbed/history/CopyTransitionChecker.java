@@ -73,7 +73,7 @@ public final class CopyTransitionChecker {
         /** Whether the application is exclusive, that is, must never run in two clusters at once. */
         boolean isExclusive(Decision decision);
 
-        /** Whether the application version that the decision is for contains the component. */
+        /** Whether the decision's application version contains the component. */
         boolean wants(Decision decision, String component);
     }
 

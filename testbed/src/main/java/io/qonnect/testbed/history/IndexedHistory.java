@@ -103,8 +103,8 @@ final class IndexedHistory implements CopyTransitionChecker.ApplicationVersionLo
     }
 
     /**
-     * Whether the application version that a decision is for lists a component. If the history lacks that version,
-     * every component counts as listed.
+     * Whether a decision's application version lists a component. If the history lacks that version, every component
+     * counts as listed.
      */
     @Override
     public boolean wants(Decision decision, String component) {

@@ -31,7 +31,7 @@ public record Verdict(List<Violation> violations, Map<String, Long> counts) {
         return of(Impact.WrongDelete);
     }
 
-    /** Returns the number of actions caused by a decision that never took effect or was superseded. */
+    /** Returns the number of actions caused by a record that never took effect or was superseded. */
     public long staleEffects() {
         return of(Impact.StaleEffect);
     }

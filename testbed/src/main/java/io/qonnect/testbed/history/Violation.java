@@ -18,7 +18,7 @@ public record Violation(CheckedGuarantee clause, Impact harm, String subject, St
         SpecLost,
         /** An agent deleted an object that does not belong to QONNECT, or deleted an object without a cause. */
         WrongDelete,
-        /** An action was caused by a decision that never took effect or was superseded. */
+        /** An action was caused by a record that never took effect or was superseded. */
         StaleEffect,
         /** Any other harm. */
         Other

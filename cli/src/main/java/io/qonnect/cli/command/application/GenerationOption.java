@@ -21,7 +21,7 @@ final class GenerationOption {
                     "Only if the application is at this generation; none: only if it is new; any: only if it exists.")
     private @Nullable String text;
 
-    /** Returns the version number that the application must have; null = the option is not given. */
+    /** Returns the generation that the application must have; null = the option is not given. */
     @Nullable
     ExpectedGeneration expected() {
         ExpectedGeneration expected = text == null ? null : new ExpectedGeneration(text);
@@ -33,8 +33,8 @@ final class GenerationOption {
     }
 
     /**
-     * Fails if the application is not at the expected version. The server checks again, since another change may come
-     * first.
+     * Fails if the application is not at the expected generation. The Intake validator checks again, since another
+     * change may come first.
      *
      * @param view contains the accepted application versions
      * @param hash the hash of the change; there is no conflict if an application version with this hash is already in

@@ -174,7 +174,7 @@ public final class JoinCommand extends BaseCommand {
 
     /**
      * Returns the topics to create: the cluster's own topics and the shared topics. The shared topics are missing on a
-     * new Kafka where no leader and no Streams instance has run yet.
+     * new Kafka where no lead replica and no Streams instance has run yet.
      */
     static List<TopicSpec> topics(String cluster) {
         List<TopicSpec> all = new ArrayList<>(RequiredTopicCreator.sharedTopics(System.getenv()));

@@ -35,7 +35,7 @@ public final class EtcdOption {
                 .toList();
     }
 
-    /** The epoch of the leader that holds the lease; 0 = no leader holds it, null = no member answers. */
+    /** The epoch of the leader that holds the lease; 0 = nobody holds it, null = no member answers. */
     public static @Nullable Long leaseEpoch(List<FederationSnapshot.Etcd> members) {
         return members.stream()
                 .filter(member -> member.fault() == null)

@@ -87,7 +87,8 @@ public final class WhatIfAccuracyBenchmark implements AutoCloseable {
     /**
      * Tests the predictions for a number of random questions, and returns the report.
      *
-     * @param fill CPU that the applications request, in per cent of the CPU of all clusters except the unregistered one
+     * @param fill CPU that the applications request, in per cent of the CPU of all clusters except the unregistered
+     *     spare
      */
     public Map<String, Object> run(int questions, int fill) throws InterruptedException {
         for (String cluster : nodes.keySet()) {

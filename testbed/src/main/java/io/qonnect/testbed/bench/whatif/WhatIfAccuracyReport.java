@@ -81,7 +81,7 @@ final class WhatIfAccuracyReport {
     }
 
     /**
-     * Returns which components the lead started in which clusters, in order, each with the milliseconds since the first
+     * Returns the component copies that the lead started, in order, each with the milliseconds since the first
      * decision.
      */
     private static List<String> choices(List<Decision> decisions) {

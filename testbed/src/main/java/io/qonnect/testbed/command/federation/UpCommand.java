@@ -210,7 +210,7 @@ public final class UpCommand extends TestbedCommand.Up {
                 .start();
     }
 
-    /** Prints the log of the federation's background process until that has started and written its context file. */
+    /** Prints the log of the federation's background process until the context file exists. */
     private void follow(Process supervisor, Path log, Path file, Console console)
             throws IOException, InterruptedException {
         long end = System.nanoTime() + TIMEOUT.toNanos();

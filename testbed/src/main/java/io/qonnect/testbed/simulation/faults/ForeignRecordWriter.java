@@ -36,7 +36,7 @@ public final class ForeignRecordWriter {
 
     /**
      * Appends one record that no current lead wrote. Does nothing until a leader has opened a term, because the first
-     * such record decides which installation owns the log.
+     * record that opens a term decides which installation owns the log.
      */
     void inject() {
         DecisionLogReducer reducer = world.checker.reducer;

@@ -190,8 +190,8 @@ public final class ConvergenceChecker {
                 .<Set<String>>map(ObjectIds::listedBy)
                 .orElse(Set.of());
         Set<String> live = new TreeSet<>(cluster.inventory.objectsOf(key).keySet());
-        // Ignore a leftover PersistentVolumeClaim that the application version now assigns to another component. If
-        // that component has its claim in another cluster, the old claim stays here so that its data is not lost.
+        // Ignore a leftover PersistentVolumeClaim that the spec now assigns to another component. If that component has
+        // its claim in another cluster, the old claim stays here so that its data is not lost.
         if (!listed.contains(SimUsers.CLAIM)
                 && world.users.versions.lister(key.application(), SimUsers.CLAIM, wish.generation()) != null) {
             live.remove(SimUsers.CLAIM);
@@ -315,9 +315,9 @@ public final class ConvergenceChecker {
     }
 
     /**
-     * Whether a component's failed move is explained by a caller (consumer) that the simulation has broken on purpose.
-     * For example, an API and its frontend move together, and the frontend fails in the broken cluster. The lead cannot
-     * know that the API is not at fault, so it rolls back the API's move too.
+     * Whether a called component's failed move is explained by a caller (consumer) that the simulation has broken on
+     * purpose. For example, an API and its frontend move together, and the frontend fails in the broken cluster. The
+     * lead cannot know that the API is not at fault, so it rolls back the API's move too.
      */
     private boolean isCausedByConsumer(ComponentKey provider, String failure) {
         int end = failure.contains(" failed by the move: ") ? failure.indexOf(' ') : -1;

@@ -38,7 +38,7 @@ public final class CopyLifecycleRules implements CopyTransitionChecker.Applicati
 
     private final CopyTransitionChecker transitionChecker;
 
-    /** The called components that each copy was bound to, by cluster/component/decision stamp. */
+    /** Where each copy reaches the components that it calls, by cluster/component/stamp. */
     private final Map<String, List<ProviderBinding>> bindings = new HashMap<>();
 
     /**
@@ -162,10 +162,7 @@ public final class CopyLifecycleRules implements CopyTransitionChecker.Applicati
                 place(app, consumer));
     }
 
-    /**
-     * Checks that a component with data stays in the cluster with that data, unless its application version excludes
-     * that cluster.
-     */
+    /** Checks that a component with data stays in the cluster with that data, unless its spec excludes that cluster. */
     private void checkDataLocality(AppKey app, Decision after) {
         String component = world.users.versions.lister(app, SimUsers.CLAIM, after.generation());
         if (after.deleted() || component == null) {

@@ -8,7 +8,7 @@ import io.qonnect.testbed.simulation.Invariant;
 import io.qonnect.testbed.simulation.InvariantViolation;
 
 /**
- * Checks to which copy of a called component (provider) a decision binds each new or rebound caller (consumer). If the
+ * Checks how a decision binds each new or rebound caller (consumer) to a component that it calls (provider). If the
  * provider has a Serving or Preparing copy, the consumer must be bound to such a copy. For a provider with data, this
  * rule applies only if that copy is in the cluster with the data, because a consumer should wait rather than read an
  * empty database.

@@ -137,9 +137,8 @@ public final class ServiceReachabilityRules {
     }
 
     /**
-     * Checks that cross-cluster links keep routing a Service's calls to a Stranded {@link Copy} (a copy in a lost
-     * cluster) if no other copy has endpoints for the Service. Services that the application version no longer lists
-     * are exempt.
+     * Checks that cross-cluster links keep routing a Service's calls to a Stranded copy (one in a lost cluster) if no
+     * other copy has endpoints for the Service. Services that the application version no longer lists are exempt.
      */
     public void checkLinks(LinkRecord record, Function<AppKey, Optional<Decision>> decisions) {
         byte[] value = record.value();

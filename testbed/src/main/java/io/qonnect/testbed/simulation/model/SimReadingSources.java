@@ -201,10 +201,7 @@ public final class SimReadingSources {
         return differences;
     }
 
-    /**
-     * Whether a published value is close enough to the true value: so close that the product would not publish the
-     * difference.
-     */
+    /** Whether a published value is so close to the true value that the product would not publish the difference. */
     private static boolean isNear(double reportedValue, double value) {
         return Math.abs(reportedValue - value) <= 0.021 * value;
     }

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Simulates the Kafka Streams stage Score: reads applications, cluster profiles and placements, and publishes how each
+ * Simulates the Kafka Streams stage Score: reads applications, placements and cluster profiles, and publishes how each
  * cluster rates for each component.
  */
 public final class SimScoringTask extends SimStreamsTask {

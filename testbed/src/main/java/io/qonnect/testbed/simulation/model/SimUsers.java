@@ -287,7 +287,7 @@ public final class SimUsers {
         return object;
     }
 
-    /** Returns the minimum time between moves that a version of an application sets, in seconds. */
+    /** Returns an application version's minimum time between moves, in seconds. */
     public long cooldown(long ofGeneration) {
         Wish wish = byGeneration.get(ofGeneration);
         return wish == null || wish.spec() == null ? 0 : wish.spec().cooldownSeconds();

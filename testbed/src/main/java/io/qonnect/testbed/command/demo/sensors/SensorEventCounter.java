@@ -61,7 +61,7 @@ final class SensorEventCounter implements AutoCloseable {
         }
     }
 
-    /** Returns a condition that holds once every high temperature reading so far has its alert. */
+    /** Returns a condition that holds once every high-temperature reading so far has its alert. */
     BooleanSupplier allAlertsArrived() {
         follower.readToEnd();
         Set<String> awaited = Set.copyOf(hot);
