@@ -10,8 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Instructions for starting the agent of a member cluster. The agent must use the timing profile of the lead replicas, or
- * they would declare its cluster lost between two heartbeats.
+ * Instructions for starting the agent of a member cluster. The agent must use the timing profile of the lead replicas,
+ * or they would declare its cluster lost between two heartbeats.
  */
 final class AgentSetupInstructions {
     private AgentSetupInstructions() {}
