@@ -3,7 +3,7 @@ package io.qonnect.routes;
 import io.qonnect.kb.access.LogThrottle;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.EventReasons;
-import io.qonnect.kb.topic.TopicFinding;
+import io.qonnect.kb.topic.TopicFindingLogger;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.kb.topic.kafka.TopicAdmin;
 import io.qonnect.planner.lead.LeadInput;
@@ -45,6 +45,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Replica implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
+    private static final TopicFindingLogger FINDINGS = new TopicFindingLogger(LOG::warn, LOG::info);
     private static final Duration TOPICS_TIMEOUT = Duration.ofSeconds(10);
 
     /** Maximum time for which an unresponsive partition delays the start. */
@@ -180,7 +181,7 @@ public final class Replica implements AutoCloseable {
         while (closed.getCount() > 0) {
             try {
                 topics.ensure(Topics.shared(config.partitions()));
-                logFindings(topics.check(Topics.shared()));
+                FINDINGS.log(topics.check(Topics.shared()));
                 return;
             } catch (IllegalStateException e) {
                 String why = String.valueOf(e.getMessage());
@@ -198,27 +199,11 @@ public final class Replica implements AutoCloseable {
     private void checkMembersTopics() {
         TopicAdmin topics = new TopicAdmin(admin, TOPICS_TIMEOUT);
         try {
-            logFindings(topics.checkTopics(Topics.clustersOf(topics.names()).stream()
+            FINDINGS.log(topics.checkTopics(Topics.clustersOf(topics.names()).stream()
                     .flatMap(cluster -> Topics.ofCluster(cluster).stream())
                     .toList()));
         } catch (IllegalStateException e) {
             LOG.warn("The Kafka topics of the clusters could not be checked. why={}", e.getMessage());
-        }
-    }
-
-    /** Logs each problem, and the number of warnings with the first one as an example. */
-    private static void logFindings(List<TopicFinding> findings) {
-        findings.stream()
-                .filter(finding -> finding.severity() == TopicFinding.Severity.Problem)
-                .forEach(finding -> LOG.warn("Kafka is not set up as it must be. what={}", finding.sentence()));
-        List<TopicFinding> weak = findings.stream()
-                .filter(finding -> finding.severity() == TopicFinding.Severity.Warning)
-                .toList();
-        if (!weak.isEmpty()) {
-            LOG.info(
-                    "Some Kafka settings reduce reliability. count={} first={}",
-                    weak.size(),
-                    weak.get(0).sentence());
         }
     }
 
