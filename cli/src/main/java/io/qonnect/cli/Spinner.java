@@ -53,9 +53,7 @@ public final class Spinner implements AutoCloseable {
     }
 
     /**
-     * Changes the text, but prints only its new part when there is no terminal.
-     *
-     * @param newText the part to print where there is no terminal; empty = print nothing
+     * Shows {@code what} on a terminal, and prints {@code newText} elsewhere unless that is empty.
      */
     public synchronized void update(String what, String newText) {
         text = what;

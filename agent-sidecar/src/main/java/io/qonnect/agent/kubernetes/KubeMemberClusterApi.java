@@ -91,7 +91,7 @@ public final class KubeMemberClusterApi implements MemberClusterApi {
         }
     }
 
-    /** Returns the kinds of objects to apply that the server does not serve; null = too many to list. */
+    /** Returns the kinds that commands need and the API server lacks; null = too many to list. */
     public @Nullable List<String> missingKinds() {
         return kinds.missing().texts();
     }
@@ -116,9 +116,9 @@ public final class KubeMemberClusterApi implements MemberClusterApi {
 
     @Override
     public List<Optional<JsonNode>> findAll(List<ObjectRef> refs) throws ApiFailure {
-        return ConcurrentRequests.sendAll(
+        return ConcurrentRequestSender.sendAll(
                 refs.stream()
-                        .<ConcurrentRequests.Request<Optional<JsonNode>>>map(ref -> () -> find(ref))
+                        .<ConcurrentRequestSender.Request<Optional<JsonNode>>>map(ref -> () -> find(ref))
                         .toList(),
                 readers);
     }
@@ -143,9 +143,9 @@ public final class KubeMemberClusterApi implements MemberClusterApi {
 
     @Override
     public List<JsonNode> applyAll(List<ObjectNode> objects) throws ApiFailure {
-        return ConcurrentRequests.sendAll(
+        return ConcurrentRequestSender.sendAll(
                 objects.stream()
-                        .<ConcurrentRequests.Request<JsonNode>>map(object -> () -> apply(object, true))
+                        .<ConcurrentRequestSender.Request<JsonNode>>map(object -> () -> apply(object, true))
                         .toList(),
                 writers);
     }

@@ -60,7 +60,7 @@ final class ObsoleteObjectPruner {
     }
 
     /**
-     * Called with each new report of a component.
+     * Starts the removal of the objects that a component no longer lists, once its newest report allows that.
      *
      * @param entry the component's inventory entry; null = there is none
      */

@@ -46,7 +46,7 @@ public final class FederationView {
     private final Map<ComponentKey, Placement> placements = new TreeMap<>();
     private final Map<AppKey, ScoreSheet> sheets = new TreeMap<>();
 
-    /** Component reports by cluster and record key, which is all that a tombstone names. */
+    /** Component reports by cluster and record key. A tombstone has only that key. */
     private final Map<String, Map<String, ComponentReport>> reports = new TreeMap<>();
 
     private final Map<String, Heartbeat> heartbeats = new TreeMap<>();

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * trimmed from that log come from the topic {@code history}.
  */
 final class MoveTimelineBuilder {
-    /** The longest pause between two moves of one group. */
+    /** The longest pause between two moves that the timeline shows as one group. */
     private static final Duration GROUP_GAP = Duration.ofMinutes(2);
 
     private static final int MOVES_PER_GROUP = 5;

@@ -145,8 +145,8 @@ public final class FederationModel {
     }
 
     /** Returns what has changed since the last call. */
-    public ModelChanges takeChanges() {
-        return new ModelChanges(drain(changedApplications), drain(changedClusters));
+    public FederationModelChanges takeChanges() {
+        return new FederationModelChanges(drain(changedApplications), drain(changedClusters));
     }
 
     private static <T> Set<T> drain(Set<T> from) {

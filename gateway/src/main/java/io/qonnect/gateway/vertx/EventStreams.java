@@ -4,7 +4,7 @@ import io.qonnect.gateway.access.Rights;
 import io.qonnect.gateway.access.User;
 import io.qonnect.gateway.api.ApiError;
 import io.qonnect.gateway.model.FederationModel;
-import io.qonnect.gateway.model.ModelChanges;
+import io.qonnect.gateway.model.FederationModelChanges;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
 import io.vertx.core.Vertx;
@@ -108,7 +108,7 @@ final class EventStreams {
     }
 
     private void sendChanges() {
-        ModelChanges changes = model.takeChanges();
+        FederationModelChanges changes = model.takeChanges();
         Instant now = clock.instant();
         Map<Rights, Optional<String>> events = new HashMap<>();
         for (Subscriber subscriber : List.copyOf(subscribers)) {
@@ -123,14 +123,14 @@ final class EventStreams {
     }
 
     /** Whether a change is in a new namespace, for which the user's rights have not been looked up. */
-    private static boolean lacksPermissionsFor(ModelChanges changes, Subscriber subscriber) {
+    private static boolean lacksPermissionsFor(FederationModelChanges changes, Subscriber subscriber) {
         return changes.applications().stream()
                 .map(AppKey::namespace)
                 .anyMatch(namespace -> !subscriber.rights().mayView(namespace)
                         && !subscriber.namespaces().contains(namespace));
     }
 
-    private static Optional<String> changeEvent(ModelChanges changes, Rights rights) {
+    private static Optional<String> changeEvent(FederationModelChanges changes, Rights rights) {
         List<AppKey> applications = changes.applications().stream()
                 .filter(application -> rights.mayView(application.namespace()))
                 .sorted()

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.testbed.federation.LocalHub;
+import io.qonnect.testbed.federation.LocalHubCluster;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import io.qonnect.testbed.process.Folders;
 import java.io.IOException;
@@ -63,9 +63,10 @@ class HubAccidentsIT {
                         hub.api.get(ApiResource.NAMESPACES, null, namespace).isEmpty());
         assertThat(running(2)).isEqualTo(before);
 
-        hub.api.delete(LocalHub.DEFINITIONS, null, "applications.qonnect.io");
+        hub.api.delete(LocalHubCluster.DEFINITIONS, null, "applications.qonnect.io");
         await().atMost(Fleet.PATIENCE)
-                .until(() -> hub.api.list(LocalHub.DEFINITIONS, null, null).isEmpty());
+                .until(() ->
+                        hub.api.list(LocalHubCluster.DEFINITIONS, null, null).isEmpty());
         assertThat(hub.applications(namespace)).isEqualTo(before);
     }
 

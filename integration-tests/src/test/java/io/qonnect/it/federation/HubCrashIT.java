@@ -20,7 +20,7 @@ import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.Json;
-import io.qonnect.testbed.federation.LocalHub;
+import io.qonnect.testbed.federation.LocalHubCluster;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -139,7 +139,7 @@ class HubCrashIT {
     }
 
     private static Optional<HubResource> read(String name) {
-        return hub.api.get(LocalHub.APPLICATIONS, NAMESPACE, name).map(HubCrashIT::parse);
+        return hub.api.get(LocalHubCluster.APPLICATIONS, NAMESPACE, name).map(HubCrashIT::parse);
     }
 
     private static HubResource parse(JsonNode resource) {
@@ -153,7 +153,7 @@ class HubCrashIT {
     private final class CrashingHub implements HubApi {
         @Override
         public List<HubResource> resources() {
-            return hub.api.list(LocalHub.APPLICATIONS, null, null).stream()
+            return hub.api.list(LocalHubCluster.APPLICATIONS, null, null).stream()
                     .map(HubCrashIT::parse)
                     .toList();
         }
@@ -161,7 +161,7 @@ class HubCrashIT {
         @Override
         public HubResource writeFinalizers(HubResource resource, List<String> finalizers) {
             return parse(write(() -> hub.api.patch(
-                    LocalHub.APPLICATIONS,
+                    LocalHubCluster.APPLICATIONS,
                     NAMESPACE,
                     resource.name(),
                     Json.mapper().valueToTree(Map.of("metadata", Map.of("finalizers", finalizers))))));
@@ -170,7 +170,7 @@ class HubCrashIT {
         @Override
         public void writeStatus(HubResource resource, ResourceStatus status) {
             var unused = write(() -> hub.api.patchStatus(
-                    LocalHub.APPLICATIONS,
+                    LocalHubCluster.APPLICATIONS,
                     NAMESPACE,
                     resource.name(),
                     Json.mapper().valueToTree(Map.of("status", status))));

@@ -3,7 +3,7 @@ package io.qonnect.it.federation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.qonnect.testbed.federation.LocalHub;
+import io.qonnect.testbed.federation.LocalHubCluster;
 import io.qonnect.testbed.process.Folders;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -69,7 +69,7 @@ class HubLoadIT {
     private static void awaitAll(TestHub hub, Predicate<String> reason) {
         await().atMost(Duration.ofMinutes(12))
                 .pollInterval(Duration.ofSeconds(3))
-                .until(() -> hub.api.list(LocalHub.APPLICATIONS, null, null).stream()
+                .until(() -> hub.api.list(LocalHubCluster.APPLICATIONS, null, null).stream()
                                 .map(TestHub::reason)
                                 .filter(reason)
                                 .count()

@@ -14,7 +14,7 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.reader.StrictDocumentParser;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.testbed.federation.LocalHub;
+import io.qonnect.testbed.federation.LocalHubCluster;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import io.qonnect.testbed.kubernetes.ClusterView;
 import io.qonnect.testbed.kubernetes.KubeOptions;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * federation.
  */
 final class TestHub implements AutoCloseable {
-    final LocalHub local;
+    final LocalHubCluster local;
     final ClusterView api;
     final Operator operator = new Operator(Fleet.shared().federation().bootstrapServers());
     final KafkaConnectionSettings kafka = KafkaConnectionSettings.open(operator.bootstrapServers());
@@ -44,7 +44,8 @@ final class TestHub implements AutoCloseable {
     private @Nullable FleetGateway gateway;
 
     TestHub(Path folder) {
-        local = LocalHub.start(folder, KubeOptions.TEST.withAudit(), line -> System.out.println("[hub] " + line));
+        local = LocalHubCluster.start(
+                folder, KubeOptions.TEST.withAudit(), line -> System.out.println("[hub] " + line));
         api = local.cluster().view();
     }
 
@@ -82,7 +83,8 @@ final class TestHub implements AutoCloseable {
     }
 
     void create(JsonNode resource) {
-        api.create(LocalHub.APPLICATIONS, resource.at("/metadata/namespace").asText(), resource);
+        api.create(
+                LocalHubCluster.APPLICATIONS, resource.at("/metadata/namespace").asText(), resource);
     }
 
     /** Creates a namespace with some resources, and waits until they are ready. */
@@ -96,15 +98,15 @@ final class TestHub implements AutoCloseable {
     }
 
     void patch(String namespace, String name, JsonNode mergePatch) {
-        api.patch(LocalHub.APPLICATIONS, namespace, name, mergePatch);
+        api.patch(LocalHubCluster.APPLICATIONS, namespace, name, mergePatch);
     }
 
     void delete(String namespace, String name) {
-        api.delete(LocalHub.APPLICATIONS, namespace, name);
+        api.delete(LocalHubCluster.APPLICATIONS, namespace, name);
     }
 
     JsonNode get(String namespace, String name) {
-        return api.get(LocalHub.APPLICATIONS, namespace, name).orElseThrow();
+        return api.get(LocalHubCluster.APPLICATIONS, namespace, name).orElseThrow();
     }
 
     /**
@@ -128,7 +130,8 @@ final class TestHub implements AutoCloseable {
     void awaitGone(String namespace, String name) {
         await(name + " is gone")
                 .atMost(Fleet.PATIENCE)
-                .until(() -> api.get(LocalHub.APPLICATIONS, namespace, name).isEmpty());
+                .until(() ->
+                        api.get(LocalHubCluster.APPLICATIONS, namespace, name).isEmpty());
     }
 
     /**

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.bench.Percentiles;
-import io.qonnect.testbed.federation.LocalHub;
+import io.qonnect.testbed.federation.LocalHubCluster;
 import io.qonnect.testbed.real.RealCluster;
 import io.qonnect.testbed.tools.ExternalToolProvider;
 import java.io.IOException;
@@ -130,7 +130,7 @@ class HubChartIT {
         ObjectNode patch = Json.mapper().createObjectNode();
         patch.withObject("/spec/rescheduling").put("minImprovementPercent", threshold);
         return hub.view()
-                .patch(LocalHub.APPLICATIONS, "bookinfo", "bookinfo", patch)
+                .patch(LocalHubCluster.APPLICATIONS, "bookinfo", "bookinfo", patch)
                 .at("/metadata/generation");
     }
 
@@ -139,7 +139,7 @@ class HubChartIT {
                 .atMost(RealFederation.PATIENCE)
                 .pollInterval(Duration.ofMillis(40))
                 .until(() -> condition.test(hub.view()
-                        .get(LocalHub.APPLICATIONS, "bookinfo", "bookinfo")
+                        .get(LocalHubCluster.APPLICATIONS, "bookinfo", "bookinfo")
                         .orElseThrow()));
     }
 

@@ -32,8 +32,8 @@ final class OpenReservations {
     private final Map<ComponentKey, TreeMap<Stamp, Resources>> open = new HashMap<>();
 
     /**
-     * For each copy, the first report that shows its pods scheduled at its decision stamp. Kept until the node reports
-     * include the pods.
+     * For each copy, the agent's first report that the pods of its newest command are scheduled. Kept until the
+     * reported usage of the nodes includes those pods.
      */
     private final Map<ComponentKey, LastReport> scheduledReports = new HashMap<>();
 

@@ -6,7 +6,7 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.score.ScoreSheet;
-import io.qonnect.planner.lead.InitialLatencyGate;
+import io.qonnect.planner.lead.FirstLatencyMeasurementGate;
 import io.qonnect.planner.lead.LeadEffect;
 import io.qonnect.planner.lead.LeadInput;
 import java.time.Duration;
@@ -59,7 +59,7 @@ public final class DryRunLead {
         score.wish(wish);
         score.wake(wish.application());
         // no agent measures round-trip times for a dry run, so skip the lead's wait for the first measurements
-        lead.advanceClock(Duration.ofNanos(InitialLatencyGate.MAX_WAIT_NANOS));
+        lead.advanceClock(Duration.ofNanos(FirstLatencyMeasurementGate.MAX_WAIT_NANOS));
         ScoreSheet newest = null;
         for (int i = 0; i < MAX_SHEETS; i++) {
             for (ScoreSheet sheet : score.takeSheets(true)) {

@@ -92,9 +92,9 @@ public sealed interface LeadInput {
     record AppendFailed(Stamp stamp, String why) implements LeadInput {}
 
     /**
-     * End offset of {@code decisions}, as answered by the partition leader. Requested every ttl/4 during a term.
+     * End offset of {@code decisions}, as answered by the partition leader. Polled during a term.
      *
-     * @param foldedWhenAsked {@code decisionLog().nextOffset()} when the request was sent
+     * @param foldedWhenAsked offset up to which this replica had read the log when the request was sent
      */
     record LogEnd(long endOffset, long foldedWhenAsked) implements LeadInput {}
 

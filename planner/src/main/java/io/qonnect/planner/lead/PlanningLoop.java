@@ -170,7 +170,7 @@ final class PlanningLoop {
         state.timestamps.restart(notBefore);
         countIncoming(state);
         for (int step = 0; step < MAX_STEPS; step++) {
-            OptionalLong measuring = InitialLatencyGate.awaitedUntil(state, clusters);
+            OptionalLong measuring = FirstLatencyMeasurementGate.awaitedUntil(state, clusters);
             PlanningResult plan =
                     plan(state, measuring.isPresent() ? null : state.sheet, leadership.next(), arrival.at());
             failures(arrival, state, plan, effects);

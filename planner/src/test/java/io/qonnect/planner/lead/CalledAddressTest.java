@@ -66,7 +66,7 @@ class CalledAddressTest {
         publish(LIMIT, 0);
         measure("c", 3.0);
 
-        lead.pass(Duration.ofNanos(InitialLatencyGate.MAX_WAIT_NANOS));
+        lead.pass(Duration.ofNanos(FirstLatencyMeasurementGate.MAX_WAIT_NANOS));
 
         assertThat(lead.states()).containsExactly("filter@c:Preparing");
     }

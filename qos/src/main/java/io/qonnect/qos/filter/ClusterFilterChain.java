@@ -10,7 +10,7 @@ import java.util.List;
  */
 public final class ClusterFilterChain {
     static final List<Filter> ALL = List.of(
-            new RegisteredFilter(),
+            new UnregisteredClusterFilter(),
             new TierFilter(),
             new AffinityFilter(),
             new CordonFilter(),

@@ -59,7 +59,7 @@ public final class ProfileChange {
         return metrics.contains(metric);
     }
 
-    /** Returns a version of this change that ignores updated values from the topic {@code readings}. */
+    /** Returns this change without the updates of live metrics, which are those with a {@code course} over time. */
     public ProfileChange withoutReadings() {
         Map<String, Fact> facts = new TreeMap<>(after.facts());
         facts.replaceAll((metric, fact) ->

@@ -29,7 +29,7 @@ import java.util.Optional;
 /**
  * Rules out move targets without ranking the clusters, which is much faster than ranking. The gain of a move depends on
  * only two clusters, so a cluster that gains too little cannot be a target, however the other clusters rank. Nothing is
- * ruled out if a value is a reading, is unknown, or depends on the other clusters. Not thread safe.
+ * ruled out if a compared metric is live, is unknown, or depends on the other clusters. Not thread safe.
  */
 public final class MoveTargetPrefilter {
     /** Allowance for rounding, in per cent. */

@@ -52,7 +52,7 @@ public final class Federation implements AutoCloseable {
     private @Nullable ProductLauncher launcher;
     private @Nullable RealMemberClusters real;
     private @Nullable LocalGateway gateway;
-    private @Nullable LocalHub hub;
+    private @Nullable LocalHubCluster hub;
 
     private Federation(FederationOptions options, Map<String, String> externalKafka) {
         this.options = options;
@@ -376,16 +376,17 @@ public final class Federation implements AutoCloseable {
 
     /**
      * Starts a hub, a cluster that holds Application resources; it ends with the federation. To mirror the hub, start a
-     * gateway with {@link LocalHub#environment}.
+     * gateway with {@link LocalHubCluster#environment}.
      */
-    public LocalHub startHub(ProgressListener progress) {
-        LocalHub local = closeAtEnd(LocalHub.start(options.folder().resolve("hub"), options.kube(), progress));
+    public LocalHubCluster startHub(ProgressListener progress) {
+        LocalHubCluster local =
+                closeAtEnd(LocalHubCluster.start(options.folder().resolve("hub"), options.kube(), progress));
         hub = local;
         return local;
     }
 
     /** Returns the cluster that holds Application resources, if it was started. */
-    public Optional<LocalHub> hub() {
+    public Optional<LocalHubCluster> hub() {
         return Optional.ofNullable(hub);
     }
 
@@ -472,7 +473,7 @@ public final class Federation implements AutoCloseable {
     public void restartCluster(String cluster) {
         member(cluster).restart();
         if (real != null) {
-            real.podsIn(cluster).forEach(ManagedPodProcess::awaitReady);
+            real.podsIn(cluster).forEach(QonnectPodProcess::awaitReady);
         } else if (options.agents()) {
             agent(cluster).restart();
         }

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 final class PodLogCopier implements AutoCloseable {
     private static final long RETRY_SECONDS = 2;
 
-    private final ManagedPodProcess part;
+    private final QonnectPodProcess part;
     private final String namespace;
     private final Kubeconfig kubeconfig;
     private final HttpClient client;
@@ -29,7 +29,7 @@ final class PodLogCopier implements AutoCloseable {
     private String pod = "";
     private String since = "";
 
-    private PodLogCopier(ManagedPodProcess part, String namespace, Path kubeconfig) {
+    private PodLogCopier(QonnectPodProcess part, String namespace, Path kubeconfig) {
         this.part = part;
         this.namespace = namespace;
         this.kubeconfig = Kubeconfig.read(kubeconfig);
@@ -39,7 +39,7 @@ final class PodLogCopier implements AutoCloseable {
                 .build();
     }
 
-    static PodLogCopier follow(ManagedPodProcess part, String namespace, Path kubeconfig) {
+    static PodLogCopier follow(QonnectPodProcess part, String namespace, Path kubeconfig) {
         PodLogCopier logs = new PodLogCopier(part, namespace, kubeconfig);
         Folders.create(part.log().toAbsolutePath().resolveSibling(""));
         logs.copier.setDaemon(true);

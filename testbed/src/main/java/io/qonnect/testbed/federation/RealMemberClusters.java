@@ -45,7 +45,7 @@ public final class RealMemberClusters implements AutoCloseable {
     private final Helm helm;
     private final RealClusterImages images;
     private final Map<String, RealCluster> clusters = new ConcurrentHashMap<>();
-    private final Map<String, ManagedPodProcess> pods = new ConcurrentHashMap<>();
+    private final Map<String, QonnectPodProcess> pods = new ConcurrentHashMap<>();
     private final List<PodLogCopier> logs = new ArrayList<>();
 
     /**
@@ -302,7 +302,7 @@ public final class RealMemberClusters implements AutoCloseable {
     private void add(String name, String cluster, String namespace, String component) {
         RealCluster in = cluster(cluster);
         Path log = options.folder().resolve("logs").resolve(name + ".log");
-        ManagedPodProcess part = new ManagedPodProcess(name, in.view(), namespace, component, log);
+        QonnectPodProcess part = new QonnectPodProcess(name, in.view(), namespace, component, log);
         pods.put(name, part);
         synchronized (logs) {
             logs.add(PodLogCopier.follow(part, namespace, in.kubeconfig()));
@@ -310,18 +310,18 @@ public final class RealMemberClusters implements AutoCloseable {
     }
 
     /** Returns the product's pods by name: {@code agent-CLUSTER}, {@code lead-1}, {@code streams-1}. */
-    public Map<String, ManagedPodProcess> pods() {
+    public Map<String, QonnectPodProcess> pods() {
         return new TreeMap<>(pods);
     }
 
     /** Returns one of the product's pods. */
-    public ManagedPodProcess pod(String name) {
+    public QonnectPodProcess pod(String name) {
         return Optional.ofNullable(pods.get(name))
                 .orElseThrow(() -> new TestbedException("there is no pod " + name + " in this federation"));
     }
 
     /** Returns the product's pods in a cluster. */
-    List<ManagedPodProcess> podsIn(String cluster) {
+    List<QonnectPodProcess> podsIn(String cluster) {
         return pods.values().stream()
                 .filter(pod -> pod.cluster().cluster().equals(cluster))
                 .toList();

@@ -90,7 +90,7 @@ final class FinalStateChecks {
                         .filter(c -> c.state().runs())
                         .forEach(c -> right.put(new CopyKey(c.cluster(), application.component(c.component())), c)));
         Set<CopyKey> found = new HashSet<>();
-        for (OwnedObject object : history.history().objects()) {
+        for (RemainingManagedObject object : history.history().objects()) {
             violations.count("objects at the end", 1);
             CopyKey place = new CopyKey(
                     object.cluster(),

@@ -20,7 +20,7 @@ public record History(
         List<TopicRecord> records,
         List<ApiWrite> writes,
         List<ProcessFault> faults,
-        List<OwnedObject> objects,
+        List<RemainingManagedObject> objects,
         @Nullable End end) {
     /**
      * The end of a history.

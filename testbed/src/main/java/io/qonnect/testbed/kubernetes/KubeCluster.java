@@ -34,7 +34,7 @@ public final class KubeCluster implements MemberCluster {
 
     private static final String NODE_LEASES = "kube-node-lease";
 
-    private final ControlPlaneCommands plane;
+    private final ControlPlaneCommandLines plane;
     private final ChildProcess apiServer;
     private final ClusterView view;
     private final ChildProcess controllerManager;
@@ -42,7 +42,7 @@ public final class KubeCluster implements MemberCluster {
     private final ChildProcess kubelets;
 
     private KubeCluster(
-            ControlPlaneCommands plane, ChildProcess apiServer, ClusterView view, List<ChildProcess> others) {
+            ControlPlaneCommandLines plane, ChildProcess apiServer, ClusterView view, List<ChildProcess> others) {
         this.plane = plane;
         this.apiServer = apiServer;
         this.view = view;
@@ -67,7 +67,7 @@ public final class KubeCluster implements MemberCluster {
             Path folder,
             KubeOptions options) {
         Folders.create(folder);
-        ControlPlaneCommands plane = new ControlPlaneCommands(
+        ControlPlaneCommandLines plane = new ControlPlaneCommandLines(
                 name,
                 index,
                 PortAllocator.free(),
@@ -96,7 +96,7 @@ public final class KubeCluster implements MemberCluster {
         }
     }
 
-    private static ClusterView awaitApi(ControlPlaneCommands plane, ChildProcess apiServer) {
+    private static ClusterView awaitApi(ControlPlaneCommandLines plane, ChildProcess apiServer) {
         ReadinessWaiter.await(
                 apiServer, TIMEOUT, () -> Files.exists(plane.certificate()) && PortAllocator.isListening(plane.port()));
         ClusterView view = new ClusterView(

@@ -37,7 +37,7 @@ public final class RealCluster implements MemberCluster {
 
     private final RealNetwork network;
     private final ClusterMachines machines;
-    private final RealControlPlaneCommands control;
+    private final RealControlPlaneCommandLines control;
     private final ClusterView view;
     private final List<RealNode> nodes;
     private final ChildProcess etcd;
@@ -48,7 +48,7 @@ public final class RealCluster implements MemberCluster {
     private RealCluster(
             RealNetwork network,
             ClusterMachines machines,
-            RealControlPlaneCommands control,
+            RealControlPlaneCommandLines control,
             ClusterView view,
             List<RealNode> nodes,
             List<ChildProcess> processes) {
@@ -87,13 +87,13 @@ public final class RealCluster implements MemberCluster {
             List<NodeSpec> specs,
             List<Path> images,
             Path folder) {
-        String apiUrl = RealControlPlaneCommands.apiUrl(machines.addresses());
-        Path certificate = RealControlPlaneCommands.certificate(folder);
+        String apiUrl = RealControlPlaneCommandLines.apiUrl(machines.addresses());
+        Path certificate = RealControlPlaneCommandLines.certificate(folder);
         Credentials credentials = Credentials.create(folder);
         credentials.writeKubeconfigs(name, apiUrl, certificate);
         KubernetesClientCertificates clientCertificates =
                 new KubernetesClientCertificates(folder.resolve("pki"), name, apiUrl, certificate);
-        RealControlPlaneCommands control = new RealControlPlaneCommands(
+        RealControlPlaneCommandLines control = new RealControlPlaneCommandLines(
                 name,
                 folder,
                 machines.control(),
@@ -144,7 +144,7 @@ public final class RealCluster implements MemberCluster {
             String name,
             int index,
             ClusterMachines machines,
-            RealControlPlaneCommands control,
+            RealControlPlaneCommandLines control,
             Path proxy) {
         NetworkLink link = machines.addNode(index, name);
         ClusterAddresses addresses = machines.addresses();
@@ -237,7 +237,7 @@ public final class RealCluster implements MemberCluster {
 
     @Override
     public String apiUrl() {
-        return RealControlPlaneCommands.apiUrl(machines.addresses());
+        return RealControlPlaneCommandLines.apiUrl(machines.addresses());
     }
 
     @Override

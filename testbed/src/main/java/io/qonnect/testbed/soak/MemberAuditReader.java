@@ -5,7 +5,7 @@ import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.federation.Federation;
 import io.qonnect.testbed.federation.TestbedClusterSpec;
 import io.qonnect.testbed.history.ApiWrite;
-import io.qonnect.testbed.history.OwnedObject;
+import io.qonnect.testbed.history.RemainingManagedObject;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -88,13 +88,13 @@ final class MemberAuditReader {
     }
 
     /** Returns the Deployments managed by QONNECT in all member clusters. */
-    static List<OwnedObject> objects(Federation federation) {
-        List<OwnedObject> objects = new ArrayList<>();
+    static List<RemainingManagedObject> objects(Federation federation) {
+        List<RemainingManagedObject> objects = new ArrayList<>();
         for (TestbedClusterSpec cluster : federation.clusters()) {
             for (JsonNode object :
                     federation.member(cluster.name()).view().list(ApiResource.DEPLOYMENTS, null, MANAGED)) {
                 JsonNode metadata = object.path("metadata");
-                objects.add(new OwnedObject(
+                objects.add(new RemainingManagedObject(
                         cluster.name(),
                         ApiResource.DEPLOYMENTS.plural(),
                         metadata.path("namespace").asText(),

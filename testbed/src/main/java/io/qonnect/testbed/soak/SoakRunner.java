@@ -9,8 +9,8 @@ import io.qonnect.testbed.history.ApiWrite;
 import io.qonnect.testbed.history.CheckedGuarantee;
 import io.qonnect.testbed.history.History;
 import io.qonnect.testbed.history.HistoryChecker;
-import io.qonnect.testbed.history.OwnedObject;
 import io.qonnect.testbed.history.PublisherOperation;
+import io.qonnect.testbed.history.RemainingManagedObject;
 import io.qonnect.testbed.history.Verdict;
 import io.qonnect.testbed.history.Violation;
 import io.qonnect.testbed.history.kafka.TopicRecorder;
@@ -237,7 +237,7 @@ public final class SoakRunner {
          * This order ensures that the history contains the record that caused each write of an agent.
          */
         private History history(History.@Nullable End end) {
-            List<OwnedObject> objects = MemberAuditReader.objects(federation);
+            List<RemainingManagedObject> objects = MemberAuditReader.objects(federation);
             List<ApiWrite> writes = MemberAuditReader.writes(federation);
             recorder.readToEnd();
             return new History(publisher.operations(), recorder.records(), writes, nemesis.done(), objects, end);

@@ -426,7 +426,7 @@ final class HistoryCheckerTest {
 
     @Test
     void c8FindsUnwantedObject() {
-        story.objects.add(new OwnedObject(EDGE, "deployments", "shop", "goes-web", "goes", "web", "7.3"));
+        story.objects.add(new RemainingManagedObject(EDGE, "deployments", "shop", "goes-web", "goes", "web", "7.3"));
 
         assertFound(CheckedGuarantee.C8, Impact.Other, "an object is there of a copy that is not to run");
     }

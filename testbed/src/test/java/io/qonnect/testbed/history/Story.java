@@ -39,7 +39,7 @@ final class Story {
     final List<PublisherOperation> operations = new ArrayList<>();
     final List<TopicRecord> records = new ArrayList<>();
     final List<ApiWrite> writes = new ArrayList<>();
-    final List<OwnedObject> objects = new ArrayList<>();
+    final List<RemainingManagedObject> objects = new ArrayList<>();
     private long millis = 1_000_000;
 
     /** Whether applications published from now on must never run twice. */
@@ -57,7 +57,7 @@ final class Story {
         story.starts(STAYS, 7, 1, 0);
         story.starts(GOES, 7, 3, 1);
         story.ends(GOES, 7, 5);
-        story.objects.add(new OwnedObject(EDGE, "deployments", "shop", "stays-web", "stays", "web", "7.1"));
+        story.objects.add(new RemainingManagedObject(EDGE, "deployments", "shop", "stays-web", "stays", "web", "7.1"));
         return story;
     }
 

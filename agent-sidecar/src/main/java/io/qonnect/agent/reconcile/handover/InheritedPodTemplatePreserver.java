@@ -43,7 +43,8 @@ public final class InheritedPodTemplatePreserver {
 
     /**
      * Returns whether a dry run leaves the pod template unchanged. Returns false for an invalid object, which the real
-     * apply then reports. Returns true if dry runs are not supported, as keeping the old label is harmless.
+     * apply then reports. Returns true if dry runs are not supported, as the template may safely go on naming the
+     * component that owned it earlier.
      */
     private static boolean leavesTemplate(ObjectNode object, JsonNode live, String template, ObjectUpdateApi updateApi)
             throws ApiFailure {

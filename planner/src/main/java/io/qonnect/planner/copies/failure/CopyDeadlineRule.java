@@ -109,7 +109,7 @@ public final class CopyDeadlineRule {
         return null;
     }
 
-    /** Gives up a replacement to which its callers have not switched by the start deadline. */
+    /** Abandons a move if the callers of the old copy have not switched to the new copy by the start deadline. */
     private static void checkCallers(DecisionDraft draft, CopyDraft replacement, Copy before) {
         if (replacement.is(CopyState.Serving)
                 && before.state() == CopyState.Serving

@@ -37,8 +37,8 @@ final class ScoreProcessor extends ContextualProcessor<byte[], byte[], byte[], b
     private static final Duration REPUBLISH_INTERVAL = Duration.ofMinutes(10);
 
     /**
-     * Length of a time slice. The slice is short, because about a dozen tasks share one or two threads, and new
-     * application versions must not be delayed.
+     * Longest time for which a task rescores applications in one go. About a dozen tasks share one or two threads, and
+     * new application versions must not be delayed.
      */
     private static final Duration SLICE = Duration.ofMillis(4);
 

@@ -2,7 +2,7 @@ package io.qonnect.testbed.command.bench;
 
 import io.qonnect.client.RequestFailed;
 import io.qonnect.testbed.federation.Federation;
-import io.qonnect.testbed.federation.ManagedPodProcess;
+import io.qonnect.testbed.federation.QonnectPodProcess;
 import io.qonnect.testbed.real.RealCluster;
 import io.qonnect.testbed.real.RealNode;
 import java.util.Map;
@@ -84,7 +84,7 @@ final class UserImpactCommand implements Callable<Integer> {
 
     private void faults(Federation federation, UserImpactBenchmark trials) {
         RealCluster cluster = federation.real().cluster("cloud-performance");
-        ManagedPodProcess agent = federation.real().pod("agent-" + cluster.name());
+        QonnectPodProcess agent = federation.real().pod("agent-" + cluster.name());
         RealNode node =
                 cluster.node(agent.pod().orElseThrow().at("/spec/nodeName").asText());
         trials.fault("the agent's node is drained", () -> {

@@ -109,7 +109,7 @@ public final class DemoCommand extends TestbedCommand.Demo {
                         new FederationFaultInjector(temporary.federation()),
                         application,
                         flags.hasRealClusters()
-                                ? new BookinfoUsers(
+                                ? new BookinfoTrafficGenerator(
                                         temporary.federation().real().dns())
                                 : SimulatedUsers.NONE,
                         narrator)) {

@@ -6,7 +6,7 @@ import io.qonnect.testbed.federation.ClusterKind;
 import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.federation.Federation;
 import io.qonnect.testbed.federation.FederationOptions;
-import io.qonnect.testbed.federation.LocalHub;
+import io.qonnect.testbed.federation.LocalHubCluster;
 import io.qonnect.testbed.federation.ProcessSupervisor;
 import io.qonnect.testbed.federation.TestbedClusterSpec;
 import java.io.IOException;
@@ -124,7 +124,7 @@ public final class FederationProcess {
                 printLine("starting the gateway");
                 federation.startGateway(
                         Distribution.find(),
-                        federation.hub().map(LocalHub::environment).orElse(Map.of()));
+                        federation.hub().map(LocalHubCluster::environment).orElse(Map.of()));
             }
             if (!sources.isEmpty()) {
                 printLine("starting the sources of " + sources);

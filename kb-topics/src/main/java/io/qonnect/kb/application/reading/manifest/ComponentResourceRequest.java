@@ -23,8 +23,8 @@ public record ComponentResourceRequest(
     private static final int MAX_PODS = 1000;
 
     /**
-     * Returns the sum over these objects, whose replicas must be known. {@code pod} gives the request of one pod of an
-     * object.
+     * Returns the resources that the pods of these objects request. Their replicas must be known. {@code pod} gives the
+     * request of one pod of an object.
      */
     public static ComponentResourceRequest of(List<Manifest> objects, Function<Manifest, Resources> pod) {
         Resources all = Resources.ZERO;

@@ -8,9 +8,9 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 
 /** Sends independent requests to the API server at the same time. */
-final class ConcurrentRequests {
+final class ConcurrentRequestSender {
 
-    private ConcurrentRequests() {}
+    private ConcurrentRequestSender() {}
 
     interface Request<T> {
         T send() throws ApiFailure;

@@ -11,7 +11,7 @@ package io.qonnect.testbed.history;
  * @param component component name, from the label
  * @param stamp stamp of the decision that wrote the object, from the annotation; empty without one
  */
-public record OwnedObject(
+public record RemainingManagedObject(
         String cluster,
         String resource,
         String namespace,

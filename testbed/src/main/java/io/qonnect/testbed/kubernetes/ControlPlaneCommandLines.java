@@ -15,7 +15,7 @@ import java.util.Map;
  * @param port port of the API server
  * @param kubeletPort port of the fake kubelets
  */
-record ControlPlaneCommands(
+record ControlPlaneCommandLines(
         String name,
         int index,
         int port,

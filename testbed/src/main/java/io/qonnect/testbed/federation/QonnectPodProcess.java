@@ -17,7 +17,7 @@ import java.util.concurrent.locks.LockSupport;
  * A QONNECT process that runs in a pod. The kubelet restarts the process when it ends, and a Deployment replaces the
  * pod when the node is lost.
  */
-public final class ManagedPodProcess implements ManagedProcess {
+public final class QonnectPodProcess implements ManagedProcess {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final long CHECK_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long NONE = -1;
@@ -41,7 +41,7 @@ public final class ManagedPodProcess implements ManagedProcess {
      *     {@code streams}
      * @param log file to which the pod's output is copied
      */
-    ManagedPodProcess(String name, ClusterView cluster, String namespace, String component, Path log) {
+    QonnectPodProcess(String name, ClusterView cluster, String namespace, String component, Path log) {
         this.name = name;
         this.cluster = cluster;
         this.namespace = namespace;
@@ -106,7 +106,7 @@ public final class ManagedPodProcess implements ManagedProcess {
     private synchronized void end(String signal) {
         long pid = pid();
         if (pid != NONE) {
-            ended = pod().map(ManagedPodProcess::run).orElse("");
+            ended = pod().map(QonnectPodProcess::run).orElse("");
             UnixSignalSender.send(signal, pid);
             ProcessHandle.of(pid).ifPresent(process -> process.onExit().join());
         }

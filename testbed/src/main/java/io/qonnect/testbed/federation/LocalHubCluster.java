@@ -26,7 +26,7 @@ import java.util.Optional;
  * A hub on this machine: a real Kubernetes control plane that holds Application resources. The hub has the chart's
  * CustomResourceDefinition, and a validating webhook on the loopback interface.
  */
-public final class LocalHub implements AutoCloseable {
+public final class LocalHubCluster implements AutoCloseable {
     public static final ApiResource APPLICATIONS = new ApiResource(ApplicationReader.API_VERSION, "applications");
     public static final ApiResource DEFINITIONS =
             new ApiResource("apiextensions.k8s.io/v1", "customresourcedefinitions");
@@ -44,7 +44,7 @@ public final class LocalHub implements AutoCloseable {
     private final Path tls;
     private final int webhookPort = PortAllocator.free();
 
-    private LocalHub(Etcd etcd, KubeCluster cluster, Path tls) {
+    private LocalHubCluster(Etcd etcd, KubeCluster cluster, Path tls) {
         this.etcd = etcd;
         this.cluster = cluster;
 
@@ -52,7 +52,7 @@ public final class LocalHub implements AutoCloseable {
     }
 
     /** Starts a hub; returns when it accepts Application resources. */
-    public static LocalHub start(Path folder, KubeOptions options, ProgressListener progress) {
+    public static LocalHubCluster start(Path folder, KubeOptions options, ProgressListener progress) {
         ExternalToolProvider.Kubernetes programs = ExternalToolProvider.ofUser().kubernetes(progress);
         Etcd etcd = Etcd.start("hub-etcd", programs.etcd(), folder.resolve("etcd"), Etcd.Options.TEST);
         KubeCluster cluster = null;
@@ -65,7 +65,7 @@ public final class LocalHub implements AutoCloseable {
                     programs,
                     folder,
                     options);
-            LocalHub hub = new LocalHub(etcd, cluster, Folders.create(folder.resolve("webhook")));
+            LocalHubCluster hub = new LocalHubCluster(etcd, cluster, Folders.create(folder.resolve("webhook")));
             hub.define();
             hub.registerWebhook();
             return hub;
@@ -82,7 +82,7 @@ public final class LocalHub implements AutoCloseable {
                 .create(
                         DEFINITIONS,
                         null,
-                        StrictDocumentParser.readAll(Folders.resource(LocalHub.class, "application-crd.yaml")
+                        StrictDocumentParser.readAll(Folders.resource(LocalHubCluster.class, "application-crd.yaml")
                                         .getBytes(StandardCharsets.UTF_8))
                                 .orElseThrow()
                                 .get(0)

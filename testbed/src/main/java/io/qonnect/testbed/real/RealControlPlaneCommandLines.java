@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Builds the command lines of one cluster's control plane, which runs on its own machine. */
-record RealControlPlaneCommands(
+record RealControlPlaneCommandLines(
         String cluster,
         Path folder,
         SimulatedMachine machine,

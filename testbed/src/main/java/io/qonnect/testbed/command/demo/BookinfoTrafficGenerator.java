@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Requests Bookinfo's productpage ten times a second, each time over a new connection. */
-final class BookinfoUsers implements SimulatedUsers {
+final class BookinfoTrafficGenerator implements SimulatedUsers {
     private static final int PER_SECOND = 10;
     private static final int PORT = 9080;
     private static final int MAX_REPORTED_FAILURES = 3;
@@ -17,7 +17,7 @@ final class BookinfoUsers implements SimulatedUsers {
     private @Nullable TrafficGenerator traffic;
 
     /** Creates users who look up names at the given DNS server. */
-    BookinfoUsers(String dns) {
+    BookinfoTrafficGenerator(String dns) {
         this.dns = dns;
     }
 
@@ -39,7 +39,9 @@ final class BookinfoUsers implements SimulatedUsers {
 
     @Override
     public Optional<Observations> observations() {
-        return Optional.ofNullable(traffic).map(TrafficGenerator::takeSummary).map(BookinfoUsers::observations);
+        return Optional.ofNullable(traffic)
+                .map(TrafficGenerator::takeSummary)
+                .map(BookinfoTrafficGenerator::observations);
     }
 
     private static Observations observations(TrafficSummary seen) {

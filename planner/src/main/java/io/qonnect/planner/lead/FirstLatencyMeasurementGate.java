@@ -10,11 +10,11 @@ import java.util.OptionalLong;
  * Delays the placement of a new application version until the clusters have measured the addresses that the version
  * names. Otherwise its components would start in whichever cluster reports first, and then move.
  */
-public final class InitialLatencyGate {
+public final class FirstLatencyMeasurementGate {
     /** Maximum wait for measurements. A connection attempt takes up to 2 s, and an older agent never reports one. */
     public static final long MAX_WAIT_NANOS = Duration.ofSeconds(5).toNanos();
 
-    private InitialLatencyGate() {}
+    private FirstLatencyMeasurementGate() {}
 
     /** Returns the time at which the wait ends at the latest; empty = nothing is awaited. */
     static OptionalLong awaitedUntil(AppState state, ClusterStore clusters) {

@@ -1,7 +1,7 @@
 package io.qonnect.qos.filter;
 
 /** Rejects clusters that are not registered, or not any more. */
-final class RegisteredFilter implements StaticAttributeFilter {
+final class UnregisteredClusterFilter implements StaticAttributeFilter {
     @Override
     public Feasibility check(FilterInput c) {
         return c.cluster().registered()

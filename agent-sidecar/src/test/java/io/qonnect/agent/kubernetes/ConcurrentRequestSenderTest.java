@@ -12,19 +12,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class ConcurrentRequestsTest {
+class ConcurrentRequestSenderTest {
 
     @Test
     void hasAllRequestsUnderWayAtOnce() throws ApiFailure {
         Phaser allArrived = new Phaser(3);
-        List<ConcurrentRequests.Request<String>> requests = List.of("a", "b", "c").stream()
-                .<ConcurrentRequests.Request<String>>map(name -> () -> {
+        List<ConcurrentRequestSender.Request<String>> requests = List.of("a", "b", "c").stream()
+                .<ConcurrentRequestSender.Request<String>>map(name -> () -> {
                     allArrived.arriveAndAwaitAdvance();
                     return name;
                 })
                 .toList();
 
-        assertThat(ConcurrentRequests.sendAll(requests, task -> new Thread(task).start()))
+        assertThat(ConcurrentRequestSender.sendAll(requests, task -> new Thread(task).start()))
                 .containsExactly("a", "b", "c");
     }
 
@@ -41,7 +41,7 @@ class ConcurrentRequestsTest {
                 new Thread(task).start();
             }
         };
-        List<ConcurrentRequests.Request<Boolean>> requests = List.of(
+        List<ConcurrentRequestSender.Request<Boolean>> requests = List.of(
                 () -> {
                     throw first;
                 },
@@ -55,7 +55,7 @@ class ConcurrentRequestsTest {
                     throw new ApiFailure(403, "Forbidden", "last");
                 });
 
-        assertThatThrownBy(() -> ConcurrentRequests.sendAll(requests, secondInBackground))
+        assertThatThrownBy(() -> ConcurrentRequestSender.sendAll(requests, secondInBackground))
                 .isSameAs(first);
         assertThat(ended).isTrue();
     }
