@@ -60,8 +60,11 @@ class AgentLoopTest {
 
     @Test
     void retriesAComponentOnceItsKindIsServed() {
-        api.removed.add("ConfigMap");
-        loop.command(command(FIRST, 1, Command.Action.Run));
+        Command run = command(FIRST, 1, Command.Action.Run);
+        ObjectNode policy = run.objects().get(0).deepCopy();
+        policy.put("apiVersion", "networking.k8s.io/v1").put("kind", "NetworkPolicy");
+        api.removed.add("NetworkPolicy");
+        loop.command(run.withObjects(List.of(policy), run.shared(), run.keep()));
         assertThat(reports.get(reports.size() - 1).reason()).isEqualTo("KindNotServed");
 
         api.removed.clear();
