@@ -171,6 +171,15 @@ class LinkedServiceFormTest {
     }
 
     @Test
+    void loadBalancerDropsSourceRangesThatAdmitAllWhomTheClusterExcludes() {
+        LoadBalancerSettings upperHalf = new LoadBalancerSettings(Map.of(), null, List.of("128.0.0.0/1"));
+        ProvidedService lowerHalf =
+                provide("'service.beta.kubernetes.io/load-balancer-source-ranges': '0.0.0.0/1'", "");
+
+        assertThat(ranges(balancer(lowerHalf, upperHalf))).containsExactly("128.0.0.0/1");
+    }
+
+    @Test
     void istioEntryHasThePortUnderTheNameOfItsTarget() {
         fixture.flat(Driver.ISTIO);
         provide(

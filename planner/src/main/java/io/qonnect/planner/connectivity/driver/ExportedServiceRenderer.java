@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Renders the objects by which a provider's cluster offers a Service to other clusters. */
 public final class ExportedServiceRenderer {
@@ -86,8 +87,10 @@ public final class ExportedServiceRenderer {
         // because that range would admit everybody.
         if (declared.limitsSources()) {
             ranges.removeIf(range -> range.endsWith("/0"));
-            // several narrower ranges can admit everybody, too
-            AddressRange.coveringAFamily(ranges).forEach(ranges::remove);
+            // several narrower ranges can admit everybody too, alone or with the cluster's ranges
+            List<String> combined = Stream.concat(ranges.stream(), declared.sourceRanges().stream())
+                    .toList();
+            AddressRange.coveringAFamily(combined).forEach(ranges::remove);
         }
         ranges.addAll(declared.sourceRanges());
         ranges.forEach(range -> spec.withArray("loadBalancerSourceRanges").add(range));
