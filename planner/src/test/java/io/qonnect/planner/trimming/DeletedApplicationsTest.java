@@ -15,6 +15,21 @@ class DeletedApplicationsTest {
     }
 
     @Test
+    void keepsTheLogShortWhileApplicationsComeAndGo() {
+        TrimLog log = createAndDelete(TrimLimits.DEFAULT, 10, 0);
+        for (int i = 0; i < 10_000; i++) {
+            for (int step = 0; step < 7; step++) {
+                log.change("preview-" + i);
+            }
+            log.end("preview-" + i);
+            trimIfDue(log);
+            assertThat(log.length()).isLessThanOrEqualTo(10_000);
+        }
+
+        assertThat(log.left().decisions()).hasSize(10).isEqualTo(log.fold.decisions());
+    }
+
+    @Test
     void keepsTheHistoryAfterFewDeletions() {
         TrimLog log = createAndDelete(TrimLimits.DEFAULT, 1_000, 999);
         for (int i = 0; i < 20_000; i++) {
