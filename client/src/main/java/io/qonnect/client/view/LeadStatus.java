@@ -23,7 +23,7 @@ public record LeadStatus(String lead, State state, long epoch, Instant since, In
     public enum State {
         Leading,
         Led,
-        /** It was the most recent leader; whether it still leads is unknown. */
+        /** This replica was the most recent leader; whether it still leads is unknown. */
         LedLast
     }
 

@@ -97,7 +97,7 @@ final class ClusterStore implements PlanningContext {
         return directory.profile(profile);
     }
 
-    /** What an agent's report changed in the known state of its cluster. */
+    /** The effect of an agent's report on the known state of its cluster. */
     enum Change {
         /** The report was read before, or does not affect placements. */
         Nothing,
