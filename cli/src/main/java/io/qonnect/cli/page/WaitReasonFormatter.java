@@ -105,7 +105,7 @@ final class WaitReasonFormatter {
         return Optional.of(
                 copy.failed()
                         ? where + " is " + copy.seen() + ": to become Available again" + ready
-                        : where + " serves: its agent to say that it is Available" + ready);
+                        : where + " to be confirmed as Available by its agent" + ready);
     }
 
     private boolean isReady(CopyStatus copy) {

@@ -89,7 +89,7 @@ class AppDescriptionGoldenTest {
                   2026-01-02T03:05:05Z   details     fog-cost   fog-energy   -              BetterOffer: it is best.
 
                 Waits for
-                  details in fog-energy to become Available (- ready).
+                  details in fog-energy to become Available (no report yet).
                 """);
     }
 
@@ -247,7 +247,7 @@ class AppDescriptionGoldenTest {
         put(Topics.APPLICATIONS, one().only(Objective.energy));
         decide(0, "WishChanged", placed("fog-cost"), copy("fog-cost", CopyState.Serving));
         assertThat(AppDescriptionFormatter.text(view, Bookinfo.KEY, COMMANDS))
-                .endsWith("  details in fog-cost serves: its agent to say that it is Available (- ready).\n");
+                .endsWith("  details in fog-cost to be confirmed as Available by its agent (no report yet).\n");
         availableOnFogCost();
         assertThat(AppDescriptionFormatter.text(view, Bookinfo.KEY, COMMANDS))
                 .contains("Wants the least power, whatever else it takes; ranked by Borda.")

@@ -304,7 +304,7 @@ class ViewGoldenTest {
                 List.of());
         names.subList(1, 4).forEach(n -> available("fog-cost", n, 1));
         assertThat(OperationProgress.ofSpec(view, Bookinfo.KEY, 3, wish.hash()).sentences())
-                .containsExactly("details Serving on fog-cost (- ready)");
+                .containsExactly("details Serving on fog-cost (no report yet)");
         available("fog-cost", "details", 1);
         assertThat(OperationProgress.ofSpec(view, Bookinfo.KEY, 3, wish.hash()).outcome())
                 .isEqualTo(OperationProgress.Outcome.Done);
@@ -373,7 +373,7 @@ class ViewGoldenTest {
                 held);
         put(Topics.reports("fog-cost"), "component/" + body.component(), Report.of("i", 1, body));
         OperationProgress progress = OperationProgress.ofDelete(view, Bookinfo.KEY, 9);
-        assertThat(progress.sentences()).containsExactly("details Retired on fog-cost (0/0 ready; " + held + ")");
+        assertThat(progress.sentences()).containsExactly("details Retired on fog-cost (no pods; " + held + ")");
         assertThat(progress.help()).contains("start the controller that the finalizer belongs to");
         assertThat(WaitReasonFormatter.lines(view, Bookinfo.KEY, new SuggestedCommandFormatter("./qonnect", "")))
                 .containsExactly("details in fog-cost to be removed there: " + held + ".", "  " + progress.help());

@@ -100,7 +100,8 @@ public record ComponentStatus(
         /** Returns the ready pods, such as {@code 0/1 ready}, followed by the agent's message if there is one. */
         public String progress() {
             String why = reasonText();
-            return ready + " ready" + (why.isEmpty() ? "" : "; " + why);
+            String pods = seen == null ? "no report yet" : ready.equals(podCount(0, 0)) ? "no pods" : ready + " ready";
+            return pods + (why.isEmpty() ? "" : "; " + why);
         }
 
         /** Returns the present problem; empty = none is known. */
@@ -207,6 +208,10 @@ public record ComponentStatus(
         return new ComponentStatus(application, name, AppState.of(progress), cluster, generation, seen, pending);
     }
 
+    private static String podCount(int ready, int wanted) {
+        return ready + "/" + wanted;
+    }
+
     private static boolean isBlank(@Nullable String text) {
         return text == null || text.isBlank();
     }
@@ -233,7 +238,7 @@ public record ComponentStatus(
                 copy.cluster(),
                 copy.state(),
                 seen,
-                report.map(r -> r.readyReplicas() + "/" + r.wantedReplicas()).orElse("-"),
+                report.map(r -> podCount(r.readyReplicas(), r.wantedReplicas())).orElse("-"),
                 copy.generation(),
                 copy.stamp().text(),
                 copy.replicas(),
