@@ -50,6 +50,7 @@ class AgentRightsIT {
                 /nodes: list watch
                 /persistentvolumeclaims: create delete get list patch watch
                 /pods: delete get list watch
+                /pods/log: get
                 /secrets: create delete get list patch watch
                 /serviceaccounts: create delete get list patch watch
                 /services: create delete get list patch watch
@@ -61,11 +62,14 @@ class AgentRightsIT {
                 batch/cronjobs: create delete get list patch watch
                 batch/cronjobs/status: patch
                 batch/jobs: create delete get list patch watch
+                camel.apache.org/integrationkits: get list
+                camel.apache.org/integrationplatforms: get list
                 camel.apache.org/integrations: create delete get list patch watch
                 camel.apache.org/kamelets: create delete get list patch watch
                 camel.apache.org/pipes: create delete get list patch watch
                 coordination.k8s.io/leases: create delete get list patch update watch
                 events.k8s.io/events: create patch
+                keda.sh/scaledobjects: get patch
                 networking.k8s.io/ingresses: create delete get list patch watch
                 networking.k8s.io/networkpolicies: create delete get list patch watch
                 policy/poddisruptionbudgets: create delete get list patch watch
