@@ -246,6 +246,7 @@
                 <dependency>org.apache.camel:*</dependency>
                 <dependency>io.grpc:grpc-xds</dependency>
                 <dependency>com.deque.html.axe-core:selenium</dependency>
+                <dependency>com.code-intelligence:jazzer</dependency>
               </ignoredUnusedDeclaredDependencies>
             </configuration></execution>
         </executions>
