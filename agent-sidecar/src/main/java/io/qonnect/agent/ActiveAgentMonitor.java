@@ -39,7 +39,7 @@ final class ActiveAgentMonitor implements AutoCloseable {
      * Creates the monitor without starting it.
      *
      * @param incarnation random id of this agent's process
-     * @param onSuperseded receives the incarnation of another agent that has taken over
+     * @param onSuperseded receives the random id of another agent that has taken over
      * @param onClusterRestored called when the cluster has gone back to a state before this agent's takeover
      */
     ActiveAgentMonitor(

@@ -120,8 +120,8 @@ final class Agent implements AutoCloseable {
         this.loop = new AgentLoop(reconciler, threads, reports, Clock.systemUTC(), settings.namespaceStays());
         this.watch = new MemberClusterWatch(
                 clients.watches(), threads, loop, this::onWatchesListed, this::onClusterRestored);
-        // a container without a readiness probe counts as available after running this long: 4 s, or 1 s in the fast
-        // profile
+        // a container without a readiness probe counts as available after running for four heartbeat intervals (4 s by
+        // default)
         loop.watched().setMinStability(settings.heartbeat().multipliedBy(4));
         new KubeEventReader(clients.calls(), threads, loop).start();
         this.links = new ClusterLinkTaskRunner(
@@ -204,8 +204,8 @@ final class Agent implements AutoCloseable {
     }
 
     /**
-     * Closes the agent after the cluster was restored to an earlier state: the inventories, versions and objects that
-     * the agent knows are no longer valid.
+     * Closes the agent after the cluster's etcd was restored to an earlier state. All cached objects and resource
+     * versions are invalid then, so {@link Main} starts a new agent that reads them again.
      */
     private synchronized void onClusterRestored() {
         if (active && !clusterRestored) {
@@ -220,8 +220,9 @@ final class Agent implements AutoCloseable {
     }
 
     /**
-     * Takes over the cluster, just before the first command is executed. An agent that cannot read the cluster or send
-     * reports must not take over.
+     * Makes this process the cluster's active agent, replacing the previous one. This happens only once the process has
+     * listed the cluster's objects and can write to the report topic, so that a broken agent never replaces a working
+     * one.
      *
      * @return whether this agent has taken over; if not, the caller tries again
      */
@@ -344,7 +345,7 @@ final class Agent implements AutoCloseable {
     /**
      * Creates a heartbeat.
      *
-     * @param isLast whether this is the last heartbeat
+     * @param isLast whether the heartbeat announces that this agent is shutting down
      */
     private Heartbeat heartbeat(boolean isLast) {
         return new Heartbeat(

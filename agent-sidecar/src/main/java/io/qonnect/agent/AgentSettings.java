@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param kafka addresses and credentials of Kafka ({@code QONNECT_BOOTSTRAP_SERVERS}, {@code QONNECT_KAFKA_CONFIG})
  * @param cluster name of the member cluster ({@code QONNECT_CLUSTER})
  * @param kubeconfig path of the kubeconfig; null = use the credentials of the pod ({@code QONNECT_KUBECONFIG})
- * @param heartbeat interval of the heartbeats: 1 s, in the fast profile 250 ms ({@code QONNECT_PROFILE})
+ * @param heartbeat interval of the heartbeats: 1 s, or 250 ms with {@code QONNECT_PROFILE=fast}
  * @param systemId name of the QONNECT installation ({@code QONNECT_SYSTEM_ID}, default {@code qonnect})
  * @param namespaceStays how long an empty namespace is kept after its components moved away, as they may come back: 60
  *     s ({@code QONNECT_NAMESPACE_STAYS_SECONDS})

@@ -16,8 +16,8 @@ final class ApiServerProbe {
     private static final long PROBE_MILLIS = 1_000;
 
     /**
-     * Interval of the regular request while its only purpose is to notice a server that hangs. The interval is below
-     * the timeout, which counts from the last response, so such a server is noticed no later.
+     * Longer polling interval, used while polling serves only to detect an API server that hangs. It is shorter than
+     * the timeout after which a server without a response is probed at {@code /livez}.
      */
     private static final long IDLE_PROBE_MILLIS = 3_500;
 
@@ -44,7 +44,8 @@ final class ApiServerProbe {
      *
      * @param request the regular request; returns whether the server responded
      * @param livez sends a request to {@code /livez}
-     * @param idle whether {@link #wake} is called for everything that needs a prompt request
+     * @param idle returns whether the probe may poll less often, because the caller will call {@link #wake} when it
+     *     needs a prompt request
      * @param timeout time without a response after which {@code /livez} is probed
      */
     ApiServerProbe(BooleanSupplier request, BooleanSupplier livez, BooleanSupplier idle, Duration timeout) {

@@ -35,8 +35,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the watches, probes and DNS look-ups that links between clusters need. Nothing is started until QONNECT's lead
- * process sends the first links or peers, so a cluster without a connectivity driver has no overhead.
+ * Runs the watches, connection probes and DNS look-ups that are needed to route calls between clusters. Nothing starts
+ * until the first {@link Links} or {@link ProbePeers} record arrives, so a cluster that uses neither has no overhead.
  */
 final class ClusterLinkTaskRunner implements ClusterLinkListener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterLinkTaskRunner.class);

@@ -38,8 +38,8 @@ final class FenceLeaseClient implements ExclusiveComponentWriteGuard {
     }
 
     /**
-     * Returns how many milliseconds the agent may be silent before the watchdog stops exclusive workloads; null = the
-     * cluster has no watchdog.
+     * Returns the milliseconds without a heartbeat after which the {@link Watchdog} stops the workloads that must never
+     * run in two clusters; null = no watchdog is running.
      */
     synchronized @Nullable Long fenceMillis() {
         return fenceController.fenceMillis(System.nanoTime());

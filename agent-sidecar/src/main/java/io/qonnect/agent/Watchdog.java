@@ -18,10 +18,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches the agent of one cluster. When the agent may have been silent for the whole fence timeout, the watchdog stops
- * the workloads that must never run in two clusters (exclusive workloads), and repeats this until the agent renews its
- * Lease again. The watchdog talks only to the API server and stores nothing locally, so several watchdogs may run for
- * one cluster, and each may be restarted at any time.
+ * Stops the workloads that must never run in two clusters (exclusive workloads) when the cluster's agent no longer
+ * reaches Kafka, so that they can safely start elsewhere. The agent renews a Lease while Kafka acknowledges its
+ * heartbeats. If the renewals cease for the fence timeout, the watchdog keeps these workloads at zero replicas until
+ * the renewals resume.
+ *
+ * <p>The watchdog talks only to the API server and stores nothing locally, so several watchdogs may run for one
+ * cluster, and each may be restarted at any time.
  */
 final class Watchdog implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(Watchdog.class);
@@ -50,7 +53,7 @@ final class Watchdog implements Runnable {
      * Creates the watchdog of one cluster.
      *
      * @param kubeconfig path of the kubeconfig; null = use the credentials of the pod
-     * @param fence how long the agent may be silent
+     * @param fence time without a heartbeat of the agent after which workloads are stopped
      * @param onWatching called once, when the watchdog has begun to watch
      */
     Watchdog(@Nullable Path kubeconfig, Duration fence, Runnable onWatching) throws IOException {

@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out whether the cluster has a watchdog before the agent takes over, so that the first heartbeat reports the
- * watchdog. If a cluster is lost before its watchdog was reported, the cluster's exclusive components never fail over.
+ * Finds out whether a {@link Watchdog} runs in the cluster, so that the agent's first heartbeat can report it.
+ * Components that must never run in two clusters fail over only from a cluster that has reported a watchdog.
  */
 final class WatchdogDetector {
     private static final Logger LOG = LoggerFactory.getLogger(WatchdogDetector.class);

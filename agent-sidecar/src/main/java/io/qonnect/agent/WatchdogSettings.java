@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kubeconfigs one kubeconfig for each watched cluster, joined with the path separator; empty = the cluster that
  *     the watchdog runs in ({@code QONNECT_KUBECONFIG})
- * @param fence how long an agent may be silent: 40 s, in the fast profile 8 s ({@code QONNECT_PROFILE})
+ * @param fence time without a heartbeat of the agent after which the watchdog stops workloads: 40 s, or 8 s with
+ *     {@code QONNECT_PROFILE=fast}
  * @param readyFile file that is created when all clusters are watched; null = none ({@code QONNECT_READY_FILE})
  */
 record WatchdogSettings(

@@ -43,7 +43,8 @@ final class BuiltImageInjector {
      * Makes an integration use an image that another cluster has built, if a suitable image is among the given ones.
      *
      * @param live the live object; null = there is none
-     * @param source hash of the object's manifests
+     * @param source hash of the object's manifests; an image is reused only if it was built from the same hash
+     * @param offered the images that other clusters have built
      */
     static void add(
             ObjectNode object, @Nullable JsonNode live, String source, List<BuiltImage> offered, MemberClusterApi api)

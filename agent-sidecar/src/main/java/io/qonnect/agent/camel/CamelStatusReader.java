@@ -11,9 +11,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the status of an Integration or Pipe. The phase Error counts as Failed unless a pod causes that phase. Camel K
- * also sets Error while its own probe of a starting pod fails or while a pod waits for a node, and keeps the phase
- * until a pod is ready.
+ * Reads the status of an Integration or Pipe. The phase Error normally means Failed. If pods are the cause, it means
+ * InProgress: Camel K also sets Error while a pod is starting or waiting for a node, and keeps that phase until a pod
+ * is ready.
  */
 final class CamelStatusReader {
     /** Phases in which Camel K builds or prepares an integration. */

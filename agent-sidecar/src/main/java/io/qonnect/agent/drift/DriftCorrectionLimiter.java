@@ -17,9 +17,8 @@ public final class DriftCorrectionLimiter {
     private static final long MAX_MILLIS = Duration.ofMinutes(5).toMillis();
 
     /**
-     * Time without a change after which a component no longer counts as contested (repeatedly changed by others). This
-     * time exceeds the longest pause between corrections, since a component would otherwise stop being contested during
-     * a pause.
+     * Time without a correction after which the back-off is reset. It must exceed the longest back-off, or waiting for
+     * the next correction would itself cause a reset.
      */
     static final long QUIET_MILLIS = Duration.ofMinutes(10).toMillis();
 

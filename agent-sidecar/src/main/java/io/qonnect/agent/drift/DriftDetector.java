@@ -31,7 +31,10 @@ public final class DriftDetector {
      */
     private record Observation(long version, @Nullable String fields) {}
 
-    /** Called before these objects are applied. Changes that others make in the meantime count as drift afterwards. */
+    /**
+     * Starts tracking objects that are about to be applied, so that changes by others during the apply are detected
+     * too.
+     */
     public void onApplyStarted(ComponentKey component, Collection<ObjectRef> refs) {
         for (ObjectRef ref : refs) {
             if (owners.putIfAbsent(ref, component) == null) {
@@ -41,7 +44,8 @@ public final class DriftDetector {
     }
 
     /**
-     * Called when a command has succeeded.
+     * Stores the state in which a successful command left its objects. Later watch events are compared with this state
+     * to detect changes by others.
      *
      * @param left the fingerprint of every object of the command after the apply; empty if the command stops the
      *     component
@@ -104,7 +108,10 @@ public final class DriftDetector {
         return recordObservation(ref, new Observation(version, null));
     }
 
-    /** Returns whether the component's last successful command applied other objects, but not this object. */
+    /**
+     * Returns whether the component's last successful command skipped this object or did not list it. Always false if
+     * that command applied no object at all.
+     */
     public boolean isLeftOut(ComponentKey component, ObjectRef ref) {
         Map<ObjectRef, ObjectFingerprint> left = fingerprints.getOrDefault(component, Map.of());
         return !left.isEmpty() && !left.containsKey(ref);

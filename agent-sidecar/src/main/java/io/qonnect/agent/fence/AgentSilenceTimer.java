@@ -21,10 +21,10 @@ public final class AgentSilenceTimer {
     private long lastHeartbeatAt;
 
     /**
-     * Creates a timer. Nothing is known about the agent's earlier heartbeats, so the agent gets half of the fence
-     * timeout to show that it is alive.
+     * Creates a timer. Nothing is known about the agent's earlier heartbeats, so the timer starts with half of
+     * {@code fenceTimeout} already elapsed.
      *
-     * @param fenceTimeout how long the agent may be silent
+     * @param fenceTimeout time without a heartbeat after which {@link #isExpired} becomes true
      */
     public AgentSilenceTimer(long fenceTimeout, long now) {
         this.fenceTimeout = fenceTimeout;
@@ -34,10 +34,10 @@ public final class AgentSilenceTimer {
     }
 
     /**
-     * Shortens the first wait to a fifth of the fence timeout. Called when the Lease, at its first read, is older than
-     * the fence timeout according to wall clocks. The cluster was then probably down, for example without power, and
-     * its nodes have restarted workloads that may run elsewhere by now. A running agent needs no more than a fifth of
-     * the fence timeout to show that it is alive.
+     * Makes a new timer expire within a fifth of its timeout, which is enough for a running agent to renew its Lease.
+     *
+     * <p>The watchdog calls this if the Lease is already older than the timeout at its first read. The whole cluster
+     * was then probably down, and its nodes have restarted workloads that may run elsewhere by now.
      */
     public void shortenFirstWait(long now) {
         lastHeartbeatAt = Math.min(lastHeartbeatAt, now - fenceTimeout * 4 / 5);
@@ -75,7 +75,8 @@ public final class AgentSilenceTimer {
     }
 
     /**
-     * Returns whether exclusive components must not run, as the agent may have been silent for the whole fence timeout.
+     * Returns whether the agent's last heartbeat may be older than the timeout. If so, the watchdog stops the workloads
+     * that must never run in two clusters.
      */
     public boolean isExpired(long now) {
         return now - lastHeartbeatAt >= fenceTimeout;

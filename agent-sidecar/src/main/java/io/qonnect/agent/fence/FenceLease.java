@@ -12,7 +12,10 @@ package io.qonnect.agent.fence;
  * @param beat number of the renewal, starting at 0
  */
 public record FenceLease(String incarnation, long beat) {
-    /** Returns this Lease renewal as text, for logs and to distinguish one silence of the agent from another. */
+    /**
+     * Returns a text that identifies this renewal, such as {@code 3f2a/17}. The watchdog logs it and writes it to the
+     * workloads that it stops.
+     */
     public String text() {
         return incarnation + "/" + beat;
     }

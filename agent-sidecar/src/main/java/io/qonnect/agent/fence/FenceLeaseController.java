@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FenceLeaseController {
     /**
-     * Number of heartbeats that may be lost before exclusive components are no longer started. This many heartbeat
-     * intervals are shorter than half of any fence timeout.
+     * Number of heartbeat intervals without an acknowledgement from Kafka after which the agent stops changing
+     * workloads that must never run in two clusters. Together they last less than half of the watchdog's timeout.
      */
     private static final int MAX_LOST_HEARTBEATS = 14;
 
@@ -23,7 +23,9 @@ public final class FenceLeaseController {
      */
     private static final int LOOKUP_HEARTBEATS = 4;
 
-    /** Number of renewals of the agent's Lease within the time for which the watchdog tolerates a silent agent. */
+    /**
+     * Number of times that the agent renews its Lease within the watchdog's timeout: every 2 s for a timeout of 40 s.
+     */
     private static final int RENEWALS_PER_FENCE = 20;
 
     /**
@@ -62,8 +64,8 @@ public final class FenceLeaseController {
     }
 
     /**
-     * Returns whether exclusive components may be changed. This requires that Kafka acknowledges the agent's
-     * heartbeats, and that the watchdog, if there is one, has noticed that the agent is alive.
+     * Returns whether the agent may change workloads that must never run in two clusters. This requires that Kafka
+     * acknowledges the agent's heartbeats, and that the watchdog, if there is one, has noticed that the agent is alive.
      */
     public boolean hasRecentAck(long now) {
         boolean noticed = watchdog.knownFenceMillis() == 0 || renewals >= RENEWALS_UNTIL_NOTICED;
@@ -71,8 +73,10 @@ public final class FenceLeaseController {
     }
 
     /**
-     * Returns whether a command is recent enough to start an exclusive workload that is not running. {@code position}
-     * identifies the last report that QONNECT's lead process had read when it decided on the command.
+     * Returns whether a command may start a workload that must never run in two clusters. The command must have been
+     * issued after the last gap in this agent's heartbeats, see {@link HeartbeatAckTracker}.
+     *
+     * @param position the last report of this cluster that the command's sender had read
      */
     public boolean isCommandFresh(@Nullable ReportPosition position, long now) {
         return hasRecentAck(now) && acks.isCommandFresh(position, now);
@@ -87,8 +91,8 @@ public final class FenceLeaseController {
     }
 
     /**
-     * Returns how many milliseconds the agent may be silent before the watchdog stops exclusive workloads; null = the
-     * cluster has no watchdog.
+     * Returns the milliseconds without a heartbeat after which the watchdog stops the workloads that must never run in
+     * two clusters; null = no watchdog is running.
      */
     public @Nullable Long fenceMillis(long now) {
         return watchdog.fenceMillis(now);

@@ -5,9 +5,10 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks Kafka's acknowledgements of the agent's heartbeats, to decide whether a command may still start an exclusive
- * component. After a gap in the heartbeats, QONNECT's lead process may have started the component in another cluster. A
- * command is therefore valid only if the lead issued it after reading a report that was sent since the last gap.
+ * Tracks Kafka's acknowledgements of the agent's heartbeats, to decide whether a command may still start a component
+ * that must never run in two clusters. After a gap in the heartbeats, QONNECT's lead process may have started the
+ * component in another cluster. A command is therefore valid only if the lead issued it after reading a report that was
+ * sent since the last gap.
  *
  * <p>For example, if acknowledgements resume with report 50, a command based on report 48 is too old, and a command
  * based on report 50 is valid. Times are monotonic, in nanoseconds. Not thread safe.
@@ -24,7 +25,7 @@ public final class HeartbeatAckTracker {
      *
      * @param incarnation random id of this agent's process
      * @param maxGap longest time between two acknowledged heartbeats that does not count as a gap; less than half of
-     *     the shortest fence timeout
+     *     the time after which the watchdog stops workloads
      */
     public HeartbeatAckTracker(String incarnation, long maxGap) {
         this.incarnation = incarnation;
@@ -55,8 +56,10 @@ public final class HeartbeatAckTracker {
     }
 
     /**
-     * Returns whether a command is recent enough to start an exclusive component. {@code position} identifies the last
-     * report that QONNECT's lead process had read when it decided on the command.
+     * Returns whether heartbeats are being acknowledged, and a command was issued after their last gap. An older
+     * command is unsafe, because its component may have been started in another cluster during the gap.
+     *
+     * @param position the last report of this cluster that the command's sender had read
      */
     public boolean isCommandFresh(@Nullable ReportPosition position, long now) {
         return position != null

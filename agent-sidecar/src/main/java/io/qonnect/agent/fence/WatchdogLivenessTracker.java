@@ -31,13 +31,17 @@ public final class WatchdogLivenessTracker {
     }
 
     /**
-     * Returns the fence timeout of the last watchdog seen, running or not, in milliseconds; 0 = no watchdog was seen.
+     * Returns the duration of the watchdog's Lease in milliseconds, even if that watchdog has died; 0 = no Lease was
+     * found.
      */
     public long knownFenceMillis() {
         return fenceMillis;
     }
 
-    /** Returns the fence timeout of the running watchdog in milliseconds; null = no watchdog is running. */
+    /**
+     * Returns the milliseconds without a heartbeat after which the watchdog stops workloads; null = no watchdog is
+     * running. A watchdog counts as running if its Lease has changed within half of that time.
+     */
     public @Nullable Long fenceMillis(long now) {
         return changed && (now - changedAt) / 1_000_000 < fenceMillis / 2 ? Long.valueOf(fenceMillis) : null;
     }

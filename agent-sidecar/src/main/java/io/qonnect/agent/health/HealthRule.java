@@ -14,7 +14,7 @@ public interface HealthRule {
     Health health(JsonNode object);
 
     /**
-     * Returns why the object is not Current.
+     * Returns the reason and message to report for an object that is not healthy.
      *
      * @param failed whether it is Failed rather than InProgress
      */

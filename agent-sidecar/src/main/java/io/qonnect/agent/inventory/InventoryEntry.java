@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Records the last command and the Kubernetes objects of one component. Written before the first object is touched.
  *
- * @param stamp highest decision stamp executed
- * @param generation generation of the command with this stamp
+ * @param stamp sequence number ({@link Stamp}) of the newest command that the agent began to execute; commands with a
+ *     lower one are dropped
+ * @param generation version of the application in that command
  * @param action action of this command
  * @param objects every object that may exist because of this or an earlier command, sorted; for a component that is
  *     gone, the volume claims that were kept with their data

@@ -1,6 +1,4 @@
-/**
- * The agent's records in the member cluster: for each component the highest decision stamp executed, and its objects.
- */
+/** The ConfigMaps in which the agent records the newest command and the Kubernetes objects of each component. */
 @NullMarked
 package io.qonnect.agent.inventory;
 

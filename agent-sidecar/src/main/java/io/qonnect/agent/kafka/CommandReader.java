@@ -35,9 +35,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reads a cluster's command topic. The reader always starts at the beginning, because the topic is compacted and a lost
- * offset would mean a lost command. Commands accumulate before the start and while the cluster is cut off. Only the
- * newest of these commands for each component is passed on, so that no outdated command is executed first. A missing
- * command causes no action by the agent.
+ * offset would mean a lost command.
+ *
+ * <p>After a start or an outage, the reader reads the whole backlog first. Only the newest command of each component is
+ * then executed. A tombstone for a component is ignored and does not stop the component.
  */
 public final class CommandReader implements Runnable, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CommandReader.class);

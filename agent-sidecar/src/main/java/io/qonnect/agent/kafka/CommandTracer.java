@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Continues the trace of each component's newest command in the reports about that component. The span {@code apply}
  * lasts until the command's first report. For a Run command, the span {@code start pods} follows and lasts until the
- * copy is no longer Progressing. Thread safe.
+ * component is no longer Progressing. Thread safe.
  */
 public final class CommandTracer {
     private final Map<ComponentKey, Trace> newest = new ConcurrentHashMap<>();

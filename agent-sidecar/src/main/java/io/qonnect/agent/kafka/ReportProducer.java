@@ -354,7 +354,10 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
         }
     }
 
-    /** Handles a failed report, which is sent again later unless there is a newer one for its key. */
+    /**
+     * Queues a failed report to be sent again after the next acknowledged heartbeat. The report is dropped instead if
+     * it is too large, or if a newer report with its key is waiting.
+     */
     private synchronized void failed(String key, LongFunction<@Nullable Report> report, Exception failure) {
         inFlight.remove(key);
         if (failure instanceof RecordTooLargeException) {

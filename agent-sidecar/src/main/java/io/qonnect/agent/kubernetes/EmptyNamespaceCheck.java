@@ -127,7 +127,12 @@ final class EmptyNamespaceCheck {
                 || (!plural.equals("pods") && !metadata.path("ownerReferences").isEmpty());
     }
 
-    /** Returns the name of an object that does not belong to the platform, if there is one. */
+    /**
+     * Returns the name of an object that a user probably created; empty = the cluster's platform created all of them,
+     * as it does in every namespace.
+     *
+     * @param unknown the creation timestamps of the objects to check, by name
+     */
     private Optional<String> findForeign(String namespace, String path, String plural, Map<String, String> unknown)
             throws ApiFailure {
         Map<String, String> pattern = new HashMap<>();

@@ -38,9 +38,10 @@ public final class ExclusiveWorkloadStopper {
     }
 
     /**
-     * Stops all exclusive workloads that are not stopped yet.
+     * Scales to zero all workloads with the label {@link Command#EXCLUSIVE}, which must never run in two clusters.
      *
-     * @param silence identifies the period in which the agent is silent, see {@link FencedWorkloadMarker#stop}
+     * @param silence the last renewal of the agent's Lease, which identifies this outage, see
+     *     {@link FencedWorkloadMarker#stop}
      * @return namespace and name of the workloads stopped by this call
      * @throws ApiFailure the first failure; the other workloads were tried as well
      */
@@ -60,8 +61,8 @@ public final class ExclusiveWorkloadStopper {
     }
 
     /**
-     * Returns whether the watchdog has the rights for the kinds that operators manage. A kind that is not served yet
-     * counts as permitted.
+     * Returns whether the watchdog may list the custom resources that it has to stop, such as Camel K Integrations. A
+     * kind that is not installed counts as permitted.
      */
     public boolean mayStopOperated() throws ApiFailure {
         for (Resource resource : OPERATED) {

@@ -102,8 +102,8 @@ public final class ClusterLinkController {
     }
 
     /**
-     * Accepts the cross-cluster links of an application. Links that come from an older decision than the newest known
-     * one are dropped.
+     * Stores and applies an application's {@link Links}: the Services and other objects that route its calls between
+     * clusters. Links that are older than the stored ones are dropped.
      */
     public void accept(Links links) {
         AppKey application = links.application();
@@ -128,8 +128,8 @@ public final class ClusterLinkController {
     }
 
     /**
-     * Accepts cross-cluster link objects that an earlier agent wrote. These objects are deleted unless the
-     * application's newest links include them.
+     * Registers routing objects, such as Services and EndpointSlices, that a previous agent process left in the
+     * cluster. They are deleted unless the application's newest {@link Links} list them.
      */
     public void found(AppKey application, Collection<ObjectRef> objects) {
         State state = state(application);
@@ -139,8 +139,8 @@ public final class ClusterLinkController {
     }
 
     /**
-     * Called once the exported endpoints have been listed. Until then no endpoints are reported, so the previous report
-     * stays in effect.
+     * Starts reporting the endpoints that other clusters call, once the watches have listed them. An earlier report
+     * would wrongly say that there are none.
      */
     public void listed(Function<AppKey, Map<String, ServiceEndpoints>> endpoints) {
         exports = endpoints;

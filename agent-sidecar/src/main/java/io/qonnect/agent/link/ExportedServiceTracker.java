@@ -85,8 +85,8 @@ public final class ExportedServiceTracker {
     public record Node(String id, Map<String, String> addresses, List<String> podRanges) {}
 
     /**
-     * Stores a Service, or removes it if {@code service} is null. Returns the Service that changed; empty = nothing
-     * changed.
+     * Stores a Service, or removes it if {@code service} is null. Returns the stored or removed Service; empty = there
+     * was none to remove.
      */
     public Optional<Service> service(String id, @Nullable Service service) {
         Service before = service == null ? services.remove(id) : services.put(id, service);

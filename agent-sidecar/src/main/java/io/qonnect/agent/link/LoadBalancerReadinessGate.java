@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * Keeps the calls of one application away from load balancers that have an address but accept no connections yet.
- * Meanwhile a Service keeps its old endpoints, unless those endpoints accept no connections either. Not thread safe.
+ * Meanwhile a Service keeps its old endpoints for as long as they accept connections. Not thread safe.
  */
 final class LoadBalancerReadinessGate {
     /** Number of previously used addresses that are probed for each EndpointSlice. */
@@ -46,7 +46,11 @@ final class LoadBalancerReadinessGate {
         return newest;
     }
 
-    /** Records the newest cross-cluster links, and returns the links to apply. */
+    /**
+     * Returns the links with their EndpointSlices adjusted to avoid load balancers that have not accepted a connection
+     * yet. A Service uses its working load balancers if it has any, and otherwise its previous endpoints. If these fail
+     * too, its new EndpointSlices are left unchanged.
+     */
     Links admit(Links links) {
         newest = links;
         Map<String, List<JsonNode>> replaced = new HashMap<>();

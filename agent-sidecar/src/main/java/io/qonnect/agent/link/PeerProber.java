@@ -73,8 +73,8 @@ public final class PeerProber {
     }
 
     /**
-     * Probes a peer. An address that an application names is probed several times when it is new. A placement waits for
-     * the first result, so that result must not depend on one slow connection.
+     * Measures the latency to a peer. A new address from an application's manifest is probed up to five times in a row.
+     * The first result is used to choose a cluster, so it must not depend on one slow connection.
      */
     private void measure(ProbePeers.Peer peer) {
         int tries = peer.namedByApplication() && !results.containsKey(peer.cluster()) ? FIRST_TRIES : 1;

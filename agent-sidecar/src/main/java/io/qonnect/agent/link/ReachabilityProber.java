@@ -72,8 +72,8 @@ public final class ReachabilityProber {
     }
 
     /**
-     * Accepts the cross-cluster links of an application. Stale links are passed on unchanged, and the
-     * {@link ClusterLinkController} drops them.
+     * Passes an application's {@link Links} on to be applied, and starts probing the new load balancers in them. Stale
+     * links are passed on unchanged, and the {@link ClusterLinkController} drops them.
      */
     public void accept(Links links) {
         AppKey application = links.application();

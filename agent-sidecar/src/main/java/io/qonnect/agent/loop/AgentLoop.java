@@ -135,8 +135,8 @@ public final class AgentLoop {
     }
 
     /**
-     * Called when every watched collection has been listed once. From now on an object that was not seen does not
-     * exist.
+     * Starts reporting and cleaning up, once every watch has received its initial list. Only from then on can the agent
+     * conclude that an object it has not seen does not exist.
      */
     public void listed() {
         listed = true;
@@ -148,7 +148,10 @@ public final class AgentLoop {
         inventoryCleanup.begin();
     }
 
-    /** Accepts a command. A command older than the newest known one is not executed, only reported as stale. */
+    /**
+     * Schedules a command for execution by a worker. A command older than the newest known one is not executed, only
+     * reported as stale.
+     */
     public void command(Command command) {
         ComponentState state = state(command.component());
         Command newest = state.command;
@@ -283,7 +286,7 @@ public final class AgentLoop {
         });
     }
 
-    /** Records that an object of an application was seen. */
+    /** Checks an added or modified object for changes by others, and schedules their correction. */
     public void onObserved(ObjectRef ref, ObjectFingerprint fingerprint) {
         drift.onObserved(ref, fingerprint);
     }
@@ -304,7 +307,7 @@ public final class AgentLoop {
         }
     }
 
-    /** Called when an object with this owner has changed. */
+    /** Re-evaluates the component that owns a changed Kubernetes object, and reports its state if that has changed. */
     public void changed(ObjectOwner owner) {
         if (!listed || owner.isNobody()) {
             return;
@@ -442,7 +445,7 @@ public final class AgentLoop {
         nodes.gone(name);
     }
 
-    /** Called when a pod on this node has changed. */
+    /** Schedules a check of the resources requested on a node, after one of its pods has changed. */
     public void nodeChanged(String name) {
         nodes.changed(name);
     }

@@ -3,7 +3,10 @@ package io.qonnect.agent.loop;
 import io.qonnect.kb.name.AppKey;
 import java.util.function.Supplier;
 
-/** Threads used by the agent's event loop. The simulation has no real ones and runs all tasks in sequence. */
+/**
+ * Threads used by the agent's event loop. Simulation tests implement this interface without threads and run all tasks
+ * in sequence.
+ */
 public interface AgentTaskExecutor {
     /** Runs a task in the event loop's thread as soon as possible. */
     void runInLoop(Runnable task);

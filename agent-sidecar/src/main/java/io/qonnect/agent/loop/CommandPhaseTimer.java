@@ -21,8 +21,8 @@ final class CommandPhaseTimer {
     private long since;
 
     /**
-     * Returns the outcome to report now. The given outcome is adjusted according to how long the command has been in
-     * its current phase.
+     * Returns the outcome to report, given how long the command has had the same result. A denied request counts as a
+     * normal retry for the first ten seconds. A wait for a deletion counts as a problem after a minute.
      */
     CommandOutcome evaluate(CommandOutcome outcome, long now) {
         Phase phase = outcome.phase();

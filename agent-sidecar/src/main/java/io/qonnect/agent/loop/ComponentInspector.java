@@ -68,7 +68,10 @@ final class ComponentInspector {
                 .withWork(BatchJobFinder.running(observed, OwnershipLabeler.owner(key), entry, kept));
     }
 
-    /** Returns when the next stability period of a component's pods ends; {@link Instant#MAX} = none is running. */
+    /**
+     * Returns the next time at which one of the component's pods may have run long enough to count as available;
+     * {@link Instant#MAX} = no pod is waiting for that.
+     */
     Instant nextStabilityEnd(ComponentKey key, InventoryEntry entry, Instant after) {
         List<PodView> pods = Stream.concat(
                         Stream.of(OwnershipLabeler.owner(key)),

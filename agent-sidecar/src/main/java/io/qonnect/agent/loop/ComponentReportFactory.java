@@ -113,8 +113,9 @@ final class ComponentReportFactory {
     }
 
     /**
-     * Returns the report for a command that could not be written to the inventory; null = there is no final result to
-     * report. The report uses the decision stamp of the command, not the stamp in the inventory.
+     * Returns the failure report for a command that was refused or blocked before the agent could record it in the
+     * {@link InventoryEntry}; null = that is not the case. The report refers to the failed command, not to the one
+     * recorded earlier.
      *
      * @param command the last command that was tried
      * @param entry last inventory entry, possibly of an earlier command; null = there is none

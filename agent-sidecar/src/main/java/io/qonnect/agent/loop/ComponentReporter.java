@@ -89,8 +89,8 @@ final class ComponentReporter {
     }
 
     /**
-     * Returns whether all pods are ready and the component only waits for its stability period to end or for its
-     * controller. The end of that period causes no watch event, so the component has to be checked again.
+     * Returns whether all pods are ready but the component is still Progressing, usually because the pods have not run
+     * long enough to count as stable. No watch event marks the end of that wait, so the caller has to schedule a check.
      */
     static boolean isAwaitingStability(ComponentReport report) {
         return report.condition() == CopyCondition.Progressing
@@ -99,9 +99,9 @@ final class ComponentReporter {
     }
 
     /**
-     * Returns whether a report shows only minor progress and may therefore be delayed. Progress is minor if the
-     * decision stamp is the same as in the last report, the condition is still Progressing, and as many pods are
-     * scheduled as before.
+     * Returns whether a report shows only minor progress and may therefore be delayed. That is the case if this report
+     * and the last one are both Progressing, refer to the same command, and agree on the reason and on whether all pods
+     * are scheduled.
      */
     private static boolean isMinorProgress(ComponentReport report, @Nullable ComponentReport last) {
         return last != null

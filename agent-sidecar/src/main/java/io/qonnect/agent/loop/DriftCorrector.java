@@ -55,7 +55,7 @@ final class DriftCorrector {
     private final Set<ComponentKey> due = new HashSet<>();
     private final Map<ComponentKey, DriftNotice> notices = new TreeMap<>();
 
-    /** Decision stamp with which each component was last applied. */
+    /** Identifies the last command applied for each component, to tell a repeated command from a new one. */
     private final Map<ComponentKey, Stamp> stamps = new TreeMap<>();
 
     private final ObservedCluster observed;
@@ -127,18 +127,21 @@ final class DriftCorrector {
         return detector.isOwnedByOtherApplication(component, ref);
     }
 
-    /** Called when the execution of a command begins. */
+    /** Starts tracking a command's objects before they are applied, so that no change by others is missed. */
     void onApplyStarted(Command command) {
         detector.onApplyStarted(command.component(), Reconciler.refs(command));
     }
 
-    /** Called when a command has succeeded. From now on the resulting objects are the expected state. */
+    /**
+     * Makes the result of a successful command the expected state of its objects. Changes by others that the command
+     * reverted, or failed to revert, are noted for the component's reports.
+     */
     void applied(Command command, CommandOutcome outcome) {
         ComponentKey component = command.component();
         List<String> found = new ArrayList<>(outcome.found());
         List<ObjectRef> recreated = detector.applied(component, outcome.left());
-        // recreated objects count as drift only if the decision stamp is unchanged: a command with a newer stamp may
-        // itself have recreated objects that could not be updated
+        // a recreated object shows a deletion by others only if the same command ran again: a new command may itself
+        // recreate objects that cannot be updated
         if (command.stamp().equals(stamps.put(component, command.stamp()))) {
             recreated.forEach(ref -> found.add(ref.text() + " had been deleted"));
         }

@@ -75,9 +75,11 @@ final class NamespaceCleanup {
     }
 
     /**
-     * Called when a component has left the namespace, possibly the last one.
+     * Removes a namespace after a component has left it, provided that the agent created it and no other component runs
+     * in it.
      *
-     * @param forGood whether the component was deleted; otherwise it moved and may come back
+     * @param forGood true if the component was deleted, so the removal starts at once; false if it moved and may come
+     *     back, so the removal waits for the retention period
      */
     void left(String namespace, boolean forGood) {
         if (forGood) {
@@ -124,7 +126,8 @@ final class NamespaceCleanup {
     }
 
     /**
-     * Handles the result of an attempt to remove a namespace, and schedules a retry if needed.
+     * Caches the updated inventory after an attempt to remove a namespace. If the namespace remains and
+     * {@code shouldRetry} is set, schedules another attempt with exponential back-off.
      *
      * @param atLeastMillis minimum delay that the server asked for
      */

@@ -14,8 +14,8 @@ import java.util.OptionalDouble;
 import java.util.TreeMap;
 
 /**
- * Converts nodes to reports: selects the relevant labels, and reads from these labels the node metrics that the
- * Swarmchestrate paper defines.
+ * Converts nodes to reports: selects the relevant labels, and reads from these labels the node's energy use, price and
+ * bandwidth, such as {@code swarmchestrate.tu-berlin.de/price}.
  */
 final class NodeReportFactory {
     private static final String PAPER = "swarmchestrate.tu-berlin.de/";

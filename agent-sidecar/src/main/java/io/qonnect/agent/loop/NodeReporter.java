@@ -48,9 +48,9 @@ final class NodeReporter {
     }
 
     /**
-     * Called when all pods have been listed once, so that the free resources of the nodes are known. Reports every node
-     * at once, before the first heartbeat. When that heartbeat arrives, readers drop the nodes that only an earlier
-     * agent has reported.
+     * Reports every node, once all pods have been listed and the free resources are known. These reports must precede
+     * the first heartbeat: on that heartbeat, consumers of the report topic forget every node that this agent process
+     * has not reported.
      */
     void listed() {
         listed = true;
@@ -71,7 +71,10 @@ final class NodeReporter {
         }
     }
 
-    /** Called when a pod on this node has changed. */
+    /**
+     * Schedules a report of a node after the node or one of its pods has changed. Changes within 250 ms share one
+     * report.
+     */
     void changed(String name) {
         if (listed && !name.isEmpty() && changed.add(name)) {
             taskExecutor.later(BATCH_MILLIS, () -> {
@@ -85,8 +88,8 @@ final class NodeReporter {
     }
 
     /**
-     * Makes sure that a node report follows, which the lead needs to release the capacity that it reserved for the pods.
-     * The nodes that got the pods have either been reported or wait for the next batch, so the other nodes are not sent.
+     * Forces a node report after a component's pods were scheduled. QONNECT's lead process reserves capacity for these
+     * pods until such a report arrives. The nodes with pending changes are reported, or any one node if there are none.
      */
     void podsScheduled() {
         List<String> waiting = changed.stream().filter(nodes::containsKey).toList();

@@ -60,7 +60,9 @@ final class ObsoleteObjectPruner {
     }
 
     /**
-     * Starts the removal of the objects that a component no longer lists, once its newest report allows that.
+     * Starts removing the objects that the component's newest command no longer lists, if it is time. That is normally
+     * when the report {@code seen} is Available. They are also removed after a timeout, or when another application
+     * needs one of them.
      *
      * @param entry the component's inventory entry; null = there is none
      */

@@ -24,10 +24,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles components that an autoscaler may scale to zero ("put to sleep"). A newly placed or updated component is held
- * at one pod until that pod is available, because only a running pod shows whether the code works. After that the
- * component stays Available while it scales to zero and back, unless a pod shows a fault. Used only in the event loop's
- * thread.
+ * Decides when a component that an autoscaler may scale to zero counts as Available. A newly placed or updated
+ * component is held at one pod until that pod is available, because only a running pod shows whether the code works.
+ * After that the component stays Available while it scales to zero and back, unless a pod shows a fault. Used only in
+ * the event loop's thread.
  */
 final class ScaleToZeroController {
     private static final Logger LOG = LoggerFactory.getLogger(ScaleToZeroController.class);

@@ -58,8 +58,8 @@ public final class BatchJobFinder {
     /**
      * Returns the CronJobs and the unfinished Jobs of a component that should run.
      *
-     * @param kept ids of objects that the command keeps for another component, and that stay at an earlier decision
-     *     stamp
+     * @param kept ids of objects that stay only until another component takes them over, and so need not have been
+     *     applied by the newest command
      */
     public static BatchJobStatus running(
             ObservedCluster observed, ObjectOwner owner, InventoryEntry entry, List<String> kept) {
@@ -130,8 +130,8 @@ public final class BatchJobFinder {
         }
         for (ObjectRef ref : observed.workloadsOf(owner)) {
             WorkloadView job = observed.workload(ref);
-            // Only Jobs that the agent applied have a decision stamp annotation. A Job without one is a run of a
-            // CronJob, whether scheduled or started by hand.
+            // The agent sets the annotation qonnect.io/stamp on every Job that it applies. A Job without it is a run of
+            // a CronJob, whether scheduled or started by hand.
             if (job != null && ref.kind().equals("Job") && job.stamp().isEmpty()) {
                 jobs.put(ref.name(), isUnfinished(job));
             }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Derives the condition of a component from its workloads and other objects.
  *
- * <p>A component is Available if every workload has the expected decision stamp and its controller has seen that
+ * <p>A component is Available if every workload was applied by the expected command and its controller has seen that
  * version. In addition, all wanted pods must run the newest revision and have been stable for long enough
  * ({@link StabilityPeriod}), volume claims must be bound, and custom resources must report that they are ready. A
  * component whose objects only need to exist is Available.
@@ -37,7 +37,10 @@ public final class ComponentConditionEvaluator {
     }
 
     /**
-     * Returns the condition and pod counts of a component whose objects are expected to have the given decision stamp.
+     * Returns the condition and pod counts of a component.
+     *
+     * @param stamp identifies the component's newest command; a workload last applied by another command does not count
+     *     as available
      */
     public static ObservedComponentHealth of(
             ObservedCluster observed, ObjectOwner owner, Stamp stamp, Collection<ObjectRef> objects) {

@@ -8,15 +8,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param reason CamelCase code from Kubernetes, such as {@code CrashLoopBackOff}
  * @param message one sentence
- * @param lasting whether the issue will not resolve itself
- * @param pausing whether nothing is wrong and another cluster would not be faster: an image is being pulled, a node is
- *     being added, or a person has paused the rollout
+ * @param lasting whether the failure is permanent, so that waiting will not help
+ * @param pausing whether this is a normal wait, which pauses the component's deadline for becoming available: an image
+ *     is being pulled, a node is being added, or a person has paused the rollout
  */
 public record HealthIssue(String reason, String message, boolean lasting, boolean pausing) {
     /** Reasons with which the kubelet reports a failed image pull. */
     public static final Set<String> FAILED_PULL = Set.of("ErrImagePull", "ImagePullBackOff");
 
-    /** Creates an issue that is not {@link #pausing}. */
+    /** Creates an issue that describes a fault; {@code lasting} says whether the fault is permanent. */
     public HealthIssue(String reason, String message, boolean lasting) {
         this(reason, message, lasting, false);
     }
@@ -34,8 +34,8 @@ public record HealthIssue(String reason, String message, boolean lasting, boolea
     }
 
     /**
-     * Returns the worse of two issues. A lasting issue is worse than a temporary one, and a temporary issue is worse
-     * than a normal wait. If both are equally bad, returns the first.
+     * Returns the worse of two issues. A permanent failure is worse than a temporary one, and a temporary issue is
+     * worse than a normal wait. If both are equally bad, returns the first.
      */
     public static @Nullable HealthIssue worse(@Nullable HealthIssue first, @Nullable HealthIssue second) {
         if (first == null || second == null) {

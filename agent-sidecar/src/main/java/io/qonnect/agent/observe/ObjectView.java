@@ -11,11 +11,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param ref name of the object
  * @param owner owner according to its labels
- * @param stamp decision stamp annotation; empty = none
+ * @param stamp the annotation {@code qonnect.io/stamp}, which identifies the command that last applied the object;
+ *     empty = none
  * @param deleting whether it is being deleted
  * @param health health of the object
  * @param operated the pods that its operator creates; null = the agent knows of no such pods
- * @param issue why it is not Current; null = unknown
+ * @param issue why it is not healthy; null = unknown
  * @param addresses addresses at which users reach it; null = the object is not a load balancer, Ingress or Gateway
  * @param cronJob state of a CronJob; null = the object is not a CronJob
  */
@@ -39,7 +40,10 @@ public record ObjectView(
         Failed
     }
 
-    /** Returns whether an object has a health of its own: a volume claim or a custom resource. */
+    /**
+     * Returns whether a component must wait for this object's status to become healthy, as for a volume claim or a
+     * custom resource. False for built-in workloads, which are judged by their pods.
+     */
     static boolean isWaitedFor(ObjectRef ref) {
         String group = ref.group();
         boolean foreign = group.contains(".") && !group.endsWith(".k8s.io");

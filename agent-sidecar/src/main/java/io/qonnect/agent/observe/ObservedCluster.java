@@ -106,8 +106,8 @@ public final class ObservedCluster {
     }
 
     /**
-     * Removes a workload and returns its last state. The result of a Job that a command created is kept. Jobs of a
-     * CronJob have no decision stamp and are not kept, as their number is unlimited.
+     * Removes a workload and returns its last state. The result of a finished Job is remembered if the agent applied
+     * that Job. Results of a CronJob's Jobs are not, as their number is unlimited.
      */
     public @Nullable WorkloadView workloadGone(ObjectRef ref) {
         WorkloadView before = workloads.remove(ref);
@@ -118,7 +118,7 @@ public final class ObservedCluster {
         return before;
     }
 
-    /** Stores the result of a Job that an earlier agent saw. */
+    /** Restores a Job's result that was recorded before the agent restarted. The Job itself may be deleted by now. */
     public void finished(ObjectRef ref, ObjectOwner owner, JobResult end) {
         HealthIssue failure =
                 end.reason() == null ? null : new HealthIssue(end.reason(), String.valueOf(end.message()), true);

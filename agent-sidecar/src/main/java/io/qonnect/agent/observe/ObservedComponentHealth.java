@@ -18,7 +18,10 @@ public record ObservedComponentHealth(
         int ready,
         int wanted,
         @Nullable HealthIssue issue) {
-    /** Returns whether the deadline for becoming Available is paused. */
+    /**
+     * Returns whether the component is in a normal wait, such as an image pull, which does not count towards its
+     * deadline for becoming Available.
+     */
     public boolean deadlinePaused() {
         return condition == CopyCondition.Progressing && issue != null && issue.pausing();
     }

@@ -124,7 +124,9 @@ public record PodView(
         return new ObjectRef("apps/v1", kind, namespace, controller);
     }
 
-    /** Returns the pod with stability periods that start no earlier than this time. */
+    /**
+     * Returns a copy of the pod whose containers count as running without failure from {@code then} at the earliest.
+     */
     PodView withStableSince(Instant then) {
         return new PodView(
                 owner,
@@ -159,9 +161,11 @@ public record PodView(
     }
 
     /**
-     * Returns the stability periods of the pod's containers, adjusted for the result of the previous pod. The previous
-     * pod matters for Jobs, which replace a failed pod instead of restarting its container. If the previous pod
-     * succeeded, no stability period is required and the list is empty.
+     * Returns how long each container must run before the pod counts as available. A Job replaces a failed pod instead
+     * of restarting its container, so a failure of the previous pod counts like a restart. If the previous pod
+     * succeeded, no wait is needed and the list is empty.
+     *
+     * @param before result of the previous pod; null = there was none
      */
     List<StabilityPeriod> trials(@Nullable PodTermination before) {
         if (before == null) {

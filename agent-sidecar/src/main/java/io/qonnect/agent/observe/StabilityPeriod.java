@@ -60,14 +60,18 @@ public record StabilityPeriod(
         return then.isAfter(since) ? new StabilityPeriod(then, probed, lived, death) : this;
     }
 
-    /** Returns the stability period, taking the result of the previous pod into account. */
+    /**
+     * Returns a period that treats the failure of the previous pod as a crash of this container, which prolongs the
+     * wait. A container that has itself been restarted keeps its period.
+     */
     StabilityPeriod after(PodTermination end) {
         return death != null ? this : new StabilityPeriod(since, probed, end.lived(), end.failure());
     }
 
     /**
-     * Returns when the stability period ends. A restarted container has to run one and a half times as long as its
-     * previous run lasted, since the time until a program crashes varies.
+     * Returns when the container has run long enough to count as stable. A restarted container must run for twice the
+     * minimum plus 1.5 times its previous run, since the time until a crash varies. For example, with a minimum of 4 s,
+     * a container that crashed after 20 s must run for 38 s.
      *
      * @param least minimum period for a container that has no readiness probe
      */

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param ref name of the workload
  * @param owner owner according to its labels
- * @param stamp decision stamp annotation; empty = none
+ * @param stamp the annotation {@code qonnect.io/stamp}, which identifies the command that last applied the workload;
+ *     empty = none
  * @param deleting whether it is being deleted
  * @param observed whether its controller has seen the newest generation
  * @param wanted number of wanted pods
@@ -59,17 +60,20 @@ public record WorkloadView(
                 : new JobResult(complete, failure.reason(), failure.message());
     }
 
-    /** Returns whether its controller has seen the spec that was applied with this decision stamp. */
+    /**
+     * Returns whether the workload was last applied by the command that {@code wantedStamp} identifies, and its
+     * controller has seen that spec. False while the workload is being deleted.
+     */
     boolean settledAt(String wantedStamp) {
         return !deleting && observed && stamp.equals(wantedStamp);
     }
 
     /**
-     * Returns the issue of a workload that is not {@link #settledAt settled}, meaning that its controller has not seen
-     * the wanted decision stamp yet; null = no issue is known. Either a finalizer blocks the workload's deletion, or
-     * the controller cannot start the rollout. For example, if a quota or a webhook refuses the ReplicaSet, the
-     * controller reports the refusal without marking the generation as observed. Lasting failures are ignored, as they
-     * belong to an older revision.
+     * Returns why the workload's controller has not started to roll out the wanted spec; null = unknown. For example, a
+     * quota refuses the new ReplicaSet, or a finalizer blocks the deletion of the old workload. Permanent failures are
+     * ignored, as they belong to an older revision.
+     *
+     * @param wantedStamp identifies the command that applied the wanted spec
      */
     @Nullable
     HealthIssue unsettledAt(String wantedStamp) {

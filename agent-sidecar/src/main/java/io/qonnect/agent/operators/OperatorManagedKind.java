@@ -24,8 +24,9 @@ public interface OperatorManagedKind extends HealthRule {
     record Resource(String apiVersion, String plural) {}
 
     /**
-     * Returns the resources in the order in which the watchdog scales their objects to zero. The operator must run an
-     * exclusive object (allowed in only one cluster at a time) as a Deployment of the same name.
+     * Returns the API resources of this kind, in the order in which the watchdog scales their objects to zero. The
+     * watchdog also scales down the Deployment with each object's name, in case the operator is down. The operator must
+     * therefore run the pods in a Deployment of that name.
      */
     List<Resource> resources();
 

@@ -100,7 +100,7 @@ public final class ApplicationNamespaceManager {
      *
      * @param forGood whether nothing will run in the namespace again. If false, the namespace is kept if administrators
      *     changed its pod security labels, so that their change survives a move
-     * @return whether there is nothing left to remove
+     * @return true if the namespace is gone, is being deleted or belongs to others; false if it is kept for now
      */
     public boolean remove(String name, boolean forGood) throws ApiFailure {
         Optional<JsonNode> namespace = api.namespace(name);

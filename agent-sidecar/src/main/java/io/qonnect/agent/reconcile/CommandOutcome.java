@@ -57,7 +57,10 @@ public record CommandOutcome(
         Refused,
         /** The agent lacks a right, or its credentials were rejected. */
         Denied,
-        /** The component must never run in two clusters and does not run here; only a newer command may start it. */
+        /**
+         * The command is too old to start a component that must never run in two clusters. The component may have been
+         * started elsewhere since, so the agent waits for a newer command.
+         */
         Fenced,
         /** A newer command was executed before; nothing was changed. */
         Stale,

@@ -160,7 +160,10 @@ final class ComponentApplier {
             return blockingOutcome;
         }
 
-        /** Creates the {@link IndependentObjectSelector} together, and removes them from the objects that remain to be applied. */
+        /**
+         * Creates in parallel the objects that depend on no others, such as ConfigMaps and Services. Removes them from
+         * {@code live}, so that they are not applied a second time.
+         */
         private void createIndependent(Map<ObjectRef, Optional<JsonNode>> live) throws ApiFailure {
             List<ObjectNode> marked = IndependentObjectSelector.toCreate(command.objects(), live).stream()
                     .map(object -> objectLabels.mark(object, command.component(), command.stamp()))
@@ -273,9 +276,9 @@ final class ComponentApplier {
         }
 
         /**
-         * Returns whether an earlier attempt has begun to apply this command. That is the case if a live object has the
-         * command's decision stamp, or if the inventory records a Job of the command's generation. The cluster must
-         * have served all of the command's kinds at that time, because nothing is applied otherwise.
+         * Returns whether an earlier attempt has begun to apply this command. That is the case if a live object is
+         * annotated as applied by this command, or if a Job was recorded for this version of the application. The
+         * cluster must have served all of the command's kinds at that time, because nothing is applied otherwise.
          */
         private boolean wasApplied(Collection<Optional<JsonNode>> live) {
             InventoryEntry entry = entry();
@@ -371,9 +374,9 @@ final class ComponentApplier {
         }
 
         /**
-         * Makes the live object's version a precondition of the apply. Also keeps QONNECT's labels off the pod template
-         * of an adopted workload, unless the component is exclusive: pods of an exclusive component must have these
-         * labels.
+         * Makes the live object's version a precondition of the apply. If the workload was adopted from others, its
+         * unchanged pod template stays without QONNECT's labels, so that its pods do not restart. A component that must
+         * never run in two clusters ({@code command.heard()} is set) always gets the labels.
          */
         private void expect(ObjectNode marked, JsonNode live) {
             if (command.heard() == null) {

@@ -28,8 +28,11 @@ public interface ExclusiveComponentWriteGuard {
     boolean hasRecentAck();
 
     /**
-     * Returns whether a command is recent enough to start an exclusive workload that is not running. {@code position}
-     * identifies the last report that QONNECT's lead process had read when it decided on the command.
+     * Returns whether a command may start a workload that must never run in two clusters. The command must have been
+     * issued after the last gap in this agent's heartbeats, because the workload may have been started elsewhere during
+     * the gap.
+     *
+     * @param position the last report of this cluster that the command's sender had read
      */
     boolean isCommandFresh(@Nullable ReportPosition position);
 }

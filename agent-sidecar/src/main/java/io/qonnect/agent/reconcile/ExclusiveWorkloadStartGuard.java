@@ -13,8 +13,8 @@ import io.qonnect.kb.command.Command;
 import java.util.Optional;
 
 /**
- * Allows a workload of an exclusive component to start only when the component certainly runs in no other cluster. The
- * design is explained in docs/decisions.md.
+ * Guards the workloads that must never run in two clusters (exclusive workloads). Such a workload may start only when
+ * it certainly runs nowhere else. The design is explained in docs/decisions.md.
  */
 public final class ExclusiveWorkloadStartGuard {
     private final MemberClusterApi api;
@@ -29,10 +29,9 @@ public final class ExclusiveWorkloadStartGuard {
     }
 
     /**
-     * Returns the reason why a workload of an exclusive component must not be changed now; empty = the workload may be
-     * changed. A workload that is not running may be started only by a command that QONNECT's lead process issued after
-     * this agent's last interruption in reporting. An older command may predate the start of the workload in another
-     * cluster.
+     * Returns why a workload that must never run in two clusters cannot be applied now; empty = it can. Nothing is
+     * applied while Kafka acknowledges no heartbeats. A missing or stopped workload also needs a command issued after
+     * the last gap in the heartbeats, because the workload may have been started elsewhere during the gap.
      */
     Optional<CommandOutcome> obstacle(Command command, AppInventory inventory, ObjectRef ref, Optional<JsonNode> live) {
         if (!permit.hasRecentAck()) {

@@ -27,8 +27,8 @@ final class InventoryWriter {
     }
 
     /**
-     * Records in the inventory the decision stamp and every object that may be created, before the first object is
-     * touched.
+     * Records a command and every object that it may create in the {@link AppInventory}, before the first object is
+     * touched. After a crash, the agent can then still find these objects and reject older commands.
      *
      * @param before last inventory entry of the component; null = there is none
      * @param namespaceMissing whether the namespace is about to be created
@@ -56,7 +56,7 @@ final class InventoryWriter {
         InventoryEntry entry = new InventoryEntry(
                 command.stamp(),
                 command.generation(),
-                // only Run or Stop is stored, so that an older agent can read the inventory entry
+                // only Run or Stop is stored, so that an earlier release of the agent can read the inventory entry
                 runs ? Command.Action.Run : Command.Action.Stop,
                 List.copyOf(mayExist),
                 stays && before != null ? before.goneSince() : null,

@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the single objects of one command, and handles the API server's refusals of those writes. */
+/**
+ * Applies the objects of one command, one at a time. If the API server refuses an update, the writer may recreate the
+ * object, take over conflicting fields, or leave the object unchanged and report that.
+ */
 final class KubeObjectWriter {
     private static final String STAYS = " stays as it is and cannot be made as the command says: ";
 
@@ -50,9 +53,9 @@ final class KubeObjectWriter {
     }
 
     /**
-     * Applies an object with a new decision stamp. If the server refuses the update but would create the object, the
-     * object is deleted and recreated. A volume claim with data is not recreated: it keeps the current values of its
-     * immutable fields, so that the data survives.
+     * Applies an object that this command has not applied before. If the server refuses the update but would create the
+     * object, the object is deleted and recreated. A volume claim with data is not recreated: it keeps the current
+     * values of its immutable fields, so that the data survives.
      */
     JsonNode applyNewStamp(JobApplier apply, ObjectNode marked, @Nullable JsonNode live) throws ApiFailure {
         ObjectRef ref = ObjectRef.of(marked);
@@ -82,8 +85,8 @@ final class KubeObjectWriter {
     }
 
     /**
-     * Applies an object that already has the command's decision stamp. Any difference from the command was made by
-     * somebody else, and {@link #found} names who made it.
+     * Applies an object again for the same command, to revert changes by others. The first apply is not forced, so that
+     * the server's conflict message names who changed which field. That message is added to {@link #found}.
      */
     JsonNode applySameStamp(JobApplier apply, ObjectNode marked, JsonNode live) throws ApiFailure {
         ObjectRef ref = ObjectRef.of(marked);

@@ -129,9 +129,8 @@ final class ObjectRemover {
     }
 
     /**
-     * Returns whether a newer command of the same component has applied the object. Decision stamps of different
-     * components are not compared, because the last component that uses a shared object need not be the one that wrote
-     * it.
+     * Returns whether a newer command of the same component has applied the object. Always false if another component
+     * wrote the object, because the last user of a shared object must be able to delete it.
      */
     private boolean isOfNewerCommand(JsonNode live) {
         return objectLabels.isOf(live, command.component()) && command.stamp().isBelow(objectLabels.stampOf(live));

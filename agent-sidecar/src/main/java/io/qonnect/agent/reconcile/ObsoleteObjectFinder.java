@@ -24,15 +24,15 @@ public final class ObsoleteObjectFinder {
                 .toList();
     }
 
-    /** Returns whether the object is a workload, whose pods take resources while it exists. */
+    /** Returns whether the object is a long-running workload, such as a Deployment. */
     public static boolean isWorkload(ObjectRef ref) {
         return Kind.of(ref.apiVersion(), ref.kind()).filter(Kind::isLongRunning).isPresent();
     }
 
     /**
-     * Returns whether a dropped object may keep serving next to its replacement. A Job may not, as its work would be
-     * done twice. An autoscaler may not, as it would work against the new command. A workload with volume claims may
-     * not, as two workloads must not write to one volume.
+     * Returns whether an object that the newest command no longer lists may stay until its replacement is available. A
+     * Job may not, as its work would be done twice. An autoscaler may not, as it would work against the new command. A
+     * workload with volume claims may not, as two workloads must not write to one volume.
      */
     public static boolean mayKeepServing(ObjectRef ref, InventoryEntry entry) {
         boolean claims = !entry.claimed().isEmpty() || entry.objects().stream().anyMatch(VolumeClaimManager::isClaim);

@@ -33,8 +33,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings a component into the state that its command describes. The decision stamp and every object that may be created
- * are written to the inventory before the first object is touched, so that a crash at any point loses neither.
+ * Brings a component into the state that its command describes. The command and every object that it may create are
+ * recorded in the {@link AppInventory} before the first object is touched, so that the agent can continue after a crash
+ * at any point.
  */
 public final class Reconciler {
     private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
@@ -47,7 +48,7 @@ public final class Reconciler {
     private final ComponentApplier components;
     private final StandInServiceRegistry linked = new StandInServiceRegistry();
 
-    /** Creates a reconciler for which the agent's heartbeats always count as acknowledged. */
+    /** Creates a reconciler that skips the heartbeat checks of {@link ExclusiveComponentWriteGuard}. */
     public Reconciler(MemberClusterApi api, OwnershipLabeler objectLabels) {
         this(api, objectLabels, ExclusiveComponentWriteGuard.ALWAYS);
     }
@@ -264,9 +265,10 @@ public final class Reconciler {
     }
 
     /**
-     * Records that a stopped component is gone, and which volume claims it left behind. The inventory keeps the
-     * component's decision stamp. The API server is first asked directly for remaining pods, since the watch may have
-     * missed a pod and the component starts in another cluster as soon as it is reported gone.
+     * Records that a stopped component is gone, and which volume claims it left behind. The component's entry stays in
+     * the inventory, so that outdated commands are still rejected. The API server is first asked directly for remaining
+     * pods, since the watch may have missed a pod and the component starts in another cluster as soon as it is reported
+     * gone.
      */
     public AppInventory recordGone(ComponentKey component, AppInventory current, Instant since) throws ApiFailure {
         InventoryEntry entry = current.components().get(component.component());
@@ -307,9 +309,8 @@ public final class Reconciler {
     }
 
     /**
-     * Updates a component's inventory entry with the results of its Jobs, or with the fact that a pod has been
-     * available and the component may be scaled to zero. Writes nothing if the inventory entry was changed in the
-     * meantime or the inventory is unreadable.
+     * Replaces a component's inventory entry {@code before} with {@code ended}, for example to store the result of a
+     * Job. Writes nothing if the entry has changed in the meantime or the inventory is unreadable.
      */
     public AppInventory recordResults(
             ComponentKey component, AppInventory current, InventoryEntry before, InventoryEntry ended)

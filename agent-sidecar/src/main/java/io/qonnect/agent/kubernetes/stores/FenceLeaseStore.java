@@ -41,7 +41,7 @@ public final class FenceLeaseStore {
     /**
      * Content of the agent's Lease.
      *
-     * @param beat the newest beat
+     * @param beat the random id of the agent's process, and the number of its newest renewal
      * @param written when it was written, by the clock of the agent's machine
      */
     public record AgentLeaseState(FenceLease beat, Instant written) {}

@@ -17,15 +17,20 @@ public final class ContainerExitDescriber {
             13, "SIGPIPE", 15, "SIGTERM");
 
     /**
-     * Matches the container runtime's error for a command that is not in the image, which is a lasting failure. The
-     * error for a missing mount directory must not match, as that directory may still be created.
+     * Matches the container runtime's error for a command that is not in the image, which no restart can fix. The error
+     * for a missing mount directory must not match, as that directory may still be created.
      */
     private static final Pattern COMMAND_MISSING =
             Pattern.compile("exec: .*(no such file or directory|executable file not found)");
 
     private ContainerExitDescriber() {}
 
-    /** Returns the exit code or signal, the exceeded memory limit, and the last output of the program. */
+    /**
+     * Describes why a container terminated: it ran out of memory, could not be started, or exited with a code.
+     *
+     * @param ended the {@code terminated} state from the container's status
+     * @param lasting whether to report the failure as permanent
+     */
     static HealthIssue exitIssue(PodContainer container, JsonNode ended, boolean lasting) {
         String reason = ended.path("reason").asText();
         String runtimeMessage = abbreviate(ended.path("message").asText());
@@ -48,7 +53,8 @@ public final class ContainerExitDescriber {
     }
 
     /**
-     * Returns the issue of a container that cannot be started. The issue is lasting if the command is not in the image.
+     * Returns the issue of a container that cannot be started. The failure is permanent if {@code lasting} is true or
+     * the container's command is not in the image.
      */
     static HealthIssue notStarted(PodContainer container, String runtimeMessage, boolean lasting) {
         return new HealthIssue(

@@ -133,10 +133,8 @@ public final class KubeObjectViewMapper {
     }
 
     /**
-     * Returns a workload's lasting failure, or the reason why no pod can be created, such as a quota, a webhook or pod
-     * security. While no pod exists, no pod status can show that reason. Only Deployments have the reason in their
-     * status; other workloads report it only in an Event. A paused Deployment is reported as paused, regardless of its
-     * status.
+     * Returns the problem that a workload's conditions show; null = none. The problem is either a failed rollout or
+     * Job, or a refusal to create pods, for example by a quota. A paused Deployment is always reported as paused.
      */
     private static @Nullable HealthIssue failure(JsonNode object, ObjectRef ref) {
         if (ref.kind().equals("Deployment")

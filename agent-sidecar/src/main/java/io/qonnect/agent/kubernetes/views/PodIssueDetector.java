@@ -23,8 +23,8 @@ final class PodIssueDetector {
     private static final Set<String> PERMANENT_REASONS = Set.of("InvalidImageName", "ErrImageNeverPull");
 
     /**
-     * Number of restarts after which a crash counts as lasting. By then the program has had more than two minutes for
-     * its dependencies to appear.
+     * Number of restarts after which a crash loop counts as a permanent failure. By then the program has had more than
+     * two minutes for its dependencies to appear.
      */
     private static final int LASTING_RESTARTS = 5;
 
@@ -95,7 +95,7 @@ final class PodIssueDetector {
 
     /**
      * Returns the scheduler's reason for not scheduling a pod, such as a lack of free nodes or an unbound volume claim.
-     * This issue never counts as lasting, as a new node may resolve it.
+     * This issue never counts as a permanent failure, as a new node may resolve it.
      */
     private static @Nullable HealthIssue unscheduled(JsonNode pod) {
         for (JsonNode condition : pod.path("status").path("conditions")) {

@@ -144,8 +144,9 @@ public final class ListWatch<T> implements Runnable, AutoCloseable {
     }
 
     /**
-     * Handles a request that the API server refused. Like client-go, this method avoids listing the collection again if
-     * possible, since a list is a heavy request for a busy server.
+     * Prepares the next attempt after a failed list or watch request. After a temporary or authorization error, the
+     * watch backs off and resumes from the same resource version, since a list is expensive for a busy server. Any
+     * other error causes a new list.
      */
     private void refused(ApiFailure failure) {
         if (KubeHttp.lacksVersion(failure)) {
@@ -161,8 +162,8 @@ public final class ListWatch<T> implements Runnable, AutoCloseable {
     }
 
     /**
-     * Handles an expired resource version. The first time, the collection is listed again at once; if the new version
-     * also expires before any event arrives, the watch backs off first.
+     * Backs off if the resource version has expired twice with no event in between, so that the collection is not
+     * listed in a tight loop.
      */
     private void expired() {
         if (expired) {
@@ -244,7 +245,10 @@ public final class ListWatch<T> implements Runnable, AutoCloseable {
         return object.path("metadata").path("uid").asText("none");
     }
 
-    /** Handles an event and returns the version to continue from; empty = list again. */
+    /**
+     * Passes a watch event to the sink. Returns the resource version to continue from; empty = list the collection
+     * again.
+     */
     private String handleEvent(JsonNode event) throws ApiFailure {
         JsonNode object = event.path("object");
         switch (event.path("type").asText()) {
@@ -268,8 +272,9 @@ public final class ListWatch<T> implements Runnable, AutoCloseable {
     }
 
     /**
-     * Handles an error event of a watch. After a second error at the same resource version, the collection is listed
-     * again: the next object may be impossible to decode, and only a new list gets past that object.
+     * Throws the error of a watch event, so that the watch is retried. On a second error at the same resource version,
+     * returns an empty version instead, which forces a new list: the next object may be impossible to decode, and only
+     * a new list gets past that object.
      */
     private String handleError(ApiFailure error) throws ApiFailure {
         if (version.equals(lastErrorVersion)) {

@@ -8,9 +8,9 @@ import io.qonnect.kb.record.Json;
 import java.util.Optional;
 
 /**
- * The mark with which the watchdog stops a workload of an exclusive component (allowed in only one cluster at a time):
- * zero replicas, and an annotation with the workload's decision stamp. The workload stays stopped until the agent
- * applies a higher stamp.
+ * Builds and recognizes the patch with which the watchdog stops a workload that must never run in two clusters. The
+ * patch sets zero replicas, and an annotation that names the command that last applied the workload. Only a newer
+ * command may start the workload again.
  */
 public final class FencedWorkloadMarker {
     public static final String FENCED = "qonnect.io/fenced";
@@ -48,7 +48,10 @@ public final class FencedWorkloadMarker {
         return annotation(live, FENCED).equals(PREPARED);
     }
 
-    /** Returns the workload as it is first created: without replicas. */
+    /**
+     * Returns a copy of the workload with zero replicas. The agent creates this copy first, so that the watchdog can
+     * see the workload before any pod starts.
+     */
     public static ObjectNode stopped(ObjectNode workload) {
         ObjectNode stopped = workload.deepCopy();
         stopped.withObject("/metadata").withObject("/annotations").put(FENCED, PREPARED);
@@ -58,11 +61,11 @@ public final class FencedWorkloadMarker {
 
     /**
      * Returns the merge patch that stops a workload; empty = the workload is already stopped. The patch is written once
-     * for each period in which the agent is silent, even if the workload has no replicas. The write changes the
-     * resource version, so an agent that read the workload earlier can no longer start it.
+     * for each outage of the agent, even if the workload has no replicas. The write changes the resource version, so an
+     * agent that read the workload earlier can no longer start it.
      *
      * @param live the workload as read; its version is a precondition
-     * @param silence identifies the silent period by the last renewal of the agent's Lease
+     * @param silence identifies the outage by the last renewal of the agent's Lease
      */
     public static Optional<ObjectNode> stop(JsonNode live, String silence) {
         String mark = annotation(live, OwnershipLabeler.STAMP) + " " + silence;

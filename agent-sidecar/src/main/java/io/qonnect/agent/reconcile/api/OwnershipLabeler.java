@@ -56,9 +56,9 @@ public final class OwnershipLabeler {
     }
 
     /**
-     * Returns the object to apply, with labels and decision stamp added. The pod template gets only the labels that
-     * name the owner. The template gets no stamp, as every new stamp would restart the pods, and no managed-by label,
-     * as a user's selector may refer to that label.
+     * Returns a copy of the object with labels that name its owner, and an annotation that identifies the command
+     * ({@code stamp}). The pod template gets only the owner's labels. The annotation would restart the pods with every
+     * command, and the managed-by label could break a user's selector.
      */
     public ObjectNode mark(JsonNode object, ComponentKey component, Stamp stamp) {
         ObjectNode marked = object.deepCopy();
@@ -107,8 +107,8 @@ public final class OwnershipLabeler {
     }
 
     /**
-     * Returns the metadata patch that removes QONNECT's labels and decision stamp from an object, so that no agent or
-     * watchdog manages the object any more.
+     * Returns the metadata patch that removes QONNECT's labels and the {@link #STAMP} annotation from an object, so
+     * that no agent or watchdog manages the object any more.
      */
     public ObjectNode releasing(JsonNode live, AppKey application) {
         ObjectNode metadata = Json.mapper().createObjectNode();
@@ -215,14 +215,14 @@ public final class OwnershipLabeler {
                 component.application().namespace(), component.application().name(), component.component());
     }
 
-    /** Returns whether a live object was last applied with this decision stamp. */
+    /** Returns whether a live object was last applied by the command that {@code stamp} identifies. */
     public boolean hasStamp(JsonNode live, Stamp stamp) {
         return live.path("metadata").path("annotations").path(STAMP).asText().equals(stamp.text());
     }
 
     /**
-     * Returns the decision stamp with which a live object was last applied; the lowest one if the object has no valid
-     * stamp.
+     * Returns the sequence number ({@link Stamp}) of the command that last applied a live object. Returns
+     * {@link Stamp#NONE}, the lowest one, if the annotation is missing or invalid.
      */
     public Stamp stampOf(JsonNode live) {
         try {

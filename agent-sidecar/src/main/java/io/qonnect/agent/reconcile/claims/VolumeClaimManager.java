@@ -18,9 +18,9 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Handles the persistent volume claims of components, whether listed in their manifests or created by StatefulSets. The
- * volumes hold the only copy of the data, so claims are deleted only when the component is deleted, not when it moves.
- * The reasons are explained in docs/decisions.md.
+ * Finds and deletes the persistent volume claims of components, whether listed in their manifests or created by
+ * StatefulSets. The volumes hold the only copy of the data, so claims are deleted only when the component is deleted,
+ * not when it moves. The reasons are explained in docs/decisions.md.
  */
 public final class VolumeClaimManager {
     private static final String KIND = "PersistentVolumeClaim";

@@ -59,7 +59,8 @@ public final class ObjectAdopter {
     }
 
     /**
-     * Prepares the command's objects so that they can be applied.
+     * Checks all objects to adopt with a dry run, and then removes other field managers from the fields that the
+     * manifests set. The following apply makes the agent the only owner of these fields.
      *
      * @param live the live objects; updated with their new state
      */

@@ -37,9 +37,9 @@ public final class ObjectOwnershipTransfer {
      */
     public static Command effective(Command command, AppInventory inventory) {
         InventoryEntry own = inventory.components().get(command.component().component());
-        // Skip objects that were handed over to other components only if this component already runs at the command's
-        // generation. A stopped component's inventory entry has the generation of its Stop command, so the hand-over
-        // may have happened in an earlier generation.
+        // A repeated command must not take back objects that other components have taken over since. This applies only
+        // while the component runs the same version of the application: for a stopped component, the transfer may date
+        // from an earlier version.
         boolean keepsRunning =
                 own != null && own.action() == Command.Action.Run && own.generation() == command.generation();
         List<ObjectRef> givenUp = own != null && keepsRunning ? own.givenUp() : List.of();
@@ -58,12 +58,14 @@ public final class ObjectOwnershipTransfer {
     }
 
     /**
-     * Returns whether the object belongs to another component that has a higher generation than the command. For
-     * example, a late command of generation 5 must not take back a Service that generation 6 gave to another component.
+     * Returns whether the object belongs to another component that has a newer version of the application (a higher
+     * generation) than the command. For example, a late command of generation 5 must not take back a Service that
+     * generation 6 gave to another component.
      *
      * <p>Generations restart after a restore from a backup, so a higher generation may be a leftover from before the
-     * restore. The higher generation therefore counts only if the other component also has a later decision stamp, or
-     * if the command's component already runs here at the command's generation or a lower one.
+     * restore. The higher generation therefore counts only in two cases. Either the other component's command was
+     * issued later than this one, or this command's component already runs here at the command's generation or a lower
+     * one.
      */
     private static boolean isOwnedByNewerComponent(ObjectRef ref, Command command, AppInventory inventory) {
         InventoryEntry own = inventory.components().get(command.component().component());

@@ -8,10 +8,13 @@ import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies an object, and handles the server's refusal to change a Job's immutable pod template. If no version of the
- * application has changed the Job, the Job keeps its pods and gets only the changes outside the template, as new
- * addresses of its dependencies do not matter once the Job has started. If a new version has changed the Job and the
- * new Job is valid, the old Job is deleted and the next attempt creates the new one.
+ * Applies an object, with special rules for a Job whose immutable pod template would change.
+ *
+ * <p>If the user changed the Job, the old Job is deleted and the next attempt creates the new one. An invalid new Job
+ * leaves the old one in place.
+ *
+ * <p>If only QONNECT changed the template, for example with a new address of a dependency, the Job keeps its template
+ * and pods. The other fields are still applied.
  */
 public final class JobApplier {
     private static final String TEMPLATE = "/spec/template";
@@ -24,7 +27,7 @@ public final class JobApplier {
     /**
      * Creates the applier for one object.
      *
-     * @param marked the object to apply, with labels and decision stamp
+     * @param marked the object to apply, with QONNECT's labels and annotation
      * @param live the live object; null = there is none
      * @param alreadyRan whether the object is a Job that no version of the application has changed since it was created
      */

@@ -51,7 +51,7 @@ public final class ClusterLinkApplier {
         this.application = application;
     }
 
-    /** Adds objects that an earlier agent wrote. */
+    /** Registers objects that a previous agent process wrote, so that {@link #apply} deletes those no longer needed. */
     public void remember(Collection<ObjectRef> found) {
         found.forEach(ref -> written.putIfAbsent(ref, null));
     }

@@ -23,8 +23,8 @@ public final class StandInServiceRegistry {
     private final Map<AppKey, List<JsonNode>> withLocalPods = new HashMap<>();
 
     /**
-     * Records the newest links of an application. Returns whether the new links drop a stand-in (a Service that routes
-     * calls to other clusters), in which case the component has to manage that Service again.
+     * Records which Services of an application now route calls to other clusters. Returns whether any Service has
+     * stopped doing so, in which case its component has to apply its own version of that Service again.
      */
     public synchronized boolean recordLinks(Links links) {
         List<JsonNode> standIns = links.objects().stream()
@@ -42,9 +42,9 @@ public final class StandInServiceRegistry {
     }
 
     /**
-     * Returns a copy of a stand-in (a Service that routes calls to other clusters), changed to select the pods in this
-     * cluster. The selector is taken from the Service that exports those pods to other clusters. Returns empty if there
-     * is no such selector, or if the stand-in already has that selector.
+     * Returns a copy of a Service that routes calls to other clusters ({@code standIn}), changed to select the pods in
+     * this cluster. The selector comes from the Service that exports those pods. Returns empty if there is no such
+     * selector, or if {@code standIn} already has it.
      */
     private static Optional<JsonNode> selecting(JsonNode standIn, Links links) {
         JsonNode name = standIn.at("/metadata/name");

@@ -31,8 +31,8 @@ final class StandInServiceWriter {
     }
 
     /**
-     * Returns the properties of the EndpointSlices on which a stand-in Service depends. The stand-in must be written
-     * again when they change.
+     * Returns the data of a Service's EndpointSlices that affects how the Service is written: addresses and ports for a
+     * headless Service, otherwise IP families. The caller writes the Service again when this value changes.
      */
     static Object dependsOn(JsonNode standIn, List<JsonNode> slices) {
         return isHeadless(standIn) ? subsets(slices) : families(slices);
@@ -58,8 +58,9 @@ final class StandInServiceWriter {
     }
 
     /**
-     * Applies a stand-in, as a dual-stack Service if its slices have another IP family. kube-proxy uses only the slices
-     * in a Service's own IP families, and by default a Service has only the cluster's primary family.
+     * Applies a Service, and makes it dual-stack if none of its EndpointSlices has its primary IP family. kube-proxy
+     * uses only the slices in a Service's own IP families, and by default a Service has only the cluster's primary
+     * family.
      */
     private void writeWithFamilies(ObjectNode standIn, JsonNode live, Set<String> families) throws ApiFailure {
         if (startsWithOneOf(families, live) && startsWithOneOf(families, api.apply(standIn, true))) {
@@ -111,7 +112,7 @@ final class StandInServiceWriter {
     }
 
     /**
-     * Applies a headless stand-in without its selector, and writes its Endpoints object. kube-dns reads only Endpoints,
+     * Applies a headless Service without its selector, and writes its Endpoints object. kube-dns reads only Endpoints,
      * and Kubernetes would overwrite the Endpoints of a Service with a selector. Also deletes the EndpointSlices that
      * Kubernetes generated, as Kubernetes stops updating them once the selector is gone.
      */

@@ -61,7 +61,8 @@ public final class ComponentUpdatePreparer {
     }
 
     /**
-     * Prepares all objects of the command.
+     * Checks an update with dry runs, and then deletes the objects that cannot be updated in place. Also prepares
+     * CronJobs to resume, and takes ownership of server defaults so that the apply can reset them.
      *
      * @param live the live objects; updated with their new state
      * @param created Jobs and volume claims that the command creates
@@ -149,8 +150,9 @@ public final class ComponentUpdatePreparer {
     }
 
     /**
-     * Prepares another attempt to apply an object after the server refused the update but would accept the object as a
-     * new one.
+     * Clears the way for an update that the server refused as invalid. Conflicting fields of other field managers are
+     * taken over first. If that does not help, the object is deleted to be recreated, provided that a dry run accepts
+     * its creation.
      *
      * @return the live object after the preparation; empty = the object has to be created
      */

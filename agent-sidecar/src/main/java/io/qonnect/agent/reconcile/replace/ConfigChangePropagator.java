@@ -21,7 +21,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delivers a changed ConfigMap or Secret to pods for which the kubelet would keep the old content.
+ * Makes pods see the new content of a ConfigMap or Secret in the two cases in which the kubelet keeps the old content:
+ * immutable objects and {@code subPath} mounts.
  *
  * <p>A kubelet stops watching an object once it has seen that the object is immutable. It then serves the cached
  * content to every pod, including new ones, for as long as any pod on its node refers to the name. So when an immutable
@@ -33,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConfigChangePropagator {
     /**
-     * Annotation with the decision stamp at which the content last changed. On a pod template it lists the stamps of
-     * the objects that are mounted with a {@code subPath}.
+     * Annotation that identifies the command that last changed a ConfigMap's or Secret's content. It is copied to pod
+     * templates that mount the object with a {@code subPath}, so that a change restarts their pods.
      */
     private static final String REVISION = "qonnect.io/config-revision";
 

@@ -98,7 +98,7 @@ public final class ConfigHashSalter {
         if (running.equals(plain) || isAdoptedWith(workload, existing, path)) {
             return;
         }
-        // keep the current hash if the workload already has this decision stamp: a deleted Secret is recreated with a
+        // keep the current hash if this command has already applied the workload: a deleted Secret is recreated with a
         // new salt, which must not restart the pods
         boolean applied = !running.isEmpty() && objectLabels.hasStamp(existing, command.stamp());
         String salted = Sha256.hex((plain + " " + salt).getBytes(StandardCharsets.UTF_8))

@@ -23,7 +23,10 @@ public final class StaleServerDefaultsRemover {
 
     private StaleServerDefaultsRemover() {}
 
-    /** Returns whether a manifest changes more of an object than its decision stamp. */
+    /**
+     * Returns whether applying a manifest would change the live object. The annotation {@link OwnershipLabeler#STAMP}
+     * is ignored, as it differs for every new command.
+     */
     static boolean isChanged(JsonNode desiredObject, JsonNode live) {
         ObjectNode same = desiredObject.deepCopy();
         same.withObject("/metadata").remove(List.of("uid", "resourceVersion"));
