@@ -54,17 +54,24 @@ public final class CapacityLedger {
         return capacityOf(cluster).heartbeat(incarnation);
     }
 
-    /** Applies the report of a copy. */
+    /**
+     * Records whether a component's pods are scheduled in the cluster. Scheduled pods let a later node report end the
+     * component's reservation. Pods that lost their nodes get their capacity reserved again.
+     */
     public void component(String cluster, String incarnation, long sequence, ComponentReport report) {
         capacityOf(cluster).component(incarnation, sequence, report);
     }
 
-    /** Opens a reservation, replacing an earlier one for the same copy. */
+    /**
+     * Reserves capacity for a component's pods in a cluster, replacing the component's earlier reservations there.
+     *
+     * @param stamp identifies the decision that starts the pods; reports on older decisions do not end the reservation
+     */
     public void reserve(String cluster, ComponentKey component, Stamp stamp, Resources amount) {
         capacityOf(cluster).reservations().reserve(component, stamp, amount);
     }
 
-    /** Adds to the reservation of a copy. */
+    /** Reserves additional capacity for a component whose resource request grows in a cluster where it already runs. */
     public void reserveMore(String cluster, ComponentKey component, Stamp stamp, Resources more) {
         capacityOf(cluster).reservations().reserveMore(component, stamp, more);
     }
@@ -80,8 +87,8 @@ public final class CapacityLedger {
     }
 
     /**
-     * Releases the reservations of decisions newer than the copy's stamp. Such decisions were appended but never became
-     * effective. Returns whether anything was released.
+     * Releases the component's reservations that were made by decisions newer than {@code stamp}. This undoes decisions
+     * that the leader sent to Kafka but that never took effect. Returns whether anything was released.
      */
     public boolean releaseAbove(String cluster, ComponentKey component, Stamp stamp) {
         return capacityOf(cluster).reservations().releaseAbove(component, stamp);
@@ -96,7 +103,10 @@ public final class CapacityLedger {
         return capacityOf(cluster).reservations().giveUp(component);
     }
 
-    /** Reserves the whole request again for a copy that was given up, because a new version or an operator retries it. */
+    /**
+     * Reserves a component's whole request again when a new version or an operator retries its start. Does nothing
+     * unless {@link #giveUp} has ended the reservation.
+     */
     public void retry(String cluster, ComponentKey component, Stamp stamp, Resources all) {
         capacityOf(cluster).reservations().retry(component, stamp, all);
     }
@@ -140,7 +150,7 @@ public final class CapacityLedger {
         return clusterCapacity == null ? 0 : clusterCapacity.readyNodes();
     }
 
-    /** Returns the capacity available to a component, including what is reserved for it. */
+    /** Returns the cluster's free capacity, plus what {@link #expect} has set aside for the given component. */
     public FreeCapacity freeFor(String cluster, ComponentKey component) {
         ClusterCapacity clusterCapacity = clusters.get(cluster);
         return clusterCapacity == null ? FreeCapacity.NOTHING : clusterCapacity.freeFor(component);

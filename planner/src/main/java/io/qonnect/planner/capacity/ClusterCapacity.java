@@ -64,7 +64,12 @@ final class ClusterCapacity {
                 && (maxCapacity == null || !bound.isEmpty());
     }
 
-    /** Applies a heartbeat. Nodes reported only by earlier agents are removed. Returns whether a reservation ended. */
+    /**
+     * Counts a heartbeat, and removes the nodes that left the cluster while its agent was down. Returns whether a
+     * reservation ended.
+     *
+     * @param incarnation id of the agent process, which changes with every restart
+     */
     boolean heartbeat(String incarnation) {
         nodes.keySet().removeAll(departed.onHeartbeat(incarnation, nodes, ReportedNode::incarnation));
         return reservations.heartbeat();
@@ -80,7 +85,7 @@ final class ClusterCapacity {
         return free(reservations.sum());
     }
 
-    /** Returns the free capacity, including what is reserved for the component. */
+    /** Returns the free capacity, plus what is set aside for the given component's own upcoming start. */
     FreeCapacity freeFor(ComponentKey component) {
         return free(reservations.sumFor(component));
     }

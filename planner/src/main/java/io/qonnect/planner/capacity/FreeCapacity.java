@@ -72,7 +72,9 @@ public record FreeCapacity(Resources sum, Resources largestNode, int nodes, Elas
         return all.fitsIn(sum.maxWith(Resources.ZERO)) && pod.fitsIn(largestNode.maxWith(Resources.ZERO));
     }
 
-    /** Whether anything fits now that did not fit before. */
+    /**
+     * Whether any resource has more room than in {@code before}: in total, on the largest node, or after scaling up.
+     */
     boolean isMoreThan(FreeCapacity before) {
         return !(sum.fitsIn(before.sum)
                 && largestNode.fitsIn(before.largestNode)

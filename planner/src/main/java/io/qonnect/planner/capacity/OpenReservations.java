@@ -16,9 +16,11 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Capacity of one cluster that decisions have assigned and node reports do not include yet. Decisions and reports come
- * from different topics in any order, so this class also stores, for each copy, the stamp up to which the node reports
- * include its pods.
+ * Tracks the capacity of one cluster that is promised to components whose pods the node reports do not show yet.
+ *
+ * <p>Decisions and reports come from different topics, so pods may be reported before the decision that started them is
+ * read. To avoid counting such pods twice, this class remembers for each component the newest decision whose pods the
+ * node reports include.
  */
 final class OpenReservations {
     /**
@@ -28,7 +30,7 @@ final class OpenReservations {
      */
     private static final int BUFFERED_HEARTBEATS = 3;
 
-    /** Open reservations by copy and by the stamp of their decision. */
+    /** The reserved amounts, by component and by the decision ({@link Stamp}) that reserved them. */
     private final Map<ComponentKey, TreeMap<Stamp, Resources>> open = new HashMap<>();
 
     /**
@@ -38,8 +40,8 @@ final class OpenReservations {
     private final Map<ComponentKey, LastReport> scheduledReports = new HashMap<>();
 
     /**
-     * For each copy, the decision stamp up to which the node reports include its pods. The stamp is kept when the pods
-     * are later replaced or deleted.
+     * For each component, the newest decision whose pods are included in the node reports. That decision and older ones
+     * need no reservation.
      */
     private final Map<ComponentKey, Stamp> counted = new HashMap<>();
 
@@ -52,7 +54,7 @@ final class OpenReservations {
      */
     private final Set<ComponentKey> unbound = new HashSet<>();
 
-    /** Copies whose reservation ended at their start deadline, and whose pods have had no nodes since. */
+    /** Components whose reservation {@link #giveUp} has ended. Only these can reserve again through {@link #retry}. */
     private final Set<ComponentKey> givenUp = new HashSet<>();
 
     /** Expected request of components that must stop elsewhere before they start here. */
@@ -62,9 +64,12 @@ final class OpenReservations {
     private long beats;
 
     /**
-     * The position of a report that shows a copy's pods scheduled.
+     * Remembers when a component's pods were reported as scheduled, so that later node reports can be recognized.
      *
-     * @param beats number of heartbeats received before that report
+     * @param stamp the decision that the pods belong to
+     * @param incarnation id of the agent process that sent the report
+     * @param sequence number of the report within that process
+     * @param beats number of heartbeats received before the report
      */
     private record LastReport(Stamp stamp, String incarnation, long sequence, long beats) {}
 
@@ -132,7 +137,7 @@ final class OpenReservations {
         return old != null || wasToReturn;
     }
 
-    /** Ends the reservations of decisions newer than the given stamp. Returns whether there was one. */
+    /** Ends the component's reservations made by decisions newer than {@code stamp}. Returns whether there were any. */
     boolean releaseAbove(ComponentKey component, Stamp stamp) {
         return end(component, reservations -> reservations.tailMap(stamp, false));
     }
@@ -221,7 +226,10 @@ final class OpenReservations {
         count(at -> sequence > at.sequence || !incarnation.equals(at.incarnation));
     }
 
-    /** Applies a heartbeat. Returns whether a reservation ended. */
+    /**
+     * Counts a heartbeat, and ends the reservations of pods that were reported as scheduled at least
+     * {@link #BUFFERED_HEARTBEATS} heartbeats ago. Returns whether the reserved total changed.
+     */
     boolean heartbeat() {
         beats++;
         Resources before = sum();
@@ -242,7 +250,7 @@ final class OpenReservations {
         }
     }
 
-    /** Marks the pods of a copy as included in the node reports, if they were ever shown as scheduled. */
+    /** Ends a component's reservation without waiting for a node report, if its pods were reported as scheduled. */
     void counted(ComponentKey component) {
         LastReport at = scheduledReports.remove(component);
         if (at != null) {

@@ -39,8 +39,10 @@ public record ClusterRecords(
     }
 
     /**
-     * Returns the records as they would be after an operator has changed the registration and the Assess stage has
-     * updated the profile.
+     * Returns these records as they would be after an operator has changed the cluster's registration.
+     *
+     * @param declared the new registration
+     * @param facts the cluster's metric values after the change, such as its price, by metric id
      */
     public ClusterRecords with(ClusterRegistration declared, Map<String, Fact> facts) {
         if (profile == null) {
@@ -54,8 +56,8 @@ public record ClusterRecords(
     }
 
     /**
-     * Returns the records with another registration. If the new registration no longer declares a value, the reading
-     * that the declaration had overridden applies again.
+     * Returns these records with another registration. A metric value in a registration, such as a price, overrides the
+     * value published by a data source. If the new registration drops the override, the published value applies again.
      */
     public ClusterRecords with(ClusterRegistration declared) {
         Map<String, String> old = registration == null ? Map.of() : registration.facts();
@@ -69,7 +71,7 @@ public record ClusterRecords(
         return with(declared, facts);
     }
 
-    /** Returns the facts of the profile; none without a profile. */
+    /** Returns the cluster's metric values, such as its price, by metric id; empty if none were published. */
     public Map<String, Fact> facts() {
         return profile == null ? Map.of() : profile.facts();
     }

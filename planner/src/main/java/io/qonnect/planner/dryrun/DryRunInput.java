@@ -63,7 +63,8 @@ public record DryRunInput(
     }
 
     /**
-     * Returns the application spec (wish) as the Intake stage would accept it. An unchanged spec keeps its generation.
+     * Wraps a spec in the {@link Wish} that submitting it would produce. A changed spec gets the next generation
+     * number. An unchanged spec returns the existing {@code Wish}.
      */
     public Wish accepted(AppKey application, ApplicationSpec wanted) {
         String hash = ApplicationSpecHasher.of(wanted);

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes what the leader would decide, for one spec or for all applications. Runs a separate {@link LeadCore} on the
+ * Computes what the leader would decide, for one spec or for all applications. Runs a separate {@code LeadCore} on the
  * records of the topics, and writes nothing. No I/O; not thread safe.
  *
  * <p>The result may differ from the real decisions: this lead does not know for how long returned clusters have been
@@ -31,7 +31,8 @@ public final class DryRunLead {
     private static final int MAX_SHEETS = 32;
 
     /**
-     * Delay between the time at which the lead notices a silent cluster and the time at which the Assess stage does.
+     * How much later than the leader the Kafka Streams application notices that a cluster is silent. During this time,
+     * the simulated scores still treat a lost cluster as ready.
      */
     private static final Duration ASSESS_LAG = Duration.ofSeconds(20);
 
@@ -78,8 +79,8 @@ public final class DryRunLead {
     }
 
     /**
-     * Plans all applications until they have settled after a change. As in a real federation, the lead learns of a
-     * drain or a loss before the Score stage does, so the lead's first choices use the old score sheets.
+     * Simulates a change, such as a drained or lost cluster, until no application moves any more. As in production, the
+     * leader learns of the change before the clusters are scored again, so its first choices use the old scores.
      *
      * @param changed the input after the change; pass the current input to see what would happen without a change
      */

@@ -15,7 +15,10 @@ final class DryRunLoop {
     /** The time that an agent takes to carry out a command. */
     private static final Duration STEP = Duration.ofSeconds(1);
 
-    /** If the lead's next deadline is within this time, a move counts as in progress. */
+    /**
+     * If the leader's next deadline is within this time, a move counts as in progress, and postponed scoring keeps
+     * waiting.
+     */
     private static final Duration MOVE_TIMEOUT = Duration.ofSeconds(30);
 
     private static final Duration MEASURE_EVERY = Duration.ofSeconds(30);

@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Simulates the Score stage in a dry run: keeps the score sheet of every application up to date with profiles and
- * copies.
+ * Replaces the Kafka Streams scoring stage in a dry run. Computes a new {@link ScoreSheet} for an application when
+ * clusters change or its components move.
  */
 final class ScoreSimulator {
     /**
@@ -38,7 +38,7 @@ final class ScoreSimulator {
     private final Map<AppKey, Decision> decisions;
     private @Nullable MoveTargetPrefilter prefilter;
 
-    /** Creates a model with the profiles and copies of the dry run's input, and without application specs. */
+    /** Creates a simulator that knows the input's clusters and decisions. Add applications with {@link #wish}. */
     ScoreSimulator(DryRunInput dryRunInput, Instant now) {
         this.now = now;
         decisions = dryRunInput.decisions();

@@ -129,7 +129,11 @@ final class ScoredApplication {
         }
     }
 
-    /** Handles a change that affects only the capacity of a cluster. */
+    /**
+     * Marks a component for scoring if a change of the cluster's capacity decides whether the component fits there.
+     *
+     * @param more whether capacity was freed; if so, a cluster that was left out as full is scored again
+     */
     void onCapacityChanged(String cluster, Capacity before, Capacity after, boolean more) {
         needs.forEach((component, need) -> {
             boolean capacityFreed =
@@ -184,8 +188,9 @@ final class ScoredApplication {
     }
 
     /**
-     * Handles a change of a cluster's profile, other than its capacity. If the cluster is infeasible both before and
-     * after the change, only a pending application is rescored, because its rejection reasons may change.
+     * Marks the components for scoring that can run in a changed cluster, or could before the change. If some component
+     * is waiting for a cluster, all are marked, because the reasons for rejecting the cluster may have changed.
+     * Capacity changes go to {@link #onCapacityChanged} instead.
      */
     void profileChanged(@Nullable ClusterProfile before, ClusterProfile after) {
         offers.clear();
@@ -219,8 +224,9 @@ final class ScoredApplication {
     }
 
     /**
-     * Whether the application needs a new score sheet. To save time, scoring is skipped if no component is pending or
-     * could move to a better cluster, unless the values in the lead's current sheet are outdated.
+     * Whether the application must be scored again. Some input must have changed since it was last scored. To save
+     * time, the change must also matter: the leader needs up-to-date scores, a component is waiting for a cluster,
+     * round-trip times affect the placement, or a component could move.
      */
     boolean isDue(MoveTargetPrefilter prefilter, Map<String, ClusterProfile> profiles) {
         if (due.isEmpty() || unchanged) {

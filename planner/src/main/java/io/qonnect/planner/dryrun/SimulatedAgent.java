@@ -99,7 +99,7 @@ final class SimulatedAgent {
         return heard && heartbeat != null && heartbeat.apiServerReachable();
     }
 
-    /** Whether a copy serves, and is Available by the last report. */
+    /** Whether the copy is in state Serving, its cluster works, and the agent last reported it as Available. */
     boolean serves(ComponentKey component, Copy copy) {
         ComponentReport last = copies.get(component);
         return applies()
@@ -159,7 +159,7 @@ final class SimulatedAgent {
         return heartbeat == null ? List.of() : List.of(Report.of(INCARNATION, ++sequence, heartbeat));
     }
 
-    /** Returns the last measurements as if they were repeated now. */
+    /** Returns a new report that repeats the real agent's last measured round-trip times; empty if there are none. */
     List<Report> measurements() {
         return network == null ? List.of() : List.of(Report.of(INCARNATION, ++sequence, network));
     }

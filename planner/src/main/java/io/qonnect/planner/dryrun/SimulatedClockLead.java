@@ -55,7 +55,10 @@ final class SimulatedClockLead {
     private final boolean massFailure;
     private long nanos;
 
-    /** Creates a lead from the dry run's input and grants the lead a term. The lead has no application specs yet. */
+    /**
+     * Replays the dry run's clusters and decisions into a new {@link LeadCore}, and makes it the leader. Application
+     * specs are passed in later.
+     */
     SimulatedClockLead(DryRunInput dryRunInput, Instant now) {
         this.dryRunInput = dryRunInput;
         this.start = now;
@@ -112,8 +115,8 @@ final class SimulatedClockLead {
     }
 
     /**
-     * Feeds the lead the newest decision of each application, as refreshed records like those that are appended before
-     * the log is trimmed.
+     * Replays the newest decision of each application into the simulated leader. The decisions are renumbered as
+     * consecutive records of one previous leader, because the decision log must have no gaps.
      */
     private void readDecisions() {
         long epoch = dryRunInput.epoch() + 1;
@@ -190,7 +193,10 @@ final class SimulatedClockLead {
         reports.forEach(report -> feed(new LeadInput.ReportRead(cluster, report)));
     }
 
-    /** Handles an input. Appended decisions are read back at once. */
+    /**
+     * Passes an input to {@link LeadCore} and answers in place of Kafka. Appended decisions are acknowledged and read
+     * back at once, and requests to read a cluster's reports complete at once.
+     */
     void feed(LeadInput input) {
         List<LeadEffect> own = core.handle(new InputArrival(nanos, start.plus(elapsed())), input);
         effects.addAll(own);

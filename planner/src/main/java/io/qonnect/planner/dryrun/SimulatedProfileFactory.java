@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Derives modified cluster profiles, as the Assess stage would publish them. */
+/** Derives the {@link ClusterProfile} that a cluster would have after a simulated change, such as its loss. */
 final class SimulatedProfileFactory {
     private SimulatedProfileFactory() {}
 

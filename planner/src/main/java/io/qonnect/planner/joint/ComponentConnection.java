@@ -11,14 +11,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection between two components that affects their placement, either because its round-trip time counts or
- * because some clusters have no network path for its calls.
+ * Calls from one component to another that affect where both are placed. Either the round-trip time matters, or some
+ * pairs of clusters have no network path for the calls.
  *
- * @param from index of the consumer
- * @param to index of the provider
+ * @param from index of the calling component
+ * @param to index of the called component
  * @param limit the connection's {@code maxLatency}; null = none
- * @param ways the network paths that are missing for the calls; null = none is missing
- * @param heard whether the measurements for the current clusters are up to date
+ * @param ways the pairs of clusters between which the calls cannot be routed; null = none
+ * @param heard whether the round-trip measurements of the components' current clusters are up to date
  * @param cautious whether new clusters are rated with their worst-case round-trip time, so that measurement noise
  *     causes no move
  */
@@ -96,7 +96,12 @@ record ComponentConnection(
         return cost + (exceeds(millis) ? PlacementCost.PREFERRED : 0);
     }
 
-    /** Returns why calls from the consumer's cluster do not reach the provider's; null = no known obstacle. */
+    /**
+     * Returns why calls cannot be routed from one cluster to another; null = no known obstacle.
+     *
+     * @param consumer index of the calling cluster
+     * @param provider index of the called cluster
+     */
     @Nullable
     String whyNoPath(int consumer, int provider) {
         return ways == null || consumer == PlacementOption.NOWHERE || provider == PlacementOption.NOWHERE
@@ -104,7 +109,10 @@ record ComponentConnection(
                 : ways.between(table.clusters().get(consumer), table.clusters().get(provider));
     }
 
-    /** Whether a round-trip time violates a Required limit, or is unknown (NaN) where unknown ones are excluded. */
+    /**
+     * Whether a round-trip time rules out a placement. It does if it exceeds a Required {@code maxLatency}. An unknown
+     * time (NaN) exceeds every limit, and is also ruled out by {@code whenUnknown: Exclude}.
+     */
     boolean forbids(double millis) {
         return (limit != null && !limit.preferred() && exceeds(millis))
                 || (Double.isNaN(millis) && table.excludesUnknown());

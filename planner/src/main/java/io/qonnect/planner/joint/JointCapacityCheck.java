@@ -62,7 +62,7 @@ final class JointCapacityCheck implements PlacementSearch.CapacityCheck, Cluster
         return true;
     }
 
-    /** Returns the clusters that were closed or too full in any check so far. */
+    /** Returns the clusters that have failed any check so far, for example because they are full or cordoned. */
     Set<String> rejectingClusters() {
         return rejectingClusters;
     }

@@ -23,10 +23,16 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the clusters of all components of an application at once. The goals are, in order of priority: the most
- * components placed within their Required limits, the most preferred tiers, the fewest violated Preferred limits, and
- * the highest sum of all scores minus the losses for round-trip times. A component that is not forced to leave its
- * cluster moves only if its {@link MovePolicy} allows the move.
+ * Chooses the clusters of all components of an application at once. The goals are, in order of priority:
+ *
+ * <ol>
+ *   <li>Place as many components as possible without violating a Required limit, such as {@code maxLatency}.
+ *   <li>Use the tiers (cloud, fog or edge) that the components prefer.
+ *   <li>Violate as few Preferred limits as possible.
+ *   <li>Maximize the sum of the clusters' scores, minus a penalty for the round-trip times between components.
+ * </ol>
+ *
+ * <p>A component that can stay in its cluster moves only if its {@link MovePolicy} allows the move.
  */
 public final class JointClusterSelector {
     private final List<JointPlacementComponent> members;
@@ -37,17 +43,19 @@ public final class JointClusterSelector {
     private final double minImprovement;
 
     /**
-     * The result of a joint placement.
+     * The clusters chosen for the components of one application.
      *
-     * @param picks by component; a component without a valid placement has none
-     * @param waitsFor clusters whose lack of capacity may have changed the choice
+     * @param picks the choice by component name; a component without a valid placement has no entry
+     * @param layout checks and explains the round-trip times between the chosen clusters
+     * @param waitsFor clusters that were full or unavailable, and might otherwise have been chosen
      */
     public record Result(Map<String, SelectionResult> picks, JointPlacement layout, Set<String> waitsFor) {}
 
     /**
      * Creates a selector for the components of one application.
      *
-     * @param members in the order of the spec
+     * @param members the components, in the order of the application spec
+     * @param minImprovementPercent the gain that an optional move must bring
      */
     public JointClusterSelector(
             List<JointPlacementComponent> members,

@@ -72,7 +72,8 @@ public final class JointPlacement {
     }
 
     /**
-     * Describes a violated Required limit or a missing route between a component and one of its providers; null = none.
+     * Describes an outgoing call of the component that cannot work from the given cluster; null = there is none. Such a
+     * call violates a Required latency limit or has no network path.
      */
     public @Nullable String violation(String component, String cluster) {
         return connectionsOf(component, cluster).stream()

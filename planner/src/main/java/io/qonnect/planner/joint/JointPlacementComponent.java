@@ -37,7 +37,7 @@ public record JointPlacementComponent(
         None,
         /** The component moves only if it is forced to leave, as in a drain. */
         IfItMust,
-        /** The component may move to meet a Required limit of a connection. */
+        /** The component may move so that calls meet a Required {@code maxLatency} or get a network path. */
         ForLimits,
         /** The component may move if the application gains enough to justify a move. */
         ForOffers,
@@ -50,8 +50,9 @@ public record JointPlacementComponent(
     }
 
     /**
-     * Returns a pseudo-component that represents an external address. It needs no capacity and is fixed to a
-     * pseudo-cluster named after the address.
+     * Represents a called address outside the application, such as {@code db.example.com:5432}, as a component. The
+     * search can then treat the round-trip time to it like any other. The component needs no capacity, and never leaves
+     * an imaginary cluster named after the address.
      */
     public static JointPlacementComponent at(String address) {
         return new JointPlacementComponent(

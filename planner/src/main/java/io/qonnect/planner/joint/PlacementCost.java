@@ -13,7 +13,7 @@ final class PlacementCost {
     /** The cost of a component without a valid placement, or of a Required limit that stays violated. */
     static final long PENDING = 1L << 51;
 
-    /** The cost of one step down in the order of a component's tiers. */
+    /** The cost of each step down in a component's order of preference for the tiers cloud, fog and edge. */
     static final long TIER = 1L << 42;
 
     /** A cost that exceeds anything a component can gain by changing its tier. */
@@ -32,12 +32,12 @@ final class PlacementCost {
 
     private PlacementCost() {}
 
-    /** Converts a score loss to a cost. */
+    /** Converts a difference between scores, which range from 0 to 1, to a cost. */
     static long of(double score) {
         return Math.round(score * SCORE);
     }
 
-    /** Returns the cost of a candidate's tier and broken limits. */
+    /** Returns a cluster's cost for being in a less preferred tier and for the Preferred limits that it violates. */
     static long ofRank(Candidate candidate) {
         return candidate.tierRank() * TIER + Math.min(MAX_BROKEN, candidate.broken()) * PREFERRED;
     }

@@ -52,10 +52,15 @@ final class PlacementSearch {
     /** For each option, the number of links to already assigned components that forbid the option. */
     private final int[][] conflictCounts;
 
-    /** Version of each cluster's set of components. Starts at 1 and increases with every change. */
+    /**
+     * A change counter for each cluster's assigned components, starting at 1. It invalidates cached capacity checks.
+     */
     private final int[] versions;
 
-    /** For each option, the cluster version at its last capacity check; negated if the component did not fit. */
+    /**
+     * Caches the capacity check of each component and option. The value is the cluster's entry in {@link #versions} at
+     * the time of the check: positive if the component fitted, negative if not.
+     */
     private final int[][] checkedVersions;
 
     private final int[] chosen;

@@ -11,15 +11,18 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The round-trip times between the clusters in which an application may run, and the score loss that each causes. A
- * connection within a cluster loses nothing. A connection over the longest known round-trip time loses the full weight
- * of the {@code latency} objective.
+ * The round-trip times between the clusters in which an application may run, and the score penalty for each. Calls
+ * within a cluster have no penalty. The penalty grows linearly with the round-trip time, up to the weight of the
+ * application's {@code latency} objective.
  */
 public final class RoundTripTimeTable {
-    /** Minimum scale for normalizing round-trip times, in milliseconds, so that those within a site cost little. */
+    /**
+     * The shortest round-trip time that can get the full score penalty, in milliseconds. Without this minimum, 1 ms
+     * would get the full penalty when all clusters are at one site.
+     */
     private static final double MIN_SCALE = 10;
 
-    /** Additional score loss of an unknown round-trip time, on top of the loss of the longest known one. */
+    /** Added to the score penalty of an unknown round-trip time, so that it ranks just below the longest known one. */
     private static final double UNKNOWN_PENALTY = 0.001;
 
     /** Looks up the round-trip times between clusters. */
@@ -83,7 +86,9 @@ public final class RoundTripTimeTable {
                         || c.addresses().stream().anyMatch(called -> called.maxLatency() != null));
     }
 
-    /** Whether round-trip times are weighed as an objective in the current choice. */
+    /**
+     * Whether longer round-trip times lower a placement's score. Limits such as {@code maxLatency} apply either way.
+     */
     public boolean isWeighed() {
         return weight > 0;
     }

@@ -28,11 +28,11 @@ final class AppState {
     @Nullable
     ScoreSheet sheet;
 
-    /** The newest decision: effective, or appended in this leadership term and not yet read back. */
+    /** The newest decision on the application. It may be one that this leader has sent but not yet read back. */
     @Nullable
     Decision decision;
 
-    /** Clusters on which the newest generation failed, with the reason, by component. */
+    /** Why the newest application version failed to run, by component and then by cluster. */
     Map<String, Map<String, String>> failures = Map.of();
 
     /** Whether an operator asked to retry components that were given up. Reset by the next decision. */
@@ -48,12 +48,12 @@ final class AppState {
     final Set<StrayCopy> strays = new HashSet<>();
 
     /**
-     * Clusters that the Score stage was asked to omit from the score sheets of the newest application version, by
-     * component.
+     * For each component, the clusters that could not take it. The leader has asked for a {@link ScoreSheet} without
+     * them, so that the sheet's limited list has room for other clusters.
      */
     Map<String, Set<String>> omittedClusters = Map.of();
 
-    /** Generation and profile offset of the score sheet for which a rescore was last requested. */
+    /** Identifies the {@link ScoreSheet} whose replacement was last requested, to avoid repeating the request. */
     String rescoredSheet = "";
 
     /** Generation for which a DecisionTooLarge event was emitted; -1 = none. */
@@ -76,7 +76,8 @@ final class AppState {
     }
 
     /**
-     * Records a component that a cluster reports as running. Returns whether no decision places the component there.
+     * Remembers a running component as stray if the newest decision does not place it in the reporting cluster. Returns
+     * whether it is stray.
      */
     boolean addIfStray(StrayCopy copy) {
         boolean stray = !isDecided(copy);

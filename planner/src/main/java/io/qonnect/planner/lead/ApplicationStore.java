@@ -81,7 +81,7 @@ final class ApplicationStore {
         return all.get(key);
     }
 
-    /** Returns an application, deleted or not; null = no record of it was ever read. */
+    /** Returns an application's state, and recreates it if {@link #archive} removed it; null = unknown application. */
     @Nullable
     AppState findOrRestore(AppKey key, long nanos) {
         return deleted.containsKey(key) ? state(key, nanos) : all.get(key);
@@ -173,7 +173,7 @@ final class ApplicationStore {
         return deadlines.next().orElse(Long.MAX_VALUE);
     }
 
-    /** Sets the newest decision of an application; null = no decision is left. */
+    /** Stores an application's newest decision and updates the index by cluster; null = the application has none. */
     void decide(AppState state, @Nullable Decision decision, InputArrival arrival) {
         Decision old = state.decision;
         if (old != null) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class ClusterDirectory {
     private final Map<String, ClusterRegistration> registrations = new TreeMap<>();
 
-    /** Networks from the cluster profiles, without overrides from registrations. */
+    /** Each cluster's gateway address from the {@code cluster-profiles} topic. A registration can override it. */
     private final Map<String, ClusterNetwork> profiled = new TreeMap<>();
 
     private final Map<String, ClusterNetwork> networks = new TreeMap<>();
@@ -38,8 +38,8 @@ final class ClusterDirectory {
     }
 
     /**
-     * Applies a cluster's profile. Returns whether the network settings by which other clusters reach this cluster
-     * changed.
+     * Stores the gateway address from a {@link ClusterProfile}. Returns whether this changes how other clusters reach
+     * the cluster.
      */
     boolean profile(ClusterProfile profile) {
         String cluster = profile.cluster();

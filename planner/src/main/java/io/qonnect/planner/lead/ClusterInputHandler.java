@@ -87,9 +87,11 @@ final class ClusterInputHandler {
     }
 
     /**
-     * Handles a decision read from the log, and monitors the clusters of its copies even if they are not registered. If
-     * the decision shows that another leader declared a cluster Lost, that cluster must report its copies again. This
-     * holds even if this replica never saw the cluster silent for long enough.
+     * Updates the monitoring of clusters from another leader's decision. Every cluster in which the decision has a
+     * component is monitored, even if it is not registered.
+     *
+     * <p>A newly Stranded copy shows that the other leader declared its cluster Lost. The cluster's reports then count
+     * as stale, even if this replica never saw the cluster time out.
      */
     List<Event> decided(Instant at, @Nullable Decision before, Decision decision) {
         List<Event> events = new ArrayList<>();
@@ -119,9 +121,9 @@ final class ClusterInputHandler {
     }
 
     /**
-     * Handles an invalid registration record, whose content is ignored. The cluster counts as registered even if the
-     * log has no earlier valid registration, so that a typing error does not evict the cluster's copies. In that case
-     * the cluster's gateway is taken from its profile.
+     * Keeps a cluster registered although its record in the {@code clusters} topic is invalid, so that a typing error
+     * does not evict its components. The previous registration stays in force. If there is none, an empty registration
+     * is used.
      */
     List<Event> refused(Instant at, LeadInput.RegistrationRefused refused) {
         String cluster = refused.cluster();
@@ -175,7 +177,10 @@ final class ClusterInputHandler {
         return List.of();
     }
 
-    /** Searches for stray copies among the reports that were read before the application's first version (wish). */
+    /**
+     * Finds components of a newly read application that run in a cluster where no decision places them. Their reports
+     * could not be checked on arrival, because the application was still unknown.
+     */
     void findStrays(Wish first, long nanos) {
         for (ComponentSpec component :
                 first.wanted().map(ApplicationSpec::components).orElse(List.of())) {
@@ -250,7 +255,7 @@ final class ClusterInputHandler {
         return events;
     }
 
-    /** Called when the reports of a cluster have been read to the end. */
+    /** Marks a cluster's reports as read to the end, and has the applications that use or await it planned again. */
     void caughtUp(String cluster) {
         clusters.readToEnd(cluster);
         clusters.running(cluster).forEach(component -> addIfStray(component, cluster, clusters.nanos()));
@@ -264,7 +269,7 @@ final class ClusterInputHandler {
         applications.markDirtyOn(read.cluster());
     }
 
-    /** Handles an operator's confirmation that the silent clusters are really gone. */
+    /** Declares the timed-out clusters Lost, after an operator has confirmed that a mass failure is real. */
     List<Event> resume(InputArrival arrival) {
         return changes(arrival.at(), liveness.resume(arrival.nanos()));
     }

@@ -23,9 +23,9 @@ final class ClusterReports {
     private static final int BUFFERED_HEARTBEATS = 3;
 
     /**
-     * How long the heartbeats' list of missing kinds is ignored after a copy failed because of a missing kind. A
-     * heartbeat created before the failure does not list that kind yet, and would cause the copy to be retried again
-     * and again.
+     * How long to ignore the missing Kubernetes kinds listed in heartbeats after a component failed for lack of a kind.
+     * A heartbeat sent before the failure does not list that kind yet. The kind would seem to be installed, and the
+     * component would be retried again and again.
      */
     private static final long IGNORE_KINDS_NANOS = 30_000_000_000L;
 
@@ -38,7 +38,7 @@ final class ClusterReports {
     /** Number of heartbeats with a reachable API server since the agent started or the cluster was Lost. */
     private int heartbeatCount;
 
-    /** Kinds that were requested and that the cluster does not serve; null = unknown. */
+    /** Kubernetes kinds that components need and that the cluster's API server does not serve; null = unknown. */
     private @Nullable List<String> missingKinds;
 
     /** Monotonic time until which the missing kinds in heartbeats are ignored; null = they are not ignored. */
@@ -54,10 +54,11 @@ final class ClusterReports {
     private long unreadTo;
 
     /**
-     * A report of a copy.
+     * The agent's last report on one component.
      *
-     * @param unsure whether the cluster has been Lost, or may have been, since the report
-     * @param history history of the copy under the decision stamp of this report
+     * @param incarnation id of the agent process that sent the report
+     * @param unsure whether the report may be stale, because the cluster was or may have been Lost since
+     * @param history summary of all reports on the same command
      */
     record Entry(ComponentReport report, String incarnation, boolean unsure, CopyHistory history) {
         /**
@@ -90,12 +91,15 @@ final class ClusterReports {
         return sequence;
     }
 
-    /** Counts a heartbeat. Returns whether reports from before a silence have just become reliable again. */
+    /**
+     * Counts a heartbeat. Returns true for the one heartbeat which proves that the agent's buffered reports have all
+     * arrived, so that the stored reports are up to date; see {@link #BUFFERED_HEARTBEATS}.
+     */
     boolean countHeartbeat(Heartbeat heartbeat) {
         return heartbeat.apiServerReachable() && !unread && ++heartbeatCount == BUFFERED_HEARTBEATS;
     }
 
-    /** Updates the missing kinds. Returns whether they changed. */
+    /** Stores the Kubernetes kinds that a heartbeat lists as not installed. Returns whether the list changed. */
     boolean updateMissingKinds(Heartbeat heartbeat, long nanos) {
         if (kindsFrom != null && nanos < kindsFrom) {
             return false;

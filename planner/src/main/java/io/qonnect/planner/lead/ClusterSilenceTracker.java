@@ -17,7 +17,10 @@ final class ClusterSilenceTracker {
     private final Map<String, HeartbeatGap> silences = new TreeMap<>();
     private final TreeSet<String> pendingRequests = new TreeSet<>();
 
-    /** Records a heartbeat. Returns whether the presence of a watchdog changed. */
+    /**
+     * Records a heartbeat, which ends the cluster's silence. Returns whether the cluster has gained or lost its
+     * watchdog, the process that stops must-not-run-twice components when the agent is silent.
+     */
     boolean recordHeartbeat(String cluster, Heartbeat heartbeat, long nanos) {
         HeartbeatGap before = silences.put(cluster, new HeartbeatGap(heartbeat, nanos, nanos));
         boolean watched = before != null && before.last().fenceMillis() != null;

@@ -90,8 +90,8 @@ final class ClusterStore implements PlanningContext {
     }
 
     /**
-     * Applies a cluster's profile. Returns whether the network settings by which other clusters reach this cluster
-     * changed.
+     * Stores the gateway address from a {@link ClusterProfile}. Returns whether this changes how other clusters reach
+     * the cluster.
      */
     boolean profile(ClusterProfile profile) {
         return directory.profile(profile);
@@ -107,11 +107,14 @@ final class ClusterStore implements PlanningContext {
         Routes,
         /** The cluster can accept more copies than before. */
         Room,
-        /** Reports from before a silence are reliable again. The cluster may also have more capacity. */
+        /**
+         * The agent's backlog has arrived after an outage or a restart, so the stored reports are up to date again. The
+         * cluster may also have more capacity.
+         */
         Present
     }
 
-    /** Applies a report from a cluster's agent. */
+    /** Stores a report from a cluster's agent. Returns what changed, so that the caller knows what to plan again. */
     Change report(LeadInput.ReportRead read) {
         String cluster = read.cluster();
         Report report = read.report();
@@ -142,7 +145,7 @@ final class ClusterStore implements PlanningContext {
         return more ? Change.Room : Change.Nothing;
     }
 
-    /** Removes the report of a copy that is gone and that the agent has forgotten. */
+    /** Drops a component's last report after a tombstone from the agent, provided that the report says Gone. */
     void forget(String cluster, ComponentKey component) {
         ClusterReports clusterReports = reports.get(cluster);
         ClusterReports.Entry last = clusterReports == null ? null : clusterReports.components.get(component);
@@ -187,7 +190,7 @@ final class ClusterStore implements PlanningContext {
         }
     }
 
-    /** Marks a cluster that another leader declared Lost. */
+    /** Treats a cluster's reports as stale, including those still unread, because another leader declared it Lost. */
     void lostElsewhere(String cluster) {
         ClusterReports clusterReports = reports.get(cluster);
         if (clusterReports != null) {
@@ -211,9 +214,11 @@ final class ClusterStore implements PlanningContext {
     }
 
     /**
-     * Removes the Gone report of a copy after the decision with the given stamp has dropped the copy. Only a report
-     * that is older than that decision is removed. A report with another condition is kept: the copy may still run in a
-     * lost cluster, which may return without reporting the copy again.
+     * Drops a component's last report after a decision has removed the component from the cluster. Only a report that
+     * says Gone is dropped. Otherwise the component may still run in a lost cluster, which may return without reporting
+     * it again.
+     *
+     * @param stamp identifies the removing decision; a report on that decision or a later one is kept
      */
     void forget(String cluster, ComponentKey component, Stamp stamp) {
         ClusterReports clusterReports = reports.get(cluster);

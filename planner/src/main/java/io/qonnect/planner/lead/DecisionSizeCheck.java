@@ -12,7 +12,7 @@ final class DecisionSizeCheck {
     /** Maximum record size of the log minus room for key, headers and framing, in bytes. */
     static final int MAX_BYTES = 4 * 1024 * 1024 - 64 * 1024;
 
-    /** Upper bound for the size of a copy, binding or sentence, excluding its text, in bytes. */
+    /** Bytes allowed in the size estimate for each list entry of a decision. Free text is counted separately. */
     private static final int PART_BYTES = 512;
 
     /** Maximum number of bytes of a character in JSON. */

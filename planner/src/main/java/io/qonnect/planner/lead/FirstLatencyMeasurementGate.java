@@ -7,11 +7,15 @@ import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
- * Delays the placement of a new application version until the clusters have measured the addresses that the version
- * names. Otherwise its components would start in whichever cluster reports first, and then move.
+ * Delays the placement of a new application version until the clusters have measured their round-trip times to the
+ * outside addresses that it calls. Otherwise its components would start in whichever cluster reports first, and then
+ * move.
  */
 public final class FirstLatencyMeasurementGate {
-    /** Maximum wait for measurements. A connection attempt takes up to 2 s, and an older agent never reports one. */
+    /**
+     * Maximum wait for round-trip measurements. It allows for a connection attempt, which takes up to 2 s. The wait
+     * needs a limit because agents of earlier releases never report these measurements.
+     */
     public static final long MAX_WAIT_NANOS = Duration.ofSeconds(5).toNanos();
 
     private FirstLatencyMeasurementGate() {}

@@ -17,9 +17,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the copies that a cluster has yet to start because of a move. The result depends only on a decision and the
- * reports, so a new leader counts the same copies. An Available copy is not counted, because waiting for the steady
- * period or the grace period to end causes no load on its cluster.
+ * Counts the components that are moving to each cluster and still starting there, for {@link MoveLimiter}. A component
+ * stops counting once it is Available in the new cluster, because the rest of the move is only waiting. The count is
+ * derived from decisions and reports, so a new leader gets the same result.
  */
 final class IncomingCopyCounter {
     private final Decision decision;
@@ -33,11 +33,11 @@ final class IncomingCopyCounter {
     }
 
     /**
-     * Counts an application's incoming copies by destination and {@link MoveReason}, for the limit on simultaneous
-     * moves. Every move is counted under Offer, and a move out of a draining cluster is also counted under Drain.
-     * Drains can thus delay moves to better clusters, but not the other way round.
+     * Counts an application's moving components by destination cluster and {@link MoveReason}. Every move counts
+     * towards the limit for optional moves ({@code Offer}). A move out of a draining cluster also counts towards the
+     * limit for drains ({@code Drain}). Drains can thus delay optional moves, but optional moves never delay drains.
      *
-     * @param failures clusters on which components failed, with the reason, by component
+     * @param failures why components failed, by component and then by cluster
      */
     static Map<MoveQueueKey, Integer> of(
             @Nullable Decision decision, Map<String, Map<String, String>> failures, PlanningContext context) {
@@ -60,8 +60,8 @@ final class IncomingCopyCounter {
     }
 
     /**
-     * Returns the clusters that a component is leaving; empty = the component has arrived, or is not moving. The
-     * failover of a Stranded copy does not count as a move.
+     * Returns the clusters that a component is leaving; empty = the component has arrived, or is not moving. A failover
+     * from a lost cluster does not count as a move.
      */
     private List<String> origins(ClusterChoice choice, List<Copy> copies) {
         if (copies.stream().anyMatch(copy -> copy.state() == CopyState.Stranded || hasArrived(copy, choice))) {
@@ -85,8 +85,8 @@ final class IncomingCopyCounter {
     }
 
     /**
-     * Whether an exclusive component has stopped in its old cluster and does not serve in its new cluster yet. Returns
-     * false if the component failed in the new cluster, because the component may never serve there.
+     * Whether a component that must never run twice has stopped in its old cluster and does not serve in its new one
+     * yet. Returns false if the component failed in the new cluster, because it may never serve there.
      */
     private boolean isBetweenClusters(ClusterChoice choice, List<Copy> copies) {
         return !failures.getOrDefault(choice.component(), Map.of()).containsKey(choice.cluster())

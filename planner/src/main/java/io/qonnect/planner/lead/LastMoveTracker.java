@@ -92,8 +92,8 @@ final class LastMoveTracker {
     }
 
     /**
-     * Whether a copy has pods in a cluster other than the chosen cluster. An old entry point that only forwards calls
-     * has no pods and does not count.
+     * Whether a copy still has pods in a cluster that its component is leaving. A copy that remains only so that its
+     * Ingress or load balancer can forward traffic to the new cluster has no pods.
      */
     static boolean isOldWithPods(Copy copy, ClusterChoice choice) {
         return copy.state().runs()

@@ -227,7 +227,7 @@ public final class LeadCore {
         begin(arrival);
     }
 
-    /** Replaces an application's newest decision with its effective decision from the log. */
+    /** Resets an application to its last valid decision read from the log, and marks it for planning. */
     private void adopt(AppKey key, InputArrival arrival) {
         planningLoop.decide(
                 applications.state(key, arrival.nanos()), reducer.decision(key).orElse(null), arrival);
@@ -344,14 +344,16 @@ public final class LeadCore {
         return Math.max(now + 1, Math.min(next, applications.nextDeadline()));
     }
 
-    /** Returns the effective decisions. Only the loop that calls {@link #handle} may read them. */
+    /**
+     * Returns the state built from the {@code decisions} topic. Only the thread that calls {@link #handle} may read it.
+     */
     public DecisionLogReducer decisionLog() {
         return reducer;
     }
 
     /**
-     * Whether commands and placements may be sent: this replica leads, its term's first record was read back, and its
-     * lease is valid.
+     * Whether this replica may write to the command topics and the {@code placements} topic. It must hold a valid
+     * lease, and must have read back its own first record in the decision log, which fences earlier leaders.
      */
     public boolean maySend(long nanos) {
         return leadership.maySend(nanos);

@@ -34,7 +34,7 @@ public record LeadCoreSettings(
     private static final int ATTEMPTS = 3;
     private static final int MOVES_AT_ONCE = 5;
 
-    /** Profile {@code default}: safe for clusters connected by a wide-area network. */
+    /** Returns the settings for {@code QONNECT_PROFILE=default}, whose timeouts are safe on a wide-area network. */
     public static LeadCoreSettings defaults(String systemId, String name) {
         return new LeadCoreSettings(
                 systemId,
@@ -56,7 +56,9 @@ public record LeadCoreSettings(
                 TrimLimits.DEFAULT);
     }
 
-    /** Profile {@code fast}: for a single site and for benchmarks. */
+    /**
+     * Returns the settings for {@code QONNECT_PROFILE=fast}, whose short timeouts suit a single site and benchmarks.
+     */
     public static LeadCoreSettings fast(String systemId, String name) {
         return new LeadCoreSettings(
                 systemId,
@@ -86,7 +88,7 @@ public record LeadCoreSettings(
         return new LeadCoreSettings(systemId, name, leaseTtl, term, liveness, limits, movesAtOnce, trim);
     }
 
-    /** Returns these settings with another default start deadline. */
+    /** Returns these settings with another default for the time that a component may take to start in a cluster. */
     public LeadCoreSettings withStartDeadline(Duration usual) {
         return withCopies(new CopyLimits(
                 usual.toNanos(),

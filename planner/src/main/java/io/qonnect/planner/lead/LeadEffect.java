@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /** An action that {@link LeadCore} requests. Actions are carried out in order. */
 public sealed interface LeadEffect {
     /**
-     * Append to {@code decisions}, after all earlier records, with the producer of the leadership term. The answer is
-     * {@link LeadInput.AppendAcked} or {@link LeadInput.AppendFailed}. The first record of a term is its barrier.
+     * Append a record to the {@code decisions} topic, after all earlier records, with the producer of the current
+     * leadership term. The answer is {@link LeadInput.AppendAcked} or {@link LeadInput.AppendFailed}.
      *
      * @param trace trace of the input that caused the decision; null = start a new trace
      */
@@ -27,12 +27,12 @@ public sealed interface LeadEffect {
     record EndTerm(TermEnd.Reason reason, String detail, long backOffNanos) implements LeadEffect {}
 
     /**
-     * Delete the records of {@code decisions} below the offset {@code before}. The answer is {@link LeadInput.LogStart} or
-     * {@link LeadInput.TrimFailed}.
+     * Delete the records of the {@code decisions} topic below the offset {@code before}. The answer is
+     * {@link LeadInput.LogStart} or {@link LeadInput.TrimFailed}.
      */
     record Trim(long before) implements LeadEffect {}
 
-    /** Send a request to {@code rescore}. */
+    /** Write to the {@code rescore} topic to ask for other candidate clusters, because no listed one can be used. */
     record RequestRescore(RescoreRequest rescore) implements LeadEffect {}
 
     /**
@@ -41,7 +41,7 @@ public sealed interface LeadEffect {
      */
     record ReadReports(String cluster, long askedNanos) implements LeadEffect {}
 
-    /** Send an event to {@code events}. */
+    /** Write an event for operators to the {@code events} topic. */
     record EmitEvent(Event event) implements LeadEffect {}
 
     /** Deliver {@link LeadInput.EndOfBatch} at this monotonic time at the latest. Replaces the previous request. */

@@ -17,22 +17,28 @@ import org.jspecify.annotations.Nullable;
  * offset order per partition. Inputs are never revoked.
  */
 public sealed interface LeadInput {
-    /** A record of {@code applications}. */
+    /** An accepted version of an application, or its deletion, read from the {@code applications} topic. */
     record WishRead(int partition, Wish wish) implements LeadInput {}
 
-    /** A record of {@code clusters}. A null registration is a tombstone: the cluster was removed. */
+    /** A cluster's registration, read from the {@code clusters} topic; null = the cluster was removed. */
     record RegistrationRead(String cluster, @Nullable ClusterRegistration registration) implements LeadInput {}
 
-    /** An invalid record of {@code clusters}. The previous registration stays in force. */
+    /** An invalid record in the {@code clusters} topic. The previous registration stays in force. */
     record RegistrationRefused(String cluster) implements LeadInput {}
 
-    /** A record of {@code cluster-profiles}. Every partition holds all profiles, so one is enough. */
+    /**
+     * A cluster's declared and measured properties, read from the {@code cluster-profiles} topic. Every partition holds
+     * all clusters, so reading one partition is enough.
+     */
     record ProfileRead(ClusterProfile profile) implements LeadInput {}
 
-    /** A record of {@code service-levels}. Only records that are written while this process runs are read. */
+    /**
+     * A measurement of a component, such as its response time, read from the {@code service-levels} topic. Only records
+     * that are written while this process runs are read.
+     */
     record ServiceLevelRead(ServiceReading reading) implements LeadInput {}
 
-    /** A record of {@code score-sheets}. */
+    /** The ranking of clusters for each component of an application, read from the {@code score-sheets} topic. */
     record SheetRead(ScoreSheet sheet) implements LeadInput {}
 
     /**
@@ -53,7 +59,9 @@ public sealed interface LeadInput {
      */
     record ReportForgotten(String cluster, ComponentKey component) implements LeadInput {}
 
-    /** A tombstone in {@code reports.<cluster>}: the cluster has no cross-cluster links of the application any more. */
+    /**
+     * A tombstone in {@code reports.<cluster>}: the cluster no longer routes cross-cluster calls for the application.
+     */
     record LinksForgotten(String cluster, AppKey application) implements LeadInput {}
 
     /**
@@ -67,12 +75,12 @@ public sealed interface LeadInput {
         }
     }
 
-    /** A record of {@code decisions} that could not be decoded. */
+    /** A record in the {@code decisions} topic that could not be decoded. */
     record DecisionUnreadable(long offset) implements LeadInput {}
 
     /**
-     * This replica won the campaign and holds the leader key. {@link LeadCore} appends the term's first record
-     * (barrier) or ends the term.
+     * This replica won the leader election in etcd. {@link LeadCore} responds by appending a record with the new epoch
+     * to the decision log, which fences earlier leaders. If it cannot lead, it ends the term instead.
      */
     record TermGranted(long epoch, String termId) implements LeadInput {}
 
@@ -98,27 +106,27 @@ public sealed interface LeadInput {
      */
     record LogEnd(long endOffset, long foldedWhenAsked) implements LeadInput {}
 
-    /** Start offset of {@code decisions}. Also the answer to {@link LeadEffect.Trim}. */
+    /** The start offset of the {@code decisions} topic. Also the answer to {@link LeadEffect.Trim}. */
     record LogStart(long offset) implements LeadInput {}
 
     /** The log could not be trimmed. */
     record TrimFailed(String why) implements LeadInput {}
 
     /**
-     * {@code clusters} and {@code cluster-profiles} were delivered up to their end offsets. The end offsets were
-     * requested after this term's first record was acknowledged.
+     * The new leader has read the topics {@code clusters} and {@code cluster-profiles} to their end, which it must do
+     * before deciding. The end offsets were fetched after its first record in the decision log was acknowledged.
      */
     record SharedCaughtUp() implements LeadInput {}
 
     /**
-     * One partition of {@code applications} and {@code score-sheets} was delivered up to its end offsets. The end
-     * offsets were requested after this term's first record was acknowledged.
+     * The new leader has read one partition of the topics {@code applications} and {@code score-sheets} to its end, and
+     * may plan that partition's applications. The end offsets were fetched as for {@link SharedCaughtUp}.
      */
     record PartitionCaughtUp(int partition) implements LeadInput {}
 
     /**
-     * The reports of one cluster were delivered up to their end offsets. The end offsets were requested after this
-     * term's first record was acknowledged.
+     * The new leader has read a cluster's report topic to its end, which it must do before placing components there.
+     * The end offsets were fetched as for {@link SharedCaughtUp}.
      */
     record ReportsCaughtUp(String cluster) implements LeadInput {}
 
@@ -132,7 +140,8 @@ public sealed interface LeadInput {
      * failure. With an application, the command retries the components that failed repeatedly, and clears the record of
      * missed service levels.
      *
-     * @param seen stamp of the decision that the operator saw; null exactly when application is null
+     * @param seen identifies the application's decision that the operator saw; the request is ignored if there is a
+     *     newer one. Null exactly when {@code application} is null
      * @param author who ran the command, for the event; null = unknown
      */
     record ResumeRequested(

@@ -21,8 +21,7 @@ public final class LeadView {
     /** The state of a component as labelled in the metrics, derived from its {@link ComponentProgress}. */
     public enum ComponentState {
         /**
-         * The chosen copy runs the newest application version (wish), serves and is Available, or the component has
-         * done its work.
+         * The newest version of the component serves and is Available in its chosen cluster, or has run to completion.
          */
         AsWished,
         /** No decision has taken the newest application version into account. */
@@ -78,7 +77,7 @@ public final class LeadView {
         return state != null && state.sheet != null && state.sheet.generation() == generation;
     }
 
-    /** Returns the state of each wanted component, by name; empty for a deleted or unknown application. */
+    /** Returns the state of each component in the newest spec, by name; empty for a deleted or unknown application. */
     public Map<String, ComponentState> components(AppKey application) {
         AppState state = applications.find(application);
         Wish wish = state == null ? null : state.wish;

@@ -148,7 +148,10 @@ final class PlanningLoop {
         planUntilStable(arrival, state, leadership, unconfirmed, effects);
     }
 
-    /** Handles a changed cluster registration. */
+    /**
+     * Marks the applications that a changed cluster registration may affect for planning. Also recounts their moves,
+     * because moves out of a draining cluster have their own limit.
+     */
     void registered(String cluster) {
         for (AppKey key : applications.on(cluster)) {
             AppState state = applications.find(key);
@@ -233,7 +236,10 @@ final class PlanningLoop {
         }
     }
 
-    /** Appends the newest decision of an application again; empty = the application has none. */
+    /**
+     * Returns an action that appends an application's newest decision again, so that the older record can be trimmed
+     * from the log; empty = the application has no decision.
+     */
     Optional<LeadEffect> refresh(
             AppKey key, InputArrival arrival, LeadershipStateMachine leadership, Map<Long, AppKey> unconfirmed) {
         AppState state = applications.find(key);
@@ -337,8 +343,9 @@ final class PlanningLoop {
     }
 
     /**
-     * Requests other candidates from the Score stage, once per score sheet and set of full clusters. Each request lists
-     * all full clusters, because Score does not remember earlier requests.
+     * Asks for a new {@link ScoreSheet} without the clusters that are full, so that it lists other candidates. The
+     * request is repeated only if the sheet or the full clusters have changed. Each request names all full clusters,
+     * because it replaces the previous request.
      */
     private void requestRescore(AppState state, PlanningResult plan, List<LeadEffect> effects) {
         if (plan.full().isEmpty() || state.sheet == null || state.wish == null) {

@@ -19,15 +19,24 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Updates capacity reservations for each new decision. A copy that starts reserves its whole request. A copy that grows
- * in place reserves the difference. A copy that stops, is dropped, or only gets a new stamp (as for a new binding)
- * reserves nothing; in the last case, its existing pods are already counted. Each copy's request is also recorded, so
- * that its capacity can be kept if its pods lose their nodes.
+ * Updates the reservations in the {@link CapacityLedger} for each new decision.
+ *
+ * <ul>
+ *   <li>A component that starts in a cluster reserves its whole resource request there.
+ *   <li>A component whose request grows reserves the difference.
+ *   <li>A component that stops in a cluster releases its reservation.
+ *   <li>Other changes, such as a new address to call, reserve nothing, because the pods are already counted.
+ * </ul>
+ *
+ * <p>The total request is also recorded, so that it can be reserved again if the pods lose their nodes.
  */
 final class ReservationUpdater {
     private ReservationUpdater() {}
 
-    /** Applies the next decision. Returns the clusters on which capacity was released. */
+    /**
+     * Reserves and releases capacity for the differences between the application's current decision and {@code next}.
+     * Returns the clusters on which capacity was released.
+     */
     static Set<String> follow(CapacityLedger ledger, AppState state, @Nullable Decision next) {
         AppKey key = state.key;
         Decision old = state.decision;
@@ -81,8 +90,8 @@ final class ReservationUpdater {
     }
 
     /**
-     * Reserves capacity in the target cluster of an exclusive component while the old copy is still stopping. Once the
-     * new copy exists, that copy has a reservation of its own.
+     * Holds capacity in the destination of a component that must stop in its old cluster before it starts in the new
+     * one. Once it starts there, an ordinary reservation takes over.
      */
     private static void expect(
             CapacityLedger ledger,
@@ -103,7 +112,7 @@ final class ReservationUpdater {
         }
     }
 
-    /** Returns the target cluster of each exclusive component that is stopping in order to move, by component. */
+    /** Returns the destination cluster of each component that must finish stopping before it can start there. */
     private static Map<String, String> exclusiveMoveTargets(Decision decision) {
         Map<String, String> clusters = new TreeMap<>();
         for (ClusterChoice choice : decision.choices()) {
@@ -141,7 +150,10 @@ final class ReservationUpdater {
         }
     }
 
-    /** Whether an exclusive copy starts again after its cluster was lost. Its watchdog has stopped its earlier pods. */
+    /**
+     * Whether a component that must never run twice restarts in a cluster that was lost. Its pods were stopped during
+     * the outage, so it needs a new reservation.
+     */
     private static boolean startsAgain(Copy before, Copy now) {
         return before.state() == CopyState.Stranded
                 && before.graceSeconds() != null

@@ -25,8 +25,8 @@ final class RoundTripTimeStore {
     private static final long GRACE = 90_000;
 
     /**
-     * A new measurement replaces the previous measurement only if the difference exceeds both this fraction and the
-     * minimum noise.
+     * Fraction of a round-trip time that counts as jitter. A new measurement replaces the stored one only if it differs
+     * by more than this fraction and by more than {@link #MIN_NOISE_MILLIS}.
      */
     private static final double NOISE_SHARE = 0.1;
 
@@ -46,7 +46,7 @@ final class RoundTripTimeStore {
      */
     private record RoundTripMeasurement(@Nullable RoundTripTime distance, long end) {}
 
-    /** Applies a cluster's registration; null = the cluster is not registered any more. */
+    /** Stores the round-trip times that an operator declared in a cluster's registration; null removes them. */
     void declare(String cluster, @Nullable ClusterRegistration registration) {
         Map<String, RoundTripTime> now = new HashMap<>();
         if (registration != null) {

@@ -9,23 +9,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shrinks a score sheet after a decision, to save memory. All clusters and totals are kept. The score terms are kept
- * only for the best candidates and for the clusters that have a copy. The kept terms are needed to explain a later
- * choice from the same sheet, and to compute the gain of a move.
+ * Shrinks a {@link ScoreSheet} after a decision, to save memory. Every cluster keeps its total score. The breakdown of
+ * that score is kept only for the best clusters and for those that run the component. It is needed there to explain a
+ * later choice and to compute the gain of a move.
  */
 final class ScoreSheetCompactor {
-    /**
-     * Number of best candidates whose score terms are kept. Score includes the terms of equally many candidates in a
-     * score sheet.
-     */
+    /** Number of top-ranked clusters that keep the breakdown of their score, as in a newly computed sheet. */
     private static final int EXPLAINED = 5;
 
     private ScoreSheetCompactor() {}
 
     /**
-     * Returns the reduced score sheet.
+     * Returns the sheet without the score breakdowns that are no longer needed.
      *
-     * @param copies current copies of the components
+     * @param copies where the components run now; these clusters keep their breakdown
      */
     static @Nullable ScoreSheet compact(@Nullable ScoreSheet sheet, List<Copy> copies) {
         if (sheet == null || sheet.components().stream().allMatch(scores -> isReduced(scores, copies))) {

@@ -68,7 +68,7 @@ final class UnavailableCopyDetector {
         deadlines.clear(place);
     }
 
-    /** Returns the events that are due. */
+    /** Returns a warning for each serving copy that has been unavailable for the whole timeout, once per outage. */
     List<Event> advance(InputArrival arrival) {
         List<Event> events = new ArrayList<>();
         for (CopyKey place : deadlines.takeDue(arrival.nanos())) {

@@ -17,11 +17,11 @@ public final class LeadershipStateMachine {
     /** Phase of a replica within a term. */
     public enum Phase {
         Follower,
-        /** The term's first record, its barrier, was appended and not yet read back. */
+        /** Elected. The record that announces the new epoch was sent to the decision log, but not yet read back. */
         Starting,
         /**
-         * The term's first record (barrier) is effective, but the replica has not yet applied all inputs that existed
-         * when the barrier was acknowledged.
+         * The record that announces the new epoch was read back, so earlier leaders are fenced. The replica is still
+         * catching up on its input topics, and does not decide yet.
          */
         Folding,
         Leading
@@ -49,8 +49,11 @@ public final class LeadershipStateMachine {
     }
 
     /**
-     * Starts a term after this replica has won the campaign. Returns why the term cannot begin; empty = the term has
-     * begun, and the caller must append a barrier with the decision stamp {@link #next}.
+     * Starts a leadership term after this replica has won the election. On success, the caller must append the record
+     * that announces the new epoch ({@link Decision#barrier}), numbered by {@link #next}.
+     *
+     * @param granted the new epoch, which must exceed every epoch in the decision log
+     * @return why the term cannot begin; empty = it has begun
      */
     public Optional<TermEnd> granted(long granted, String termId, DecisionLogReducer reducer, long nanos) {
         String logSystem = reducer.systemId().orElse(systemId);
@@ -84,7 +87,7 @@ public final class LeadershipStateMachine {
         return Optional.of(new TermEnd(TermEnd.Reason.EpochFloor, detail));
     }
 
-    /** Returns the stamp of the next record of this term. */
+    /** Returns the epoch and sequence number for the next record that this leader appends. */
     public Stamp next() {
         return new Stamp(epoch, nextSeq);
     }
@@ -102,7 +105,11 @@ public final class LeadershipStateMachine {
         }
     }
 
-    /** Handles a record read from the log. Returns why the term ends, if it does. */
+    /**
+     * Checks whether a record read from the decision log ends this replica's leadership, and if so returns why. It ends
+     * if another leader has taken over, or if readers ignore a record of this leader other than a duplicate. Reading
+     * back this leader's first record completes the phase Starting.
+     */
     public Optional<TermEnd> onDecisionRead(Decision decision, Verdict verdict) {
         if (phase == Phase.Follower) {
             return Optional.empty();
@@ -139,16 +146,16 @@ public final class LeadershipStateMachine {
     }
 
     /**
-     * Called when all inputs that existed when the term's first record (barrier) was acknowledged have been applied,
-     * whether or not the barrier was read back.
+     * Records that the newly elected replica has caught up on its input topics. This is one of the two conditions of
+     * {@link #tryStartLeading}, which may be met in either order.
      */
     public void caughtUp() {
         caughtUp = phase != Phase.Follower;
     }
 
     /**
-     * Enters the phase Leading if the term's first record (barrier) was read back and all inputs are applied. Returns
-     * whether this call changed the phase, which happens once per term.
+     * Enters the phase Leading if this replica has read back its first record in the decision log and has caught up on
+     * its input topics. Returns whether this call changed the phase, which happens once per term.
      */
     public boolean tryStartLeading() {
         if (phase != Phase.Folding || !caughtUp) {
@@ -164,8 +171,10 @@ public final class LeadershipStateMachine {
     }
 
     /**
-     * Handles the end offset of the log. Ends the term if the log ends before records that this replica had already
-     * read when it requested the offset.
+     * Checks the end offset of the decision log for lost records. Returns a reason to give up leadership if the log now
+     * ends before records that this replica has already read.
+     *
+     * @param folded offset up to which this replica had read the log when it requested the end offset
      */
     public Optional<TermEnd> logEnd(long endOffset, long folded, long nanos) {
         answeredAt = nanos;
@@ -175,7 +184,10 @@ public final class LeadershipStateMachine {
                 : Optional.empty();
     }
 
-    /** Evaluates timeouts. Called after each round of inputs, which may not include all available inputs. */
+    /**
+     * Returns a reason to give up leadership if the broker of the decision log has not answered, or has not
+     * acknowledged an append, within the timeout. Called after each batch of inputs.
+     */
     public Optional<TermEnd> advance(long nanos) {
         if (phase == Phase.Follower) {
             return Optional.empty();

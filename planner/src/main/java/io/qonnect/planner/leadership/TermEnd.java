@@ -15,9 +15,9 @@ public record TermEnd(Reason reason, String detail) {
         NewerLog,
         /** The log contains a higher epoch. */
         HigherEpoch,
-        /** The first record (barrier) of this replica's epoch belongs to another term. */
+        /** Another leadership term announced the same epoch in the decision log first. */
         ForeignBarrier,
-        /** A record of this replica's term was read back as not effective. */
+        /** This leader read back one of its own records and found that readers ignore it, for example after a gap. */
         NotEffective,
         /** An append failed, or its outcome is unknown. */
         AppendFailed,

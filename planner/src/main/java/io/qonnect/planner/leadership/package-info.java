@@ -1,4 +1,4 @@
-/** The leadership protocol: the barrier, gapless decisions, the lease guard, and the reasons for which a term ends. */
+/** Decides when an elected replica may act as the leader, and when it must step down. */
 @NullMarked
 package io.qonnect.planner.leadership;
 

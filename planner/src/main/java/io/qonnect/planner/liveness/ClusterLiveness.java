@@ -26,8 +26,8 @@ final class ClusterLiveness {
     private long settled;
 
     /**
-     * While the cluster is Suspected: the time at which all its reports were confirmed as read; {@link Long#MAX_VALUE}
-     * = not yet.
+     * Time at which a Suspected cluster's report topic was read to its end, which rules out consumer lag as the cause
+     * of the silence. {@link Long#MAX_VALUE} until then.
      */
     private long read;
 

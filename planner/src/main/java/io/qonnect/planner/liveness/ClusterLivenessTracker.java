@@ -28,8 +28,8 @@ public final class ClusterLivenessTracker {
     private static final int MAX_DOUBLINGS = 4;
 
     /**
-     * Length of the period without a loss after which earlier losses are forgotten, as a multiple of the shortest hold
-     * time.
+     * A cluster's earlier losses are forgotten once it has stayed up for this many times
+     * {@link LivenessTimes#returningFor}.
      */
     private static final int QUIET_PERIOD_FACTOR = 32;
 
@@ -46,8 +46,8 @@ public final class ClusterLivenessTracker {
     private static final int NEXT_AGENT_FACTOR = 6;
 
     /**
-     * Time until which decisions wait for a new heartbeat from clusters that are known only from heartbeats older than
-     * this process.
+     * Time until which decisions wait for fresh heartbeats after this process has started. Replayed heartbeats do not
+     * show whether a cluster is still alive.
      */
     private long unsureUntil = Long.MIN_VALUE;
 
@@ -73,8 +73,8 @@ public final class ClusterLivenessTracker {
     }
 
     /**
-     * Handles a heartbeat that was written before this process started. Such a heartbeat shows only that the cluster
-     * was alive at some time; a new heartbeat must show that the cluster is still alive.
+     * Records a heartbeat that was written before this process started. It shows only that the cluster was once alive,
+     * so the cluster is Suspected until a fresh heartbeat arrives.
      */
     public void remembered(String cluster, long nanos) {
         add(cluster, nanos);
@@ -102,16 +102,16 @@ public final class ClusterLivenessTracker {
     }
 
     /**
-     * Handles a heartbeat that reports an unreachable API server. The heartbeat counts as silence, but events name the
-     * actual cause.
+     * Records that a cluster's agent cannot reach its API server. The cluster times out as if no heartbeat had arrived,
+     * but the events name this cause.
      */
     public void unanswered(String cluster, long nanos) {
         fails(cluster, "the API server of " + cluster + " has not answered its agent", nanos);
     }
 
     /**
-     * Handles a heartbeat that reports no ready node. As in {@link #unanswered}, the heartbeat counts as silence, but
-     * events name the actual cause.
+     * Records that a cluster has no ready node. The cluster times out as if no heartbeat had arrived, but the events
+     * name this cause.
      */
     public void unready(String cluster, long nanos) {
         fails(cluster, cluster + " has had no ready node", nanos);
@@ -122,7 +122,10 @@ public final class ClusterLivenessTracker {
         member(cluster).recordFailure(what, nanos);
     }
 
-    /** Handles a heartbeat of a cluster that can run pods. */
+    /**
+     * Restarts a cluster's timeout after a healthy heartbeat. Returns the resulting state changes, such as Suspected to
+     * Alive or Lost to Returning.
+     */
     public List<LivenessChange> recordHeartbeat(String cluster, long nanos) {
         add(cluster, nanos);
         ClusterLiveness member = member(cluster);
@@ -167,7 +170,10 @@ public final class ClusterLivenessTracker {
         return changes;
     }
 
-    /** Sets whether the last heartbeat announced a clean shutdown of its agent. */
+    /**
+     * Sets whether the cluster's agent announced a clean shutdown. If so, the timeout until Lost is extended to give
+     * the next agent time to start.
+     */
     public void awaitAgent(String cluster, boolean stops) {
         ClusterLiveness member = members.get(cluster);
         if (member != null) {
@@ -215,8 +221,8 @@ public final class ClusterLivenessTracker {
     }
 
     /**
-     * Returns the silence after which a cluster is Lost. Heartbeat delays are evaluated only once the normal timeout
-     * has passed.
+     * Returns how long a cluster may be silent before it is Lost, in nanoseconds. Once the normal timeout has passed,
+     * {@link HeartbeatDelayTracker} may extend it.
      */
     private long lostAfter(String cluster, ClusterLiveness member, long nanos) {
         long least = (member.awaitsAgent ? NEXT_AGENT_FACTOR : 1) * times.lostAfter();

@@ -14,10 +14,7 @@ public enum ClusterState {
      */
     Returning;
 
-    /**
-     * Whether the cluster does not count as lost, so that its copies are not replaced. A reachable cluster may be
-     * silent at the moment.
-     */
+    /** Whether the state is any but Lost. A Suspected cluster thus counts as reachable, and keeps its components. */
     public boolean reachable() {
         return this != Lost;
     }

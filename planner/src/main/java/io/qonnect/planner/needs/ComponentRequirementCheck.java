@@ -13,8 +13,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds what a cluster lacks to run a component, based on the reports of the cluster's agent. A cluster whose agent
- * reports nothing is not excluded.
+ * Checks that a cluster has the custom resource kinds, operators and Camel Kamelets that a component needs. A cluster
+ * passes if its agent has not reported what is installed.
  */
 public final class ComponentRequirementCheck {
     /** Reason codes for a missing requirement, as written in records. */

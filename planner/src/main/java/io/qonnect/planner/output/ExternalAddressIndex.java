@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Collects the external addresses that the newest application versions name, so that agents can measure the round-trip
- * times to these addresses.
+ * Collects the outside addresses that applications declare they call, such as {@code db.example.com:5432}, so that
+ * agents can measure the round-trip times to them.
  */
 final class ExternalAddressIndex {
     private final Map<AppKey, Set<String>> byApplication = new HashMap<>();

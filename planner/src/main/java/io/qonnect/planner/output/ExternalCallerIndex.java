@@ -13,8 +13,10 @@ final class ExternalCallerIndex {
     private final Map<AppKey, Set<AppKey>> callersByProvider = new HashMap<>();
 
     /**
-     * Sets the applications ({@code hosts}) that an application calls. Returns those that it calls now or called
-     * before, whose cross-cluster links may have to change.
+     * Replaces the set of applications that one application calls.
+     *
+     * @param hosts the applications whose Services it calls now
+     * @return the applications that it calls now or called before, whose cross-cluster routing may have to change
      */
     Set<AppKey> put(AppKey callerApplication, Set<AppKey> hosts) {
         Set<AppKey> before = hosts.isEmpty()

@@ -7,10 +7,10 @@ import io.qonnect.kb.record.Sha256;
 import java.time.Instant;
 
 /**
- * Stamp and hash of the newest Kafka record of a key, to detect whether it is outdated.
+ * A summary of the newest Kafka record of a key, used to decide whether a new record must be sent.
  *
- * @param stamp decision stamp of the record
- * @param hash hash of its content
+ * @param stamp epoch and sequence number of the decision that the record was made from
+ * @param hash hash of the record's content
  */
 record LatestRecord(Stamp stamp, String hash) {
     /** The value for a key that has no record, or whose newest record is a tombstone. */
@@ -20,7 +20,9 @@ record LatestRecord(Stamp stamp, String hash) {
         return Sha256.hex(value).substring(0, 32);
     }
 
-    /** Returns the hash of a placement's content, independent of the decision that produced it. */
+    /**
+     * Hashes a {@link Placement} without its decision's number and time, so that unchanged content is not sent again.
+     */
     static String hash(Placement placement) {
         return hash(Json.bytes(new Placement(
                 placement.component(),

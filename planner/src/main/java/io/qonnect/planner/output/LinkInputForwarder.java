@@ -3,8 +3,8 @@ package io.qonnect.planner.output;
 import io.qonnect.planner.lead.LeadInput;
 
 /**
- * Forwards those inputs of the lead that cross-cluster links depend on to the link reconciler. Decisions are not
- * forwarded here.
+ * Passes to {@link LinkReconciler} the inputs that affect the routing of calls between clusters. Decisions reach it
+ * separately, through {@link LinkReconciler#decision}.
  */
 public final class LinkInputForwarder {
     private LinkInputForwarder() {}

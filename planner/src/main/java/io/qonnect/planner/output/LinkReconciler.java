@@ -37,11 +37,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the cross-cluster links and peers that each cluster needs with the newest records of its command topic, and
- * determines what to send. Every replica feeds the reconciler, but only the replica that may send asks for records. No
- * I/O; not thread safe.
+ * Keeps the networking records in each cluster's command topic up to date. {@link Links} tell an agent how to route
+ * calls between clusters, and {@link ProbePeers} tell it where to measure round-trip times. Every replica feeds the
+ * reconciler, but only the leader asks for the records to send. No I/O; not thread safe.
  *
- * <p>Nothing is sent for an application until its spec and the reports of its clusters are read. Otherwise a new lead
+ * <p>Nothing is sent for an application until its spec and the reports of its clusters are read. Otherwise a new leader
  * would remove endpoints that it merely has not read yet.
  */
 public final class LinkReconciler {
@@ -49,7 +49,7 @@ public final class LinkReconciler {
     private final Map<String, ClusterNetwork> networks = new TreeMap<>();
     private final Map<String, ServiceEndpoints> probes = new HashMap<>();
 
-    /** Clusters whose agents support cross-cluster links. */
+    /** Clusters whose agents announce in their heartbeats that they can apply {@link Links} records. */
     private final Set<String> linkCapableClusters = new HashSet<>();
 
     /** Clusters whose reports were read to their end in this leadership term. */
@@ -64,8 +64,8 @@ public final class LinkReconciler {
     /** Applications whose decision was read before their spec. */
     private final Set<AppKey> unreadWishes = new HashSet<>();
     /**
-     * Applications that other applications call, and whose cross-cluster links are postponed until all unread specs
-     * have been read.
+     * Applications whose routing is not updated until {@link #unreadWishes} is empty. Other applications call them, and
+     * an unread spec may belong to such a caller.
      */
     private final Set<AppKey> postponed = new HashSet<>();
 
@@ -74,7 +74,7 @@ public final class LinkReconciler {
     private final TreeSet<AppKey> dirty = new TreeSet<>();
     private boolean peersDirty;
 
-    /** Handles a record of {@code applications}. */
+    /** Stores a version of an application, whose spec determines the calls to route and the addresses to probe. */
     public void wish(Wish wish) {
         change(wish.application(), application -> application.wish(wish));
         peersDirty |= addressIndex.put(
@@ -82,7 +82,7 @@ public final class LinkReconciler {
                 wish.wanted().map(ApplicationSpec::addresses).orElse(Set.of()));
     }
 
-    /** Handles an effective decision about an application. */
+    /** Stores where an application's components run, so that {@link #next} updates the routing of their calls. */
     public void decision(Decision effective) {
         AppKey key = effective.application();
         if (key != null) {
@@ -90,7 +90,7 @@ public final class LinkReconciler {
         }
     }
 
-    /** Handles a record of {@code clusters}; null = the cluster was removed. */
+    /** Stores the network settings from a cluster's registration; null = the cluster was removed. */
     public void registration(String cluster, @Nullable ClusterRegistration registration) {
         ClusterNetwork before = network(cluster);
         if (registration == null) {
@@ -103,7 +103,10 @@ public final class LinkReconciler {
         }
     }
 
-    /** Handles a record of {@code reports.<cluster>}. */
+    /**
+     * Stores the networking data in an agent's report: whether the agent can route calls between clusters, the
+     * endpoints of an application's Services, and the address at which other agents probe it.
+     */
     public void report(String cluster, Report report) {
         Heartbeat heartbeat = report.heartbeat();
         if (heartbeat != null
@@ -120,23 +123,28 @@ public final class LinkReconciler {
         }
     }
 
-    /** Called when a cluster no longer reports cross-cluster links of an application. */
+    /** Drops the endpoints and routes that a cluster reported for an application, after a tombstone from its agent. */
     public void forgotten(String cluster, AppKey key) {
         change(key, application -> application.report(cluster, null));
     }
 
-    /** Called when the reports of a cluster have been read to the end. */
+    /** Marks a cluster's reports as read to the end, so that records which depend on its endpoints can be sent. */
     public void caughtUp(String cluster) {
         caughtUp.add(cluster);
         touch(cluster);
     }
 
-    /** Handles the start of a leadership term, in which all reports must be read to their end again. */
+    /**
+     * Holds records back after this replica was elected, until {@link #caughtUp(String)} is called for their clusters.
+     */
     public void termStarts() {
         caughtUp.clear();
     }
 
-    /** Handles the newest record of a key of {@code commands.<cluster>}; a null value is a tombstone. */
+    /**
+     * Notes a record read from {@code commands.<cluster>}; a null value is a tombstone. Unless it is the record that
+     * this replica expects to read back, {@link #next} checks the key again and corrects it if needed.
+     */
     public void tail(String cluster, String key, byte @Nullable [] value) {
         List<String> place = List.of(cluster, key);
         Deque<String> own = unread.get(place);
@@ -152,8 +160,8 @@ public final class LinkReconciler {
     }
 
     /**
-     * Handles a new command topic. The topic is assumed to be empty, because it may replace an earlier topic of the
-     * same name.
+     * Forgets what a cluster's command topic held, so that its records are sent again. Called for a new topic, which
+     * may replace a deleted one of the same name.
      */
     public void commandTopic(String cluster) {
         newest.values().forEach(byCluster -> byCluster.remove(cluster));
@@ -161,12 +169,12 @@ public final class LinkReconciler {
         touch(cluster);
     }
 
-    /** Handles a record that was not sent, or whose outcome is unknown. The record for that key will be sent again. */
+    /** Makes {@link #next} send a record's key again, after the send failed or its outcome is unknown. */
     public void failed(LinkRecord record) {
         forgetSent(List.of(record.cluster(), record.recordKey()));
     }
 
-    /** Called when this replica may no longer send. Afterwards, only records that were read back count as sent. */
+    /** Treats all records that were sent but not read back as failed. Called when this replica may no longer send. */
     public void reset() {
         List.copyOf(unread.keySet()).forEach(this::forgetSent);
     }
@@ -239,9 +247,10 @@ public final class LinkReconciler {
     }
 
     /**
-     * Whether enough is known about a copy to plan its application's cross-cluster links. Normally the reports of the
-     * copy's cluster must have been read to the end, because they contain the endpoints. The reports are not needed for
-     * a Retired copy, or for a Stranded copy whose replacement serves or whose cluster was removed.
+     * Whether the routing of calls can be planned without waiting for more reports from a copy's cluster. Normally
+     * those reports must be read to the end, because they contain the copy's endpoints. There is no need to wait if the
+     * copy is being removed (Retired). If its cluster is lost (Stranded), the wait ends when a replacement serves or
+     * the cluster is unregistered.
      */
     private boolean isKnown(LinkedApplication application, Copy copy) {
         if (caughtUp.contains(copy.cluster()) || copy.state() == CopyState.Retired) {
@@ -289,8 +298,8 @@ public final class LinkReconciler {
     }
 
     /**
-     * Returns the network of a cluster. A cluster whose agent does not support cross-cluster links counts as having no
-     * driver.
+     * Returns a cluster's network settings. Its registered settings are ignored unless its agent can apply
+     * {@link Links} records.
      */
     private ClusterNetwork network(String cluster) {
         ClusterNetwork declared = linkCapableClusters.contains(cluster) ? networks.get(cluster) : null;

@@ -28,8 +28,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one application that is needed to plan its cross-cluster links: specs, the newest decision and reported
- * endpoints.
+ * Holds what is needed to route one application's calls between clusters: its recent specs, its newest decision, and
+ * the endpoints that the clusters report.
  */
 final class LinkedApplication {
     /**
@@ -60,9 +60,9 @@ final class LinkedApplication {
     }
 
     /**
-     * Stores the link report of a cluster.
+     * Stores the endpoints and routes that a cluster reports for this application.
      *
-     * @param report null = the cluster has no cross-cluster links of the application any more
+     * @param report null = the cluster has withdrawn its report
      */
     void report(String cluster, @Nullable LinkReport report) {
         if (report == null) {
@@ -112,7 +112,7 @@ final class LinkedApplication {
                 && copies().stream().anyMatch(copy -> copy.state().runs());
     }
 
-    /** Whether a cluster reports a route for another application. */
+    /** Whether some cluster reports that it routes calls from another application to this one. */
     boolean isCalledByOthers() {
         return reports.values().stream()
                 .flatMap(report -> report.routes().stream())
@@ -127,7 +127,7 @@ final class LinkedApplication {
                                 objects.orphaned() && objects.cluster().equals(cluster));
     }
 
-    /** Returns the other applications whose Services a known spec names. */
+    /** Returns the other applications whose Services are called by any stored version of this application. */
     Set<AppKey> calledApplications() {
         return wishes.values().stream()
                 .flatMap(spec -> spec.components().stream())
@@ -158,7 +158,9 @@ final class LinkedApplication {
     }
 
     /**
-     * Returns the cross-cluster links that a cluster needs for this application; empty = the cluster needs no links.
+     * Plans how a cluster must route this application's cross-cluster calls; empty = it has nothing to route.
+     *
+     * @param externalCallers calls that other applications make to this application's Services
      */
     Optional<Links> links(
             String cluster, Function<String, ClusterNetwork> networks, List<ExternalCaller> externalCallers) {

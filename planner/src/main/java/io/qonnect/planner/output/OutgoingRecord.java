@@ -4,7 +4,7 @@ import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import org.jspecify.annotations.Nullable;
 
-/** A record to send: a command to a cluster, or a placement. */
+/** A Kafka record about one component, for a cluster's command topic or for the {@code placements} topic. */
 public final class OutgoingRecord implements OutputRecord {
     private final @Nullable String cluster;
     private final ComponentKey key;
@@ -31,8 +31,8 @@ public final class OutgoingRecord implements OutputRecord {
     }
 
     /**
-     * Returns the stamp of the command or placement. For a tombstone, returns the stamp of the decision that dropped
-     * the copy.
+     * Returns the epoch and sequence number of the decision that this record was made from. A tombstone has those of
+     * the application's newest decision or, if there is none, of the record that it deletes.
      */
     public Stamp stamp() {
         return stamp;

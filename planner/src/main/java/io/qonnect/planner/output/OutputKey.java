@@ -4,10 +4,10 @@ import io.qonnect.kb.name.ComponentKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key of an output topic, ordered by component, then cluster.
+ * Identifies a record that the leader writes, by key and topic. Ordered by component, then cluster.
  *
- * @param key component
- * @param cluster cluster of the command topic; empty = {@code placements}
+ * @param key the component, which is the record's key
+ * @param cluster the cluster whose command topic holds the record; empty = the {@code placements} topic
  */
 record OutputKey(ComponentKey key, String cluster) implements Comparable<OutputKey> {
     boolean isPlacement() {

@@ -27,14 +27,17 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the effective decisions with the newest records of {@code commands.*} and {@code placements}, and determines
- * what to send. Start, takeover and repair share this code path. Every replica feeds the reconciler, but only the
- * replica that may send asks for records. No I/O; not thread safe.
+ * Determines the records that bring the topics {@code commands.<cluster>} and {@code placements} in line with the
+ * leader's decisions. The same comparison serves start-up, a change of leader and repair. Every replica feeds the
+ * reconciler, but only the leader asks for the records to send. No I/O; not thread safe.
  *
- * <p>A command is sent if its copy's stamp is higher than the newest record's stamp, or if the stamps are equal but the
- * content differs. A command waits until the application spec of its generation has been read. A command of a
- * superseded generation is sent only to suspend or resume the CronJobs of the newest record. A copy that is no longer
- * in the newest decision gets a tombstone.
+ * <ul>
+ *   <li>A command is sent if the topic's record is from an older decision, as their {@link Stamp}s show.
+ *   <li>It is also sent if the record is from the same decision but has other content.
+ *   <li>A command to run a component waits until the spec of its application version has been read.
+ *   <li>A command for a superseded version is sent only to suspend or resume CronJobs.
+ *   <li>A key gets a tombstone once the newest decision no longer lists the component in that cluster.
+ * </ul>
  */
 public final class OutputReconciler {
     private static final int PROVEN_AT_ONCE = 8;
@@ -45,12 +48,14 @@ public final class OutputReconciler {
     /** Keys that changed and were not checked yet. */
     private final TreeSet<OutputKey> dirty = new TreeSet<>();
 
-    /** Checked keys whose newest record is outdated. */
+    /**
+     * Keys for which {@link #checkDirty(int)} found the topic's record outdated. {@link #next} sends the new records.
+     */
     private final TreeSet<OutputKey> behind = new TreeSet<>();
 
     /**
-     * Checked keys whose command has the right decision stamp, but whose content is not verified yet. Verifying the
-     * content requires rendering the command.
+     * Keys whose record in the topic is from the right decision, but whose content has yet to be compared. This
+     * requires rendering the command, so it is done last and for a few keys at a time.
      */
     private final TreeSet<OutputKey> unverifiedKeys = new TreeSet<>();
 
@@ -58,14 +63,14 @@ public final class OutputReconciler {
     private final Map<OutputKey, LatestRecord> sent = new HashMap<>();
 
     /**
-     * Stamps of the commands that were sent or are known to match the newest record. These commands need not be
+     * For each key, the decision whose command was already sent or found in the topic. That command need not be
      * rendered again.
      */
     private final Map<OutputKey, Stamp> verified = new HashMap<>();
 
     /**
-     * The newest commands that contain CronJobs. A move must amend these commands even when their application spec is
-     * superseded.
+     * The last command of each key, if it contains CronJobs. A move must suspend the CronJobs in the old cluster. If
+     * the spec has changed since, their manifests are available only from this command.
      */
     private final Map<OutputKey, Command> withCronJobs = new HashMap<>();
 
@@ -76,7 +81,7 @@ public final class OutputReconciler {
         private @Nullable String trace;
     }
 
-    /** Handles a record of {@code applications}. */
+    /** Stores the newest version of an application, from which its commands are rendered, and rechecks its keys. */
     public void wish(Wish wish) {
         ApplicationRecords subject = subject(wish.application());
         if (wish.deleted() && subject.decision == null) {
@@ -89,7 +94,12 @@ public final class OutputReconciler {
         }
     }
 
-    /** Handles an effective decision about an application, in log order, with the trace of its record. */
+    /**
+     * Stores an application's newest decision, and marks the keys of this and the previous decision for checking. Must
+     * be called in log order.
+     *
+     * @param trace trace context that the resulting records continue; null = none
+     */
     public void decision(Decision effective, @Nullable String trace) {
         AppKey key = effective.application();
         if (key == null) {
@@ -103,8 +113,8 @@ public final class OutputReconciler {
     }
 
     /**
-     * Handles a new command topic. The topic's content is treated as unknown, because the topic may replace an earlier
-     * topic of the same name.
+     * Forgets what a cluster's command topic held, so that its commands are sent again. Called for a new topic, which
+     * may replace a deleted one of the same name.
      */
     public void commandTopic(String cluster) {
         Set<OutputKey> existingKeys = new TreeSet<>(tails.keySet());
@@ -116,7 +126,10 @@ public final class OutputReconciler {
         dirty.addAll(existingKeys);
     }
 
-    /** Handles the newest record of a key of {@code commands.<cluster>}; a null value is a tombstone. */
+    /**
+     * Notes a record read from {@code commands.<cluster>}, so that {@link #next} can tell whether the topic matches the
+     * decisions. A null value is a tombstone.
+     */
     public void commandTail(String cluster, ComponentKey key, byte @Nullable [] value) {
         OutputKey outputKey = new OutputKey(key, cluster);
         if (value == null) {
@@ -144,7 +157,10 @@ public final class OutputReconciler {
         }
     }
 
-    /** Handles the newest record of a key of {@code placements}; a null value is a tombstone. */
+    /**
+     * Notes a record read from the {@code placements} topic, so that {@link #next} can tell whether the topic matches
+     * the decisions. A null value is a tombstone.
+     */
     public void placementTail(ComponentKey key, byte @Nullable [] value) {
         Placement placement =
                 value == null ? null : Json.tryRead(value, Placement.class).orElse(null);
@@ -223,9 +239,9 @@ public final class OutputReconciler {
     }
 
     /**
-     * Returns at most {@code max} records to send now. A returned record counts as sent until the newest record of its
-     * key shows otherwise, or until {@link #failed} is called. Commands that already have the right decision stamp are
-     * verified a few at a time, so call this method again while {@link #hasPendingWork} is true.
+     * Returns at most {@code max} records to send now. They count as sent until {@link #failed} is called or the topic
+     * shows otherwise. One call checks only some of the keys, so call again while {@link #hasPendingWork} is true, even
+     * after an empty result.
      */
     public List<OutgoingRecord> next(int max) {
         List<OutgoingRecord> out = new ArrayList<>();
@@ -262,7 +278,7 @@ public final class OutputReconciler {
         return subject == null ? null : subject.decision;
     }
 
-    /** Handles a record that was not sent, or whose outcome is unknown: its key is checked again. */
+    /** Makes {@link #next} check a record's key again, after the send failed or its outcome is unknown. */
     public void failed(OutgoingRecord outgoing) {
         OutputKey outputKey = new OutputKey(outgoing.key(), outgoing.cluster() == null ? "" : outgoing.cluster());
         sent.remove(outputKey);
@@ -270,7 +286,7 @@ public final class OutputReconciler {
         dirty.add(outputKey);
     }
 
-    /** Called when this replica may no longer send. Afterwards, only records that were read back count as sent. */
+    /** Treats all records that were sent but not read back as failed. Called when this replica may no longer send. */
     public void reset() {
         dirty.addAll(sent.keySet());
         verified.keySet().removeAll(sent.keySet());
@@ -286,7 +302,7 @@ public final class OutputReconciler {
                 : command(outputKey, subject, decision, trace);
     }
 
-    /** Returns the placement that is needed, or a tombstone; null = the newest record is right. */
+    /** Returns the record or tombstone to write to the {@code placements} topic; null = the key is up to date. */
     private @Nullable DesiredPlacement wanted(OutputKey outputKey, @Nullable Decision decision) {
         LatestRecord seen = seen(outputKey);
         Placement placement = decision == null ? null : PlacementRenderer.of(outputKey.key(), decision);
@@ -298,7 +314,9 @@ public final class OutputReconciler {
         return needed ? new DesiredPlacement(placement, tail) : null;
     }
 
-    /** The placement to send for a key; a null placement means a tombstone. */
+    /**
+     * A value to write to the {@code placements} topic (null = tombstone), and the summary to remember once it is sent.
+     */
     private record DesiredPlacement(@Nullable Placement placement, LatestRecord tail) {}
 
     private @Nullable OutgoingRecord placement(
@@ -369,8 +387,8 @@ public final class OutputReconciler {
     }
 
     /**
-     * Renders the command of a copy; null = the copy's generation is not that of the newest application version (wish)
-     * that this reconciler has read.
+     * Renders the command that runs or stops a copy. Returns null if the copy should run but {@code wish} is another
+     * version of the application, so that the copy's manifests are not available.
      */
     private static @Nullable Command render(AppKey key, Copy copy, CopyObjects objects, @Nullable Wish wish) {
         if (copy.state() == CopyState.Retired) {

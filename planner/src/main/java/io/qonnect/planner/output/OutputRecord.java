@@ -2,9 +2,9 @@ package io.qonnect.planner.output;
 
 import org.jspecify.annotations.Nullable;
 
-/** A record that the lead sends to a command topic or to {@code placements}. */
+/** A Kafka record that the leader writes to a cluster's command topic or to the {@code placements} topic. */
 public sealed interface OutputRecord permits OutgoingRecord, LinkRecord {
-    /** Returns the cluster whose command topic receives the record; null = the record goes to {@code placements}. */
+    /** Returns the cluster whose command topic receives the record; null = it goes to the {@code placements} topic. */
     @Nullable
     String cluster();
 

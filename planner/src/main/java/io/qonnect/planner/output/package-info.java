@@ -1,4 +1,4 @@
-/** Determines which commands and placements to send, by comparing the effective decisions with the output topics. */
+/** Keeps the clusters' command topics and the {@code placements} topic in line with the leader's decisions. */
 @NullMarked
 package io.qonnect.planner.output;
 

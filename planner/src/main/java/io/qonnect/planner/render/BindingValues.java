@@ -12,7 +12,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Values of a copy's placeholders: {@code ${target.host}}, {@code ${target.port}} and {@code ${target.address}}. */
+/**
+ * Fills the addresses of called components into manifests. For a called component {@code db}, the placeholders are
+ * {@code ${db.host}}, {@code ${db.port}} and {@code ${db.address}}.
+ */
 final class BindingValues {
     private final Map<String, String> values = new TreeMap<>();
 
@@ -31,8 +34,9 @@ final class BindingValues {
     }
 
     /**
-     * Returns a copy of the tree in which the placeholders of all bindings are replaced. Other placeholders are kept.
-     * The names of the replaced placeholders are added to {@code read}.
+     * Returns a copy of the JSON tree with the known placeholders replaced. Unknown placeholders are kept.
+     *
+     * @param read receives the names of the replaced placeholders, such as {@code db.host}
      */
     JsonNode fill(JsonNode tree, Set<String> read) {
         return EndpointPlaceholderResolver.fill(tree, placeholder -> {
@@ -43,7 +47,7 @@ final class BindingValues {
         });
     }
 
-    /** Returns a hash of the named values: 16 hex digits. */
+    /** Hashes the values of the given placeholders to 16 hex digits, for an annotation that rolls pods on a change. */
     String hash(Set<String> names) {
         StringBuilder text = new StringBuilder();
         for (String name : new TreeSet<>(names)) {

@@ -23,17 +23,18 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Renders the command of a copy. The result depends only on one decision and the generation that it names.
+ * Renders the command that tells a cluster's agent to run or stop a component. The result depends only on one decision
+ * and the application version that it names. The manifests are changed as follows:
  *
  * <ul>
- *   <li>Placeholders in the parsed manifests are replaced by the bound endpoints.
- *   <li>A pod template that uses an endpoint, directly or through a ConfigMap or Secret of the same component, gets the
- *       hash of its endpoints as annotation {@value #BINDINGS_HASH}, so that its pods are rolled when one changes.
+ *   <li>Placeholders such as {@code ${db.host}} are replaced by the address of the called component.
+ *   <li>A pod template that uses such addresses, directly or through a ConfigMap or Secret of the component, gets their
+ *       hash as annotation {@value #BINDINGS_HASH}. A changed address thus rolls the pods.
  *   <li>The hash of the ConfigMaps and Secrets that pods read as environment is added as {@value #CONFIG_HASH}.
- *   <li>Deployments and StatefulSets get the replicas of the copy, unless each workload has its own number. A workload
- *       that an autoscaler of the same component scales gets none, because the autoscaler owns that field.
- *   <li>A Job is annotated with the wish that it belongs to, because its pods cannot be rolled.
- *   <li>A CronJob is suspended while another copy has its schedule ({@link CronJobCommandEditor}).
+ *   <li>Deployments and StatefulSets get the decided number of replicas, unless each workload has its own number.
+ *   <li>The field {@code replicas} is removed from a workload that an autoscaler of the component scales.
+ *   <li>A Job is annotated with the hash of its manifest to make changes detectable, because its pods cannot be rolled.
+ *   <li>A CronJob is suspended while its schedule runs elsewhere ({@link CronJobCommandEditor}).
  * </ul>
  */
 public final class CommandRenderer {
@@ -167,9 +168,10 @@ public final class CommandRenderer {
     }
 
     /**
-     * Sets a StatefulSet to retain its volume claims when it is deleted or scaled to zero. A move deletes the
-     * StatefulSet and a watchdog scales it to zero, but the claims belong to the component and must survive both.
-     * docs/decisions.md gives the rationale.
+     * Makes a StatefulSet retain its volume claims when a move deletes it. docs/decisions.md gives the rationale.
+     *
+     * @param exclusive whether the component must never run twice. It is then scaled to zero when its cluster is cut
+     *     off, so the claims must survive scaling too
      */
     private static void keepClaims(ObjectNode object, boolean exclusive) {
         if (object.path("kind").asText().equals("StatefulSet")

@@ -17,7 +17,8 @@ public final class CopyCommandRenderer {
     private CopyCommandRenderer() {}
 
     /**
-     * Returns the command for a Retired copy: Stop, or Release if a deletion orphans the copy and leaves it running.
+     * Returns the command that removes a component from a cluster. The action is normally Stop. It is Release, which
+     * leaves the objects running, if the application was deleted with its objects orphaned.
      */
     public static Command retire(AppKey application, Copy copy, CopyObjects objects) {
         Command stop = CommandRenderer.stop(application, copy);

@@ -21,8 +21,9 @@ public final class CronJobCommandEditor {
     private CronJobCommandEditor() {}
 
     /**
-     * Writes the copy's suspension or last run into a CronJob's manifest, after removing the suspension and last run
-     * that an earlier command wrote. Other kinds of objects are left unchanged.
+     * Prepares a CronJob's manifest for a move of its schedule between clusters. The CronJob is suspended if
+     * {@code copy} says so. Otherwise it is annotated with the time of its last run, if known. Earlier edits by this
+     * method are undone first. A CronJob that the user suspended stays suspended, and other kinds are left unchanged.
      */
     static void mark(ObjectNode object, Copy copy) {
         if (!isCronJob(object)) {
@@ -52,15 +53,16 @@ public final class CronJobCommandEditor {
         return object.path("kind").asText().equals("CronJob");
     }
 
-    /** Whether a command contains CronJobs, and may therefore be needed for {@link #amend} or {@link #withKeptCronJobs}. */
+    /** Whether a command contains CronJobs. If so, keep it for {@link #amend} and {@link #withKeptCronJobs}. */
     public static boolean hasCronJobs(Command command) {
         return command.objects().stream().anyMatch(CronJobCommandEditor::isCronJob);
     }
 
     /**
-     * Adds to a command the CronJobs that the copy has yet to hand over to another component. These CronJobs must stay
-     * in the copy's command so that the lead can suspend them. Their manifests come from the previous command, because
-     * the application spec no longer lists them under this component.
+     * Adds to a command the CronJobs that a new application version has reassigned to another component, until that
+     * component takes them over. They must stay in this command so that the leader can suspend them.
+     *
+     * @param last the previous command, which supplies the manifests that the spec no longer lists here
      */
     public static Command withKeptCronJobs(Command command, Command last, Copy copy) {
         List<JsonNode> objects = new ArrayList<>(command.objects());
@@ -75,13 +77,13 @@ public final class CronJobCommandEditor {
     }
 
     /**
-     * Returns a copy's last command with a new decision stamp and with its CronJobs suspended or resumed. This is
-     * needed when a new application version causes a move: the old copy must suspend its CronJobs, but its command
-     * cannot be rendered again because the old version is gone.
+     * Reissues the command {@code last} for a newer decision, with its CronJobs suspended or resumed. This is needed
+     * when a new application version causes a move. The old cluster must suspend its CronJobs, but its command cannot
+     * be rendered again because the old spec is gone.
      *
      * @param superseded whether a newer version is known. If so, a suspension is returned even if {@code last} is
-     *     outdated in other ways, because the new copy waits for the suspension and no other command will follow
-     * @return the new command; null = more than the copy's CronJobs has changed since {@code last}
+     *     outdated in other ways, because the new cluster waits for the suspension and no other command will follow
+     * @return the new command; null = more than the CronJobs has changed since {@code last}
      */
     public static @Nullable Command amend(Command last, Copy copy, boolean superseded) {
         Stamp amends = copy.schedules() == null ? null : copy.schedules().amends();

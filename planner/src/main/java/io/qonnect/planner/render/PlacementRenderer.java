@@ -8,13 +8,11 @@ import io.qonnect.kb.placement.Placement;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Renders the placements of a decision, one component at a time, because a decision may have hundreds of components.
- */
+/** Renders the records of the {@code placements} topic, which tell other programs where each component runs. */
 public final class PlacementRenderer {
     private PlacementRenderer() {}
 
-    /** Returns the placement of a component; null = the decision has no copy, cluster or pending reason for it. */
+    /** Returns where a component runs or why it is pending; null = the decision does not mention the component. */
     public static @Nullable Placement of(ComponentKey key, Decision decision) {
         String component = key.component();
         List<Copy> copies = decision.copiesOf(component);

@@ -1,4 +1,4 @@
-/** Rendering of commands and placements from decisions, without I/O. */
+/** Turns decisions into commands for the clusters' agents and records for the {@code placements} topic. */
 @NullMarked
 package io.qonnect.planner.render;
 

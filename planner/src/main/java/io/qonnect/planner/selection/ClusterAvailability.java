@@ -6,8 +6,8 @@ import io.qonnect.qos.filter.RejectionCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Provides what the choice of a cluster needs besides scores: whether clusters are open, what they lack, and their free
- * capacity.
+ * Tells whether a cluster can take a component now, regardless of its score. The cluster must accept new components,
+ * have the required APIs installed, and have enough free capacity.
  */
 public interface ClusterAvailability {
     /** Returns why the cluster accepts no new copies, apart from capacity; null = it accepts them. */

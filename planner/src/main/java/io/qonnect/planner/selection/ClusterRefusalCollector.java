@@ -55,8 +55,8 @@ final class ClusterRefusalCollector {
     }
 
     /**
-     * Handles a cluster that was omitted from the score sheet. The sheet counts the cluster under the generic reason
-     * PassedOver, which this method replaces with the actual reason.
+     * Rechecks a cluster that was left out of the scoring because it could not take the component earlier. If it can
+     * now, it must be scored again. Otherwise its actual reason is counted in place of the generic reason PassedOver.
      */
     private void addOmitted(String cluster, @Nullable ExclusionReason exclusion, @Nullable String failure) {
         if (exclusion == null && failure == null) {
@@ -81,7 +81,10 @@ final class ClusterRefusalCollector {
         return texts;
     }
 
-    /** Returns all clusters that the next score sheet must omit; null = no other cluster can be listed. */
+    /**
+     * Returns the clusters to leave out when the component is scored again, so that other candidates get listed; null =
+     * there is no need to score again.
+     */
     @Nullable
     Set<String> full() {
         return needsRelisting || (hasLastingReason && unlisted) ? rejectedClusters : null;

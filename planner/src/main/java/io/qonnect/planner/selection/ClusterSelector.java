@@ -15,10 +15,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the cluster of one component. The selector goes through the candidates of the score sheet, best first, and
- * skips clusters that are closed or full, or on which the component failed. A placed component leaves its cluster in
- * only four cases: the cluster became infeasible, the component's new request does not fit, the component is forced to
- * leave (as in a drain), or a better-scoring cluster exceeds the threshold.
+ * Chooses the cluster of one component. The selector tries the scored clusters, best first. It skips those that are
+ * unavailable or full, and those on which the component failed. A placed component moves only in these cases:
+ *
+ * <ul>
+ *   <li>Its cluster no longer meets its constraints.
+ *   <li>Its resource request has grown and no longer fits.
+ *   <li>It is forced to leave, as in a drain.
+ *   <li>Another cluster is sufficiently better.
+ * </ul>
  */
 public final class ClusterSelector {
     private final ComponentSpec component;

@@ -4,15 +4,14 @@ import io.qonnect.kb.cluster.Resources;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The present cluster of a component.
+ * The cluster in which a component is placed now, and the conditions for leaving it.
  *
  * @param cluster name of the cluster
- * @param request total request of the component there
+ * @param request total resource request of the component there
  * @param replicas number of replicas there
  * @param mayMove whether the component may move to a better-scoring cluster
- * @param newWish whether the application version is newer than the placement. This matters if the cluster is no longer
- *     a candidate: with a new version, any candidate is better; otherwise the component stays, because a cordoned or
- *     full cluster does not affect running copies
+ * @param newWish whether the application has changed since the cluster was chosen. Only then does the component leave a
+ *     cluster that merely takes no new components, such as a cordoned one
  * @param leave why the component must leave regardless of scores; null = the component may stay
  */
 public record CurrentPlacement(

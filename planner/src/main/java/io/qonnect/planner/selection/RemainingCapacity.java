@@ -15,13 +15,16 @@ public final class RemainingCapacity {
     private final Map<String, Resources> taken = new TreeMap<>();
     private ExclusionCheck exclusionCheck = (cluster, component) -> null;
 
-    /** An additional check that can reject a cluster that is open and has capacity. */
+    /** An additional check, such as a latency limit, for a cluster that could otherwise take the component. */
     public interface ExclusionCheck {
         /** Returns why the component cannot be placed on the cluster; null = it can. */
         ClusterAvailability.@Nullable ExclusionReason exclusionReason(String cluster, String component);
     }
 
-    /** Looks up a component's copies outside its chosen cluster. */
+    /**
+     * Finds pods that a component still has in a cluster that it is leaving. If it moves back there, it needs capacity
+     * only for what it requests beyond those pods.
+     */
     public interface OldCopies {
         /** Returns what the running pods of an old copy in the cluster request; null = the cluster has no such copy. */
         @Nullable

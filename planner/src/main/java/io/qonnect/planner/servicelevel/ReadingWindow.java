@@ -4,12 +4,15 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * The readings of one metric of a component over the last time window. A window is complete when readings cover the
- * whole window without a gap. A single reading never completes a window, however long the reading is valid, so a single
- * reading never moves a component.
+ * A sliding time window over the measurements of one metric of a component, such as its response time. They are judged
+ * against the metric's limit only once they span the whole window without a gap. A single measurement never spans a
+ * window, so it cannot cause a move.
  */
 public final class ReadingWindow {
-    /** Maximum time for which the Assess stage delays a reading. This delay does not count as a gap in the readings. */
+    /**
+     * Maximum time for which Kafka Streams holds a measurement back. It is added to each measurement's validity, so
+     * that the delay does not look like a gap.
+     */
     private static final long DELAY_SECONDS = 5;
 
     private static final long NANOS = 1_000_000_000L;
@@ -39,7 +42,10 @@ public final class ReadingWindow {
         this.windowSeconds = windowSeconds;
     }
 
-    /** Adds a reading. Returns whether the verdict changed. */
+    /**
+     * Adds a measurement, and returns whether the {@link Verdict} changed. The window starts anew if the previous
+     * measurement has expired.
+     */
     boolean add(double value, long validSeconds, long nanos) {
         Verdict before = verdict(nanos);
         if (!isCurrent(nanos)) {

@@ -7,9 +7,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The service level that a copy delivered in the last window.
+ * How a component's measurements in the last time window compare with the limits of its {@link ServiceLevel}.
  *
- * @param results results by metric; a metric whose source is silent has no entry
+ * @param results results by metric; a metric without a current measurement has no entry
  */
 public record ServiceLevelWindowResult(Map<String, Result> results) {
     /** A value counts as clearly better than another if it is at most this fraction of the other. */
@@ -51,11 +51,15 @@ public record ServiceLevelWindowResult(Map<String, Result> results) {
     }
 
     /**
-     * Whether this window is an improvement on an earlier window with missed limits. At least one missed metric must
-     * now meet its limit or be clearly better. No metric may newly exceed its limit, or exceed its limit by clearly
-     * more than before.
+     * Whether the component does better than in an earlier window in which it exceeded limits. All of these must hold:
      *
-     * @param missed the medians of the metrics that were missed in the earlier window
+     * <ul>
+     *   <li>Some metric that exceeded its limit now meets it, or has fallen by at least 20 %.
+     *   <li>No other metric has begun to exceed its limit.
+     *   <li>No metric that still exceeds its limit has risen by 25 % or more.
+     * </ul>
+     *
+     * @param missed the medians of the metrics that exceeded their limits in the earlier window
      */
     public boolean improvesOn(ServiceLevel level, Map<String, Double> missed) {
         boolean better = false;

@@ -16,8 +16,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The recent readings of the components of one application. Readings count only while a component has a single serving
- * copy that runs the newest version with its current bindings. Any change of that copy restarts the window.
+ * Collects the recent service-level measurements, such as response times, of one application's components. Measurements
+ * count only while a component serves its newest version from a single cluster. Any new command for the component
+ * discards its earlier measurements.
  */
 public final class ServiceReadings {
     private final Map<String, CopyReadings> components = new HashMap<>();
@@ -49,8 +50,8 @@ public final class ServiceReadings {
     }
 
     /**
-     * Adds a reading if the application spec sets a limit for it. Returns whether the application must be planned
-     * again.
+     * Adds a measurement if the application spec sets a limit for its metric. Returns whether the verdict on that limit
+     * changed, in which case the application must be planned again.
      */
     public boolean add(ServiceReading reading, Wish wish, Decision decision, long nanos) {
         String name = reading.component().component();
@@ -92,7 +93,7 @@ public final class ServiceReadings {
         return new ServiceLevelWindowResult(results);
     }
 
-    /** Restarts all windows. */
+    /** Discards all measurements, so that a full time window must pass before any component is judged again. */
     public void clear() {
         components.clear();
     }

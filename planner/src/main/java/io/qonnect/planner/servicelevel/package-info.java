@@ -1,4 +1,4 @@
-/** Judges the readings of components against their service levels. */
+/** Compares measurements of components, such as response times, with the limits that their specs set. */
 @NullMarked
 package io.qonnect.planner.servicelevel;
 

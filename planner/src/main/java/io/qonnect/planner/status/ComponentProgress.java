@@ -22,9 +22,7 @@ public record ComponentProgress(Phase phase, boolean decided, boolean stalled) {
 
     /** The phases of a component. */
     public enum Phase {
-        /**
-         * The copy runs the newest application version, serves and is Available; or the component has done its work.
-         */
+        /** The newest version of the component serves and is Available, or has run to completion. */
         Serving,
         /** The newest copy serves as in the phase Serving, but old copies have yet to be removed. */
         Retiring,
@@ -39,17 +37,17 @@ public record ComponentProgress(Phase phase, boolean decided, boolean stalled) {
         /** A copy starts, and none serves. */
         Starting,
         /**
-         * No copy runs: no copy is decided yet, or an exclusive component is between the stop of its old copy and the
-         * start of its new copy.
+         * The component runs nowhere. Either no cluster is chosen yet, or the component must never run twice and has
+         * stopped in its old cluster before starting in the new one.
          */
         Absent,
         /** The cluster of the copy is lost. */
         FailingOver,
         /** No cluster can take the component. */
         Pending,
-        /** The component is not wanted, and copies remain. */
+        /** The component or its application was deleted, but has yet to be removed from some cluster. */
         Deleting,
-        /** The component is not wanted, and no copy remains. */
+        /** The component or its application was deleted, and has been removed from all clusters. */
         Deleted
     }
 
@@ -92,7 +90,8 @@ public record ComponentProgress(Phase phase, boolean decided, boolean stalled) {
         if (decision.pending(component) != null) {
             return Phase.Pending;
         }
-        // an old entry point keeps forwarding calls for minutes after its move has finished
+        // Ignore an old copy whose Ingress or load balancer only forwards traffic to the new cluster. It stays for
+        // minutes after the move has finished.
         List<ReportedCopy> working = copies.stream()
                 .filter(copy -> !copy.is(CopyState.Draining) || !copy.copy().unannounced())
                 .toList();

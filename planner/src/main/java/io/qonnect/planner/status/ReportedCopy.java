@@ -8,10 +8,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A copy together with its agent's last report.
+ * The desired and the reported state of a component in one cluster.
  *
- * @param copy the copy as the lead decided it
- * @param report the agent's last report; null = there is none for the copy's decision stamp or a higher one
+ * @param copy the state that the leader decided
+ * @param report the agent's last report; null = the agent has not yet reported on the latest command
  */
 public record ReportedCopy(Copy copy, @Nullable ComponentReport report) {
     /** Report reasons that indicate a fault; they never occur in a healthy start or roll-out. */
@@ -28,7 +28,7 @@ public record ReportedCopy(Copy copy, @Nullable ComponentReport report) {
             "ReplicaSetCreateError",
             "DeploymentPaused");
 
-    /** Creates the record, and discards the report if its decision stamp is older than the copy's stamp. */
+    /** Discards a report on an earlier command, because it does not describe the state that is desired now. */
     public ReportedCopy {
         if (report != null && report.stamp().isBelow(copy.stamp())) {
             report = null;
@@ -53,7 +53,9 @@ public record ReportedCopy(Copy copy, @Nullable ComponentReport report) {
         return report == null || isAvailable() ? 0 : Math.max(0, report.wantedReplicas() - report.readyReplicas());
     }
 
-    /** Whether the copy has ready pods, as far as is known. */
+    /**
+     * Whether the copy can be assumed to have a ready pod. Also true if there is no report yet, or no pod is wanted.
+     */
     public boolean hasReadyPods() {
         return report == null || (!isFailure(report.condition()) && (missingPods() == 0 || report.readyReplicas() > 0));
     }

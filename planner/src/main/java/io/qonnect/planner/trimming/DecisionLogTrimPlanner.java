@@ -12,22 +12,26 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Plans when and up to which offset {@code decisions} is trimmed. Once the log exceeds its limits, the planner picks an
- * old barrier (a marker record at which a reader can start). Applications whose newest record lies before that barrier
- * are refreshed (appended again), a few at a time. When all these applications are refreshed, the records before the
- * barrier may be deleted, and the rest of the log still produces the same state.
+ * Plans the deletion of old records from the {@code decisions} topic. The log may only be cut at a barrier, a marker
+ * record at which a reader can start. Once the log exceeds its {@link TrimLimits}, a trim takes three steps:
  *
- * <p>Every replica feeds the planner all effective records, but only the leader trims. An offset at which trimming is
- * safe stays safe under later leaders, because records are only appended.
+ * <ol>
+ *   <li>Pick a barrier as the new start of the log.
+ *   <li>Append every application's newest decision again if it lies before that barrier, a few at a time.
+ *   <li>Delete the records before the barrier. The rest of the log still produces the same state.
+ * </ol>
  *
- * <p>A log that does not start with a barrier was truncated externally, for example by a wrong retention setting. Such
+ * <p>Every replica feeds the planner all valid records, but only the leader trims. An offset at which trimming is safe
+ * stays safe under later leaders, because records are only appended.
+ *
+ * <p>A log that does not start with a barrier was truncated by something else, such as a wrong retention setting. Such
  * a log is trimmed at once, because a new reader cannot use the records before the first barrier. No I/O; not thread
  * safe.
  */
 public final class DecisionLogTrimPlanner {
     /**
-     * Number of applications that are refreshed in one batch. The next batch starts when all these refreshes are
-     * effective.
+     * Maximum number of decisions that are appended again in one batch, to save them from a trim. The next batch starts
+     * when all of them have been read back.
      */
     static final int REFRESHES = 50;
 
@@ -35,7 +39,7 @@ public final class DecisionLogTrimPlanner {
 
     private final TrimLimits limits;
 
-    /** The possible trim points (barrier records): maps each one's offset to the log bytes before it. */
+    /** Maps each offset at which the log may be cut to the total size of the records read before it, in bytes. */
     private final TreeMap<Long, Long> barriers = new TreeMap<>();
 
     /** The inverse of {@link #barriers}, to find a trim point by size. */
@@ -44,7 +48,7 @@ public final class DecisionLogTrimPlanner {
     private final Map<AppKey, NewestRecord> newest = new HashMap<>();
     private final TreeMap<Long, AppKey> byOffset = new TreeMap<>();
     private final Set<AppKey> refreshing = new LinkedHashSet<>();
-    /** Offsets of the last records of deleted applications. */
+    /** The offset of each deleted application's final record. Many deletions lower adaptive {@link TrimLimits}. */
     private final TreeSet<Long> deletions = new TreeSet<>();
 
     private long end;
@@ -63,7 +67,10 @@ public final class DecisionLogTrimPlanner {
         this.limits = limits;
     }
 
-    /** Handles an effective record that was read from the log and has {@code size} bytes. */
+    /**
+     * Adds a record of {@code size} bytes to the log's size. Remembers its offset either as a point at which the log
+     * may be cut, or as an application's newest decision, which a trim must preserve.
+     */
     public void onDecisionRead(long offset, Decision effective, int size) {
         end = offset + 1;
         AppKey application = effective.application();
@@ -92,7 +99,10 @@ public final class DecisionLogTrimPlanner {
         }
     }
 
-    /** Starts a term. The start offset is requested again, because other leaders may have trimmed the log. */
+    /**
+     * Forgets the planned trim and the log's start offset when this replica is elected, because another leader may have
+     * trimmed the log meanwhile.
+     */
     public void termStarts() {
         start = NONE;
         target = NONE;
@@ -100,14 +110,17 @@ public final class DecisionLogTrimPlanner {
         refreshing.clear();
     }
 
-    /** Handles the start offset of the log. Returns whether the planned trim is complete. */
+    /**
+     * Stores the log's start offset as reported by Kafka, and forgets the records before it. Returns whether the offset
+     * confirms that the requested trim is complete.
+     */
     public boolean onStartOffset(long offset) {
         start = Math.max(start, offset);
         barriers.headMap(start).clear();
         deletions.headSet(start).clear();
         barriersByBytes.values().removeIf(barrier -> barrier < start);
-        // The lead trims only at barriers, so a log that starts at another record was truncated externally. If the
-        // first record has not been read yet, its kind is unknown, and a later call repeats this check.
+        // The leader cuts the log only at its marker records (barriers). If the log starts at another record, something
+        // else truncated it, such as retention. If the first record is still unread, a later call repeats this check.
         cut = start > 0 && start < end && !barriers.containsKey(start);
         boolean reached = target != NONE && start >= target;
         if (reached) {
@@ -116,12 +129,12 @@ public final class DecisionLogTrimPlanner {
         return reached && trimRequested && !cut;
     }
 
-    /** Whether the log was truncated externally, for example by retention, and has not been trimmed since. */
+    /** Whether something other than a leader, such as topic retention, cut the log at its current start offset. */
     public boolean isTruncated() {
         return cut;
     }
 
-    /** Handles a failed trim, which is retried with a later barrier. Returns whether a trim was in progress. */
+    /** Abandons a trim that failed. The next attempt uses a higher offset. Returns whether a trim was in progress. */
     public boolean failed() {
         boolean requested = target != NONE && trimRequested;
         if (requested) {
@@ -147,8 +160,9 @@ public final class DecisionLogTrimPlanner {
     }
 
     /**
-     * Whether the log has grown by a quarter of its limits since a barrier. Adaptive limits count at their
-     * lowest, because a later trim can only use the barriers that exist by then.
+     * Whether the log has grown by more than a quarter of its record or byte limit since the last point at which it may
+     * be cut. If the limits can shrink, their lowest values are used, because such points cannot be inserted
+     * afterwards.
      */
     private boolean isFarFrom(long barrierOffset, long bytesBeforeBarrier) {
         long recordLimit = limits.adaptive() ? limits.shrunk().records() : maxRecords();
@@ -202,8 +216,8 @@ public final class DecisionLogTrimPlanner {
     }
 
     /**
-     * Returns the number of bytes before the first barrier at or after an offset. This suffices for the start offset,
-     * because a trimmed log starts with a barrier.
+     * Returns the total size of the records read before an offset. Sizes are known only at the points where the log may
+     * be cut, so the offset is rounded up to the next such point. A trimmed log starts exactly at one.
      */
     private long bytesBefore(long offset) {
         Map.Entry<Long, Long> first = barriers.ceilingEntry(offset);

@@ -12,15 +12,18 @@ package io.qonnect.planner.trimming;
  * @param adaptive whether {@code records} and {@code bytes} shrink while most of the log is about deleted applications
  */
 public record TrimLimits(long records, long bytes, int perApplication, boolean adaptive) {
-    /** Number of deletions in the log from which a shorter log is worth losing the older history. */
+    /** Minimum number of deleted applications in the log before {@link #adaptedTo} lowers the limits. */
     private static final int MANY_DELETIONS = 1_000;
 
-    /** Divisor of adaptive limits. A much shorter log could lose records that a standby has not read yet. */
+    /**
+     * The factor by which the limits shrink when the log is mostly about deleted applications. With a much larger
+     * factor, a trim could delete records that a standby replica has not read yet.
+     */
     private static final int SHRINK_FACTOR = 10;
 
     private static final long BYTES = 64L << 20;
 
-    /** Default limits. */
+    /** 100,000 records or 64 MiB, and at least 20 records per application. The limits shrink after many deletions. */
     public static final TrimLimits DEFAULT = new TrimLimits(100_000, BYTES, 20, true);
 
     public TrimLimits {
@@ -35,7 +38,13 @@ public record TrimLimits(long records, long bytes, int perApplication, boolean a
         this(records, BYTES, perApplication, false);
     }
 
-    /** Returns the limits for a log that has decisions of so many existing applications, and so many deletions. */
+    /**
+     * Returns lower limits if these limits are adaptive and the log is mostly about deleted applications. Otherwise
+     * returns these limits.
+     *
+     * @param applications number of existing applications
+     * @param deletions number of deleted applications that still have records in the log
+     */
     TrimLimits adaptedTo(int applications, int deletions) {
         return adaptive && deletions >= Math.max(MANY_DELETIONS, applications) ? shrunk() : this;
     }
