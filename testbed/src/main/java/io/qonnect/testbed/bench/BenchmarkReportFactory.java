@@ -16,7 +16,7 @@ public final class BenchmarkReportFactory {
         return report;
     }
 
-    /** Returns the report of repeated runs. */
+    /** Returns a report with the duration of each run, the percentiles of these durations, and the machine's load. */
     public static Map<String, Object> ofRuns(
             String bench, String measures, List<Long> nanos, MeasurementConditions conditions) {
         Map<String, Object> report = begin(bench, measures);

@@ -23,7 +23,10 @@ final class DeploymentCreationTracker {
         deployments.forEach(d -> owners.put(d, application));
     }
 
-    /** Processes a change reported by a watch. */
+    /**
+     * Marks the Deployment in a watch event as created. Records the time if it was the last that its application
+     * lacked.
+     */
     synchronized void accept(ObservedObject observed) {
         String application = owners.get(observed.object());
         if (application == null || !observed.present()) {

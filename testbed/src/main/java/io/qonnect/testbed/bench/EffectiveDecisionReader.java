@@ -9,8 +9,9 @@ import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * Reads the {@code decisions} topic from its start and passes each effective (not stale or repeated) decision to a
- * sink. Skips the barrier records with which a new leader opens its term.
+ * Reads the {@code decisions} topic from its start and passes each placement decision to a sink. Skips records that do
+ * not take effect, such as duplicates and late records of a former leader. Also skips records that concern no
+ * application, such as the one that announces a new leader.
  */
 public final class EffectiveDecisionReader implements AutoCloseable {
     /** Receives a decision and its arrival time as {@link System#nanoTime()}. */

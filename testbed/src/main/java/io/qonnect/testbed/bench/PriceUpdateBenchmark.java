@@ -140,7 +140,13 @@ public final class PriceUpdateBenchmark {
         return Map.of("median", sorted.get(WINDOWS / 2), "windows", windows);
     }
 
-    /** The federation's resource usage in one window. */
+    /**
+     * The federation's resource usage in one time window.
+     *
+     * @param kilobytesPerSecond growth of all Kafka topics
+     * @param sheets number of records written to the {@code score-sheets} topic
+     * @param cores average number of CPU cores in use, by process category
+     */
     public record ResourceUsage(double kilobytesPerSecond, long sheets, Map<String, Object> cores) {}
 
     private ResourceUsage measureWindow(Admin admin, TopicFollower placements, @Nullable PriceFeed prices)
@@ -176,9 +182,9 @@ public final class PriceUpdateBenchmark {
     }
 
     /**
-     * Consumes the placements topic for some time.
+     * Consumes the {@code placements} topic for the given time, to track where each component runs.
      *
-     * @param prices publishes a reading in every second; null = none is published
+     * @param prices feed that publishes one price per second meanwhile; null = no prices are published
      */
     private void pass(Duration time, TopicFollower placements, @Nullable PriceFeed prices) throws InterruptedException {
         long due = System.nanoTime();

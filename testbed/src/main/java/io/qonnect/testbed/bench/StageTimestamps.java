@@ -45,7 +45,9 @@ public final class StageTimestamps {
         return nanos;
     }
 
-    /** Returns the percentiles of each hop, keyed by {@code from->to}. */
+    /**
+     * Returns latency percentiles for each pair of consecutive stages, with keys such as {@code specs->applications}.
+     */
     Map<String, Object> hops(List<String> applications) {
         Map<String, Object> all = new LinkedHashMap<>();
         PipelineStage[] stations = PipelineStage.values();

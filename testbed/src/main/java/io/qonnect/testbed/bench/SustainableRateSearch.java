@@ -39,7 +39,7 @@ final class SustainableRateSearch {
         return rate;
     }
 
-    /** Records the result of the current step. */
+    /** Raises the rate if the current step passed. Otherwise counts a failure and keeps the rate. */
     void recordResult(boolean passed) {
         if (passed) {
             sustained = rate;

@@ -62,9 +62,10 @@ public final class WarmUpPlan {
     }
 
     /**
-     * Records the result of a round.
+     * Records a round's latency. Once the latency has stopped improving, doubles the rate, or ends the warm-up if the
+     * target rate is reached.
      *
-     * @param medianMillis median time of its applications
+     * @param medianMillis median time from publishing an application until its Deployments exist
      */
     void recordRound(double medianMillis) {
         published += count();

@@ -3,8 +3,8 @@ package io.qonnect.testbed.simulation;
 import java.util.List;
 
 /**
- * The rare code paths that a campaign (a series of runs) must reach to be meaningful. Each path is identified by the
- * name of its counter in {@link SimulationOutcome#counts}.
+ * The rare code paths that a series of simulation runs must reach. If no run reaches a path, the series says nothing
+ * about that path. Each path is named by its counter in {@link SimulationOutcome#counts}.
  */
 public final class CoverageTargets {
     /** The counter names of the rare code paths, in display order. */

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * The discrete-event engine, with simulated time, one event queue and one thread. Each concern (a named use of
- * randomness) has its own random source, and all sources are derived from one seed.
+ * Runs scheduled events on one thread, in the order of their simulated time. The clock jumps from one event to the
+ * next. All random numbers are derived from one seed, so a run can be repeated exactly.
  */
 public final class DiscreteEventEngine {
     public static final long MS = 1_000_000L;
@@ -49,8 +49,10 @@ public final class DiscreteEventEngine {
     }
 
     /**
-     * Returns the random source of a concern, which is a named use of randomness. Separate sources ensure that an extra
-     * draw for one concern does not change the random numbers of other concerns.
+     * Returns the random number generator for one purpose. Each purpose has its own generator, so that drawing an extra
+     * number for one purpose does not change the numbers of the others.
+     *
+     * @param concern name of the purpose, such as {@code "compaction"}
      */
     public SplittableRandom random(String concern) {
         return randoms.computeIfAbsent(concern, c -> new SplittableRandom(seed * 0x9E3779B97F4A7C15L + c.hashCode()));

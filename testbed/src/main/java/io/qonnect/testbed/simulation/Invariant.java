@@ -3,8 +3,8 @@ package io.qonnect.testbed.simulation;
 /** The invariants that every run checks; docs/verification.md lists them. */
 public enum Invariant {
     /**
-     * When a lead makes an effective decision, the lead knows all earlier effective decisions. Epochs never decrease in
-     * log order.
+     * A lead's decision takes effect only if the lead knew all decisions that took effect before it. The leader epochs
+     * of these decisions never decrease in log order.
      */
     S1,
     /**
@@ -14,22 +14,19 @@ public enum Invariant {
     S2,
     /** Replaying any topic changes nothing. */
     S3,
-    /**
-     * An agent never acts on a command that has a lower decision stamp than a command it has already acted on for the
-     * same component.
-     */
+    /** Once an agent has executed a command for a component, it never executes a command from an older decision. */
     S4,
     /**
-     * An object is deleted only if QONNECT created the object and a cause for the deletion is recorded. Missing
-     * information is never a cause.
+     * An object is deleted only if QONNECT created it and the cause of the deletion is recorded. The mere absence of a
+     * record never causes a deletion.
      */
     S5,
     /**
-     * An old copy is retired only after the new one has been healthy for a while. No copy is given up because its image
-     * is still being pulled.
+     * A moving component is removed from its old cluster only after it has been healthy in the new cluster for a while.
+     * A slow image pull never counts as a failed start.
      */
     S6,
-    /** An exclusive component never runs twice. */
+    /** A component with {@code fencing: Strict} never runs in two clusters at once. */
     S7,
     /** A decision uses the newest cluster scores that were computed for its version of the application. */
     S8,
@@ -55,20 +52,20 @@ public enum Invariant {
      */
     Choosing,
     /**
-     * An outlier never enters a score. A source of readings that is silent or oscillates never causes a move to a worse
-     * cluster.
+     * Faulty metrics do not affect placement. An outlier never enters a cluster's score. A metric that stops arriving
+     * or oscillates never moves a component to a worse cluster.
      */
     Steady,
     /**
-     * An object that every version of an application lists is never deleted just because the object was handed over to
-     * another component.
+     * A Kubernetes object is not deleted just because a new version of the application lists it under another
+     * component.
      */
     Handover,
     /** In a planned move, no run of a CronJob is duplicated, skipped or aborted. */
     Once,
     /**
-     * A move ends only when calls work over the new routes. An agent's silence never removes the only endpoints of a
-     * Service.
+     * Calls between components keep working. A move ends only when calls work over the new routes. A Service does not
+     * lose its only endpoints just because the agent of their cluster stops reporting.
      */
     Calls
 }

@@ -2,7 +2,7 @@ package io.qonnect.testbed.simulation;
 
 import java.util.Locale;
 
-/** Thrown when an invariant does not hold. Any other exception is a defect of the run. */
+/** Thrown when the simulated system breaks an {@link Invariant}. Ends the run. */
 public final class InvariantViolation extends RuntimeException {
     private final Invariant invariant;
 

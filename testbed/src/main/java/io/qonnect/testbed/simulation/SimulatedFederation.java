@@ -34,7 +34,10 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A simulated federation: leads, clusters, applications and faults. */
+/**
+ * One simulation run. Creates the simulated Kafka, etcd, lead replicas, clusters and users, injects faults, and then
+ * checks that the system converges.
+ */
 public final class SimulatedFederation {
     /**
      * Delay between the end of the faults and the publication of each application's final version. The delay lets all
@@ -44,12 +47,15 @@ public final class SimulatedFederation {
 
     private static final long CHECK_EVERY = 1_000 * DiscreteEventEngine.MS;
 
-    /** How long the converged state must last. Longer than any start deadline and any cooldown. */
+    /**
+     * How long the system must stay converged before the run stops watching it. Longer than {@link #START_DEADLINE} and
+     * the cooldown between moves, so that a move that waits for either is noticed.
+     */
     private static final long CONVERGED_FOR = 8_000 * DiscreteEventEngine.MS;
 
     public static final Duration DRAIN_GRACE = Duration.ofMillis(300);
 
-    /** How long a new copy must be continuously Available before it replaces a working copy. */
+    /** How long a moving component must be continuously Available in its new cluster before it takes over there. */
     public static final Duration STEADY_FOR = Duration.ofMillis(300);
 
     public static final Duration START_DEADLINE = Duration.ofSeconds(3);
@@ -89,7 +95,7 @@ public final class SimulatedFederation {
     /** Whether this run has components with PersistentVolumeClaims. True in a quarter of the runs. */
     public final boolean stateful;
 
-    /** Whether components call each other by name, over links between the clusters. True in a quarter of the runs. */
+    /** Whether components call each other's Services across clusters in this run. True in a quarter of the runs. */
     public final boolean linked;
 
     /** Whether users rename, split and merge components. True in a third of the runs that are not {@link #crowded}. */
@@ -98,7 +104,10 @@ public final class SimulatedFederation {
     /** Whether applications have a CronJob. True in a quarter of the runs. */
     public final boolean hasCronJobs;
 
-    /** Whether sources publish readings that influence where applications are placed. True in a quarter of the runs. */
+    /**
+     * Whether {@link SimReadingSources} publishes water usage and electricity prices, by which applications are then
+     * placed. True in a quarter of the runs.
+     */
     public final boolean hasReadings;
 
     /** A cluster in which one component does not work; null = none. */
@@ -167,7 +176,7 @@ public final class SimulatedFederation {
         return Objects.requireNonNull(clusters.get(name), name);
     }
 
-    /** Whether a component never works in a cluster. */
+    /** Whether the simulation makes this component always fail in this cluster; see {@link BrokenCluster}. */
     public boolean isBroken(ComponentKey key, String cluster) {
         return brokenCluster != null && brokenCluster.isFor(key, cluster);
     }
@@ -177,7 +186,11 @@ public final class SimulatedFederation {
         return faults;
     }
 
-    /** Decides at random whether a fault hits the current operation. Always false after the fault injection phase. */
+    /**
+     * Decides at random whether a fault hits the current operation. Always false after the fault injection phase.
+     *
+     * @param concern name of the random number generator to use
+     */
     public boolean injects(String concern, Fault fault) {
         boolean wrong = engine.chance(concern, faults ? options.rate(fault) : 0);
         if (wrong) {
@@ -266,8 +279,8 @@ public final class SimulatedFederation {
     }
 
     /**
-     * Waits until the federation has converged and has stayed converged for a while. Throws if convergence takes too
-     * long.
+     * Runs the simulation until the federation has stayed converged for {@link #CONVERGED_FOR}, or until the time
+     * limit. Throws if the federation is not converged at that point.
      */
     private void converge() {
         long faultsEndedAt = engine.now();

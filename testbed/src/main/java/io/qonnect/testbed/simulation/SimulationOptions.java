@@ -33,7 +33,11 @@ public record SimulationOptions(
         faults = Collections.unmodifiableMap(new EnumMap<>(faults));
     }
 
-    /** Derives random options from a seed. The same seed and profile always give the same options. */
+    /**
+     * Derives random options from a seed. The same arguments always give the same options.
+     *
+     * @param profile limits for the size of the federation and the length of the run
+     */
     public static SimulationOptions draw(long seed, Profile profile) {
         Map<Fault, Double> faults = new EnumMap<>(Fault.class);
         for (Fault fault : Fault.values()) {

@@ -15,19 +15,24 @@ final class FaultScriptGenerator {
     private static final long MAX_MILLIS = 8_000;
 
     /**
-     * One fault.
+     * One scheduled fault, which kills or pauses a process or a cluster.
      *
-     * @param afterMillis start, in ms from the beginning of the soak
-     * @param kind kind of the part
+     * @param afterMillis start, in ms from the beginning of the soak test
+     * @param kind what to kill or pause
      * @param pause true = paused with SIGSTOP, false = killed with SIGKILL
-     * @param which index among the parts of that kind, modulo their number
-     * @param downMillis duration in ms
+     * @param which selects the cluster, agent or Streams instance: its index, modulo their number
+     * @param downMillis time until the restart or resumption, in ms
      */
     record Step(long afterMillis, FaultKind kind, boolean pause, int which, long downMillis) {}
 
     private FaultScriptGenerator() {}
 
-    /** Returns the faults of a seed. The time between two faults varies from half to one and a half times the mean. */
+    /**
+     * Returns a random schedule of faults, which is always the same for the same arguments.
+     *
+     * @param length duration of the schedule
+     * @param every mean time between two faults; each gap is 0.5 to 1.5 times as long
+     */
     static List<Step> of(long seed, Duration length, Duration every, Set<FaultKind> kinds) {
         List<Step> steps = new ArrayList<>();
         if (kinds.isEmpty()) {

@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Injects the faults of a script into a federation and repairs each fault when its duration is over. A part that is
- * already down is skipped.
+ * Kills and pauses processes according to a schedule, and restarts or resumes each when its downtime is over. A fault
+ * is skipped if its target is already down.
  */
 final class FaultScriptRunner implements AutoCloseable {
     private static final int ATTEMPTS = 20;
@@ -33,7 +33,7 @@ final class FaultScriptRunner implements AutoCloseable {
     private final Set<String> down = ConcurrentHashMap.newKeySet();
     private final ExecutorService repairs = Executors.newCachedThreadPool();
 
-    /** A part of the federation, with the actions that break and repair it. */
+    /** A process or a whole member cluster, with the actions that take it down and bring it back. */
     private record Victim(String name, Runnable kill, Runnable start, Runnable pause, Runnable resume) {
         static Victim of(ManagedProcess part) {
             return new Victim(part.name(), part::kill, part::restart, part::pause, part::resume);

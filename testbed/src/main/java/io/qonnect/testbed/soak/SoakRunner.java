@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 /** Runs a soak test on a running federation. */
 public final class SoakRunner {
     /**
-     * Number of clusters from which every tier has at least two clusters. In smaller federations, applications are
-     * allowed in any tier, so that they can still move.
+     * The smallest federation that has two clusters in each tier (cloud, fog, edge). In smaller federations,
+     * applications are allowed in any tier, so that they can still move.
      */
     private static final int TWO_IN_EACH_TIER = 6;
 
@@ -222,7 +222,11 @@ public final class SoakRunner {
                             .count());
         }
 
-        /** Records a quiet period after convergence, in which nothing may happen. */
+        /**
+         * Keeps recording for the plan's quiet period, in which nothing may change, and returns the whole history.
+         *
+         * @param converged when the federation converged; {@link Instant#MAX} = never, which skips the quiet period
+         */
         History quiet(Instant converged) {
             if (converged.equals(Instant.MAX)) {
                 Instant now = Instant.now();

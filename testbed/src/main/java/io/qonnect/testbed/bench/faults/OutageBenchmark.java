@@ -55,7 +55,7 @@ public final class OutageBenchmark {
             servers.forEach(faults::kill);
             report.put("down", measure(seconds));
             progressLog.accept("everything starts again");
-            // a server of a cluster becomes ready only together with the others
+            // Restart in parallel, because a Kafka or etcd server becomes ready only when it has a quorum.
             ParallelTaskRunner.run(
                     servers.stream()
                             .<Runnable>map(server -> () -> faults.restart(server))

@@ -27,8 +27,8 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.utils.Utils;
 
 /**
- * Kills a Streams instance and measures the time until scoring works again. Scoring works when every partition has a
- * score sheet for a spec that was published after the kill.
+ * Kills a Kafka Streams instance and measures the time until all partitions are processed again. That is the case when
+ * every output partition has a {@link ScoreSheet} for a spec that was published after the kill.
  */
 public final class StreamsLossBenchmark {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -92,8 +92,8 @@ public final class CpuScalingBenchmark {
     }
 
     /**
-     * Returns a node price that alternates between 110 % and 120 % of the declared price. The change is large enough to
-     * update the cluster's published profile, but too small to move a component.
+     * Returns a metric record with a node price that alternates between 110 % and 120 % of the declared price. The
+     * change is large enough to cause a new {@link ClusterProfile}, but too small to move a component.
      */
     private static byte[] nodeCost(ClusterProfile cluster, int iteration) {
         double declared = Objects.requireNonNull(cluster.fact(Metric.COST).value());

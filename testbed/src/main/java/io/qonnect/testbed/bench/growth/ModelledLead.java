@@ -37,7 +37,10 @@ final class ModelledLead {
         clusters.forEach(cluster -> handle(new LeadInput.ReportsCaughtUp(cluster)));
     }
 
-    /** Handles an input. Appended decisions are written as JSON and read back at once. */
+    /**
+     * Passes an input to the {@link LeadCore}. Each resulting decision is acknowledged and fed back at once, in place
+     * of a round trip through Kafka. It is still written and parsed as JSON, so that this CPU time is measured.
+     */
     void handle(LeadInput input) {
         if (input instanceof LeadInput.WishRead read) {
             output.wish(read.wish());
@@ -58,7 +61,7 @@ final class ModelledLead {
         }
     }
 
-    /** Lets the lead decide, and returns the commands and placements that it sends. */
+    /** Lets the lead decide, and returns its records for the command topics and the {@code placements} topic. */
     List<OutgoingRecord> decide() {
         handle(new LeadInput.EndOfBatch());
         List<OutgoingRecord> sent = new ArrayList<>();

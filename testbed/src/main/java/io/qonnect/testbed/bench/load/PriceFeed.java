@@ -13,8 +13,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 
 /**
  * Publishes an electricity price for each cluster in turn. The clusters' prices are 15 % apart and fluctuate by 4 %.
- * The fluctuation is large enough to update a cluster's published profile, but too small to change which cluster is
- * cheaper.
+ * The fluctuation is large enough to cause a new record in the {@code cluster-profiles} topic, but too small to change
+ * which cluster is cheaper.
  */
 public final class PriceFeed implements AutoCloseable {
     public static final String METRIC = "energy.price";

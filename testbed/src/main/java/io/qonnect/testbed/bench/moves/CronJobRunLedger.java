@@ -40,17 +40,17 @@ final class CronJobRunLedger {
         return last - first + 1;
     }
 
-    /** Returns the minutes for which more than one pod began. */
+    /** Returns the scheduled minutes whose CronJob run was started by more than one pod. */
     List<Long> doubled() {
         return minutes(minute -> startedRuns.getOrDefault(minute, Set.of()).size() > 1);
     }
 
-    /** Returns the minutes for which no pod began. */
+    /** Returns the scheduled minutes whose CronJob run never started. */
     List<Long> skipped() {
         return minutes(minute -> !startedRuns.containsKey(minute));
     }
 
-    /** Returns the minutes for which a pod began and did not end. */
+    /** Returns the scheduled minutes whose CronJob run logged its start but not its end. */
     List<Long> interrupted() {
         return minutes(minute ->
                 !ended.getOrDefault(minute, Set.of()).containsAll(startedRuns.getOrDefault(minute, Set.of())));

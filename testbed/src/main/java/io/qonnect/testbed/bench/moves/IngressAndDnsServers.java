@@ -18,9 +18,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs the servers that route users' requests to an Ingress. Each cluster gets Traefik as its ingress controller, on
- * its own loopback address. With the entry point policy {@code Follows}, each cluster also gets external-dns, which
- * writes its DNS records to the etcd of a shared CoreDNS.
+ * Runs the servers that route users' requests to an Ingress. With the policy {@code Stays}, the Ingress remains in the
+ * first cluster, and only that cluster gets Traefik as its ingress controller.
+ *
+ * <p>With the policy {@code Follows}, the Ingress moves with its component. Each cluster then gets Traefik on its own
+ * loopback address, and an external-dns that writes to the etcd of a shared CoreDNS.
  */
 final class IngressAndDnsServers implements AutoCloseable {
     private static final String HOST = "store.moves.test";
@@ -80,8 +82,8 @@ final class IngressAndDnsServers implements AutoCloseable {
     }
 
     /**
-     * Starts user traffic. With the policy {@code Stays}, users connect to the entry point's address; otherwise they
-     * resolve its DNS name.
+     * Starts sending user requests. If the Ingress stays in the first cluster, they go to that cluster's address. If it
+     * moves with its component, they go to its DNS name.
      */
     TrafficGenerator users(int perSecond) {
         return policy == EntryPointSpec.Policy.Stays

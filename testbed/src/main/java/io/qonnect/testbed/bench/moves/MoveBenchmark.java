@@ -40,7 +40,13 @@ public final class MoveBenchmark {
     private final Settings settings;
     private final Consumer<String> progressLog;
 
-    /** Settings of the measurement; the rate is in requests per second. */
+    /**
+     * Settings of the measurement.
+     *
+     * @param moves number of moves
+     * @param rate user requests per second
+     * @param entry whether the Ingress stays in the first cluster or moves with the application
+     */
     public record Settings(int moves, int rate, EntryPointSpec.Policy entry) {}
 
     /** Fails with instructions if a program for routing users' requests (ingress controller, DNS) is not installed. */

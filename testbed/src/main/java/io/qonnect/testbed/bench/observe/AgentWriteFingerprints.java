@@ -22,8 +22,8 @@ public final class AgentWriteFingerprints {
     }
 
     /**
-     * Returns the fingerprint of an object: its uid, generation, decision stamp annotation, and the times of the
-     * agent's field changes.
+     * Returns a string that changes when the agent changes the object. It consists of the uid, the generation, the
+     * {@code qonnect.io/stamp} annotation, and the times of the agent's {@code managedFields} entries.
      */
     public static String of(JsonNode object) {
         StringBuilder text = new StringBuilder(object.at("/metadata/uid").asText());

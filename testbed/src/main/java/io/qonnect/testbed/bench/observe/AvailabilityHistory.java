@@ -18,7 +18,7 @@ public final class AvailabilityHistory {
 
     private record Change(long atNanos, String cluster, boolean available) {}
 
-    /** Processes a change reported by a watch. */
+    /** Records from a watch event whether a Deployment exists and is available in the event's cluster. */
     public void accept(ObservedObject observed) {
         changes.computeIfAbsent(observed.object(), o -> new ArrayList<>())
                 .add(new Change(observed.atNanos(), observed.cluster(), observed.present() && observed.available()));

@@ -43,7 +43,7 @@ public final class MemberClusterWatcher implements AutoCloseable {
         watches.forEach(ListWatcher::start);
     }
 
-    /** Waits until every cluster was listed once. */
+    /** Waits until every watch has received its initial list of objects. */
     public void awaitListed(Duration atMost) throws InterruptedException {
         for (ListWatcher watch : watches) {
             if (!watch.awaitListed(atMost)) {

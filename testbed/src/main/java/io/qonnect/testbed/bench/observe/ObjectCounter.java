@@ -32,7 +32,7 @@ public final class ObjectCounter {
         this.expected = Map.copyOf(expected);
     }
 
-    /** Processes a change reported by a watch. */
+    /** Updates the counts from a watch event. Ignores objects that Kubernetes creates in every namespace. */
     public synchronized void accept(ObservedObject observed) {
         if (!observed.namespace().startsWith(prefix)) {
             return;

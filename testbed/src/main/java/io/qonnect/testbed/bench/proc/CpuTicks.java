@@ -36,7 +36,7 @@ public record CpuTicks(long busy, long all) {
         return new CpuTicks(all - Long.parseLong(fields[IDLE]) - Long.parseLong(fields[WAITING_FOR_DISKS]), all);
     }
 
-    /** Returns the share of all cores in use since an earlier reading, from 0 to 1. */
+    /** Returns the share of all cores in use since an earlier snapshot, from 0 to 1. */
     public double shareSince(CpuTicks before) {
         return all == before.all ? 0 : (double) (busy - before.busy) / (all - before.all);
     }

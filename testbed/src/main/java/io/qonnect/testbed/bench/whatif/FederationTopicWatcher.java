@@ -123,8 +123,10 @@ final class FederationTopicWatcher implements AutoCloseable {
     }
 
     /**
-     * Returns the unplanned events since the last call of {@link #startObservation}: a healthy cluster that seemed silent, or a new
-     * leader election.
+     * Returns the events since {@link #startObservation} that may have spoiled a prediction: a healthy cluster seemed
+     * silent, or the leader changed.
+     *
+     * @param lost the clusters that were silenced on purpose; their events are left out
      */
     List<String> unplannedEvents(Collection<String> lost) {
         return hiccups.stream()
@@ -143,8 +145,10 @@ final class FederationTopicWatcher implements AutoCloseable {
     }
 
     /**
-     * Waits until cluster profiles, scores, decisions and agents' reports agree with each other, and nothing more is
-     * written.
+     * Waits until the federation has finished reacting to a change. Cluster state, scores, decisions and agents'
+     * reports must agree. No application, score or decision may have been written for {@link #QUIET}.
+     *
+     * @param lost the clusters that were silenced on purpose, and that the lead must have noticed as silent
      */
     void awaitSettled(Collection<String> lost) {
         lastWritten = System.nanoTime();

@@ -44,7 +44,11 @@ final class WhatIfAccuracyReport {
                 .forEach(figure -> counts.put(figure, 0));
     }
 
-    /** Adds a result, and returns a one-line summary of it. */
+    /**
+     * Counts whether a prediction came true, keeps the details if it did not, and returns a one-line summary.
+     *
+     * @param hiccups unplanned events that may explain a wrong prediction, such as a change of leader
+     */
     String add(
             WhatIfQuestion question,
             WhatIfAnswer answer,
@@ -81,8 +85,8 @@ final class WhatIfAccuracyReport {
     }
 
     /**
-     * Returns the component copies that the lead started, in order, each with the milliseconds since the first
-     * decision.
+     * Returns one line for each time that the lead started a component in a cluster, with the milliseconds since the
+     * first decision. The order shows which component got scarce capacity first.
      */
     private static List<String> choices(List<Decision> decisions) {
         List<String> started = new ArrayList<>();

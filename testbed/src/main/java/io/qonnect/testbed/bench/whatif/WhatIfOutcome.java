@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * The effects of a change, in a form that allows comparing a what-if answer with the real federation.
  *
  * @param lines one line for each component that moved, could not be placed, or blocked a drain
- * @param use what all components use per hour afterwards
+ * @param use the hourly cost, energy and carbon emissions of all components after the change
  */
 record WhatIfOutcome(SortedSet<String> lines, EstimatedConsumption use) {
     private static final double ROUNDING = 1e-6;

@@ -27,7 +27,7 @@ public record BrokenCluster(String component, String cluster, Tier tier, Failure
         NeverReady,
         /** The pods are available for a moment and then keep crashing. */
         CrashesSoon,
-        /** The pods start to crash permanently only after the previous copy is gone. */
+        /** The pods are available for 1.5 to 4 s, long enough for a move to finish, and then keep crashing. */
         CrashesLate
     }
 

@@ -24,15 +24,18 @@ public enum Fault {
     LeaderPaused(1, true),
     /** A random lead replica is killed and restarts with empty memory. */
     LeadKilled(1, true),
-    /** An append of a decision has an unknown outcome. In half of the cases the record is in the log. */
+    /** The lead gets an error when it writes a decision to Kafka. In half of the cases the record is written anyway. */
     AppendUnknown(0.003, false),
     /** An append of a decision takes 0.1 to 4 s. */
     AppendSlow(0.02, false),
-    /** Sending a command or placement fails, and the lead gets the error. */
+    /** The lead gets an error when it writes to a cluster's command topic or to the {@code placements} topic. */
     CarryFailed(0.02, false),
-    /** A command or placement arrives 0.5 to 5 s late, even if another replica leads by then. */
+    /**
+     * A record for a command topic or the {@code placements} topic arrives 0.5 to 5 s late, even if another replica
+     * leads by then.
+     */
     CarryLate(0.01, false),
-    /** A command or placement arrives twice. */
+    /** A record is written twice to a command topic or to the {@code placements} topic. */
     CarryTwice(0.03, false),
     /** A request to delete old records of the decision log has an unknown outcome. */
     TrimUnknown(0.2, false),
@@ -44,7 +47,7 @@ public enum Fault {
     RolloutFails(0.08, false),
     /** Available pods crash up to 3 s after they became available. Half of these crashes are permanent. */
     PodsCrash(0.15, false),
-    /** An image pull takes 1 to 8 s, which can exceed the start deadline of a copy. */
+    /** An image pull takes 1 to 8 s, which can exceed the time that the lead allows a component for starting. */
     PullSlow(0.05, false),
     /** The node of a cluster is not ready for 0.2 to 6 s, so the cluster is not scored as a candidate. */
     NodeNotReady(1, true),
@@ -56,35 +59,32 @@ public enum Fault {
     ClusterDrained(0.7, true),
     /** A Kafka Streams task restarts and reads again from its last commit. */
     StreamsRestarted(0.7, true),
-    /** A cluster profile or a score sheet arrives 0.1 to 5 s late, so newer records overtake it. */
+    /** An output record of a Kafka Streams task arrives 0.1 to 5 s late, so newer records overtake it. */
     PublishedLate(0.05, false),
     /** A decision is in the log twice. */
     AppendTwice(0.005, false),
     /** etcd is restored from a recent backup: the lease is gone, and an epoch may be granted twice. */
     EtcdRestored(0.5, true),
-    /**
-     * {@link ForeignRecordWriter} appends a record that no current lead wrote to the decision log, or begins a second
-     * term with the same epoch as a lead's term.
-     */
+    /** The decision log gets a record that none of the lead replicas wrote; see {@link ForeignRecordWriter}. */
     StrayRecord(0.5, true),
     /** An agent reads no new commands for 0.5 to 6 s, though its reports arrive. */
     AgentDeaf(0.7, true),
     /** The watchdog of a connected cluster is down for up to 3.5 s, and its successor starts with empty memory. */
     WatchdogRestarted(0.3, true),
-    /** The API write with which an agent starts an exclusive component arrives 0.5 to 20 s late. */
+    /** An agent's API request to create or start a component with {@code fencing: Strict} arrives 0.5 to 20 s late. */
     WriteLate(0.1, false),
     /** A cluster applies no cross-cluster Service routes for 0.5 to 8 s, though its agent still executes commands. */
     LinksRefused(1.5, true),
     /** Services that a cluster newly exports have no endpoints for 0.5 to 8 s. */
     ExportsLate(1.5, true),
     /**
-     * The meter of a cluster sends no readings for 1 to 15 s. Readings use a clock that runs 60 times as fast, so the
-     * gap is 1 to 15 minutes on that clock.
+     * A cluster's water usage metric is not published for 1 to 15 s. Metrics use a clock that runs 60 times as fast, so
+     * the code under test sees a gap of 1 to 15 minutes.
      */
     SourceSilent(2, true),
     /** One measurement is ten times higher or lower than any correct measurement. */
     Outlier(2, true),
-    /** The readings of a cluster go from the lowest value to the highest and back for 1 to 10 s. */
+    /** A cluster's water usage metric alternates between its lowest and its highest value for 1 to 10 s. */
     ValueSwings(2, true);
 
     private final double maxRate;

@@ -9,9 +9,11 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Appends records that no current lead wrote (foreign records) to the decision log. Such records must never become
- * effective. The only exception is the opening record of a competing leadership term, which simulates a restored etcd
- * that grants one epoch twice.
+ * Appends records that no lead replica wrote to the decision log, to test that readers ignore them. Examples are a
+ * record of another installation and a record that skips a sequence number.
+ *
+ * <p>Can also open a competing leadership term with the epoch of a new leader, as if a restored etcd had granted that
+ * epoch twice. This is the only injected record that readers may accept.
  */
 public final class ForeignRecordWriter {
     private static final String RANDOM = "strays";
@@ -65,8 +67,10 @@ public final class ForeignRecordWriter {
     }
 
     /**
-     * Opens a competing leadership term with the same epoch, if one is scheduled. Called when a new leader sends the
-     * barrier record that opens its own term.
+     * Lets a rival open a term with the same epoch just before a new leader does, if {@link #inject} has asked for
+     * that.
+     *
+     * @param barrier the record with which the new leader is about to open its term
      */
     public void termBegins(Decision barrier) {
         if (injectCompetingTerm) {

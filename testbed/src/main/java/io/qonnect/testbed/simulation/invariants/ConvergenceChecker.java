@@ -71,7 +71,7 @@ public final class ConvergenceChecker {
         world.clusters.keySet().forEach(c -> expect(lead.trusts(c), "the lead gives nothing new to %s yet", c));
     }
 
-    /** Checks that a cluster's published profile matches the simulated cluster. */
+    /** Checks that a cluster's {@link ClusterProfile} shows it as ready, with its actual cordon state and metrics. */
     private void profile(SimMember cluster) {
         ClusterProfile profile = world.assess.profiles.get(cluster.name);
         if (profile == null) {
@@ -124,8 +124,8 @@ public final class ConvergenceChecker {
     }
 
     /**
-     * Checks that the decision accounts for all data: each component's data is in a cluster that has a copy of the
-     * component, or the decision lists that data as kept.
+     * Checks that no PersistentVolumeClaim with data is orphaned. For each such claim, the decision must either place
+     * the claim's component in that cluster or list the data as kept there.
      *
      * @param decision null = the application is deleted, so no data may be left
      */
@@ -183,7 +183,10 @@ public final class ConvergenceChecker {
                 .forEach(copy -> objects(app.component(copy.component()), wish, world.cluster(copy.cluster())));
     }
 
-    /** Checks that a component has exactly the objects that it lists, and that its CronJob is active. */
+    /**
+     * Checks that the cluster has exactly the Kubernetes objects that the component's spec lists. If one of them is a
+     * CronJob, it must not be suspended.
+     */
     private void objects(ComponentKey key, Wish wish, SimMember cluster) {
         Set<String> listed = wish.wanted()
                 .flatMap(spec -> spec.component(key.component()))
@@ -217,8 +220,9 @@ public final class ConvergenceChecker {
     }
 
     /**
-     * Checks the placement of serving copies while other components of the application are pending. A component with
-     * two copies is skipped: that component cannot move again while a pending caller may still use its old copy.
+     * Checks that running components have no better cluster to move to, while other components of the application still
+     * wait for room. Skips a component that is in two clusters: it cannot move again while a waiting caller may still
+     * use it in the old cluster.
      */
     private void checkWhilePending(AppKey app, Wish wish, Decision decision) {
         List<String> pending =

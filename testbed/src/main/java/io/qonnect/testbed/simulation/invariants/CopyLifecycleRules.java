@@ -28,8 +28,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks an effective decision against the previous decision of the same application. Applies the {@link CopyTransitionChecker},
- * plus further rules that need the simulated pods or the settings of a run.
+ * Checks how each {@link Copy} (a component in one cluster) changes from one accepted decision to the next. Applies the
+ * {@link CopyTransitionChecker}, and adds rules for draining, for staying with data, and for when a move is worthwhile.
  */
 public final class CopyLifecycleRules implements CopyTransitionChecker.ApplicationVersionLookup {
     private static final Pattern OFFER = Pattern.compile("scores [0-9.]+ against [0-9.]+ of");
@@ -38,11 +38,12 @@ public final class CopyLifecycleRules implements CopyTransitionChecker.Applicati
 
     private final CopyTransitionChecker transitionChecker;
 
-    /** Where each copy reaches the components that it calls, by cluster/component/stamp. */
+    /** The clusters to which each {@link Copy} sends its calls, keyed by its cluster, component and {@link Stamp}. */
     private final Map<String, List<ProviderBinding>> bindings = new HashMap<>();
 
     /**
-     * Two kinds of start times: when each copy began to drain, and when each component was assigned to its current
+     * Start times for checking the drain grace period and the cooldown between moves. A key with {@code /drains/} holds
+     * when a {@link Copy} began to drain. A key with {@code /place/} holds when a component was assigned to its
      * cluster.
      */
     private final Map<String, Instant> since = new HashMap<>();
@@ -141,7 +142,12 @@ public final class CopyLifecycleRules implements CopyTransitionChecker.Applicati
         }
     }
 
-    /** Checks that no healthy calling component still uses a copy that begins to drain. */
+    /**
+     * Checks that the healthy pods of a caller no longer use a {@link Copy} that begins to drain.
+     *
+     * @param provider the copy that begins to drain
+     * @param consumer a copy that may call it
+     */
     private void checkNotInUse(AppKey app, Copy provider, Copy consumer) {
         boolean bound = consumer.bindings().stream().anyMatch(b -> b.provider().equals(provider.component()));
         if (!bound || consumer.state() != CopyState.Serving || !consumer.wasAvailable()) {
@@ -211,8 +217,9 @@ public final class CopyLifecycleRules implements CopyTransitionChecker.Applicati
         }
         Matcher offer = OFFER.matcher(now.why().isEmpty() ? "" : String.join("\n", now.why()));
         boolean sameWish = before != null && before.generation() == after.generation();
-        // The cooldown and the minimum improvement do not apply to a move away from a failed copy. Check the recorded
-        // failures, because a failed copy stays Serving while it has the only instance of an object.
+        // A component may leave a cluster in which it failed, regardless of cooldown and gain. The copy's state does
+        // not reveal the failure: it stays Serving while it has the only instance of an object. So look in the
+        // decision's list of failures.
         boolean failed = old != null
                 && after.failures().getOrDefault(now.component(), Map.of()).containsKey(old.cluster());
         if (before != null

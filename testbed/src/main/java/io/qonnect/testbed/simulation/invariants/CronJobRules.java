@@ -36,14 +36,14 @@ public final class CronJobRules {
     private final Map<AppKey, NavigableMap<Long, String>> started = new HashMap<>();
 
     /**
-     * Failover decisions, as term/sequence. A decision is a failover if a {@link Copy} with the CronJob was in a Lost
-     * cluster, or if the decision retired such a copy because the copy was broken.
+     * The decisions that are failovers, each as {@code term/sequence}. A decision is a failover if the CronJob was in
+     * an unreachable cluster, or if the decision removes the CronJob's {@link Copy} because its pods broke.
      */
     private final Set<String> failovers = new HashSet<>();
 
     /**
-     * For each application, the time since which there has been no failover. An application has no entry during a
-     * failover.
+     * For each application, the time after which every CronJob run must start exactly once. The entry is removed when a
+     * failover begins, and set again when the CronJob is active in only one cluster.
      */
     private final Map<AppKey, Long> plannedSince = new HashMap<>();
 
@@ -53,12 +53,12 @@ public final class CronJobRules {
      */
     private final Map<String, Long> takenAt = new HashMap<>();
 
-    /** The time at which each effective decision was made. */
+    /** The time at which each accepted decision was made. Shows how long the lead has waited for a {@link Copy}. */
     private final Map<Stamp, Long> decidedAt = new HashMap<>();
 
     /**
-     * Commands that stop failed copies, as decision stamp/component/cluster. They do not wait for running Jobs to
-     * finish.
+     * The commands that stop a failed {@link Copy}, and are therefore allowed to abort running Jobs. Each is identified
+     * by its {@link Stamp}, component and cluster.
      */
     private final Set<String> failedStops = new HashSet<>();
 
@@ -66,7 +66,11 @@ public final class CronJobRules {
         this.world = world;
     }
 
-    /** Records a decision at the moment a lead makes it. */
+    /**
+     * Records when a lead made a decision, and whether the decision is a failover.
+     *
+     * @param reachable tests whether the lead considers a cluster reachable
+     */
     public void onDecision(Optional<Decision> before, Decision after, Predicate<String> reachable) {
         takenAt.put(after.term() + "/" + after.seq(), world.engine.now());
         if (world.hasCronJobs
@@ -123,8 +127,8 @@ public final class CronJobRules {
     }
 
     /**
-     * Whether the lead retires a {@link Copy} without an orderly hand-over of its CronJob. Either the copy failed while
-     * the CronJob was active, or the copy did not confirm the CronJob's suspension in time.
+     * Whether the lead removes a {@link Copy} without knowing that its CronJob is suspended. Either the copy failed
+     * while the CronJob was active, or it did not confirm the suspension in time.
      */
     private boolean isGivenUp(Copy old, Decision after) {
         Copy now = after.copy(old.component(), old.cluster());
@@ -177,9 +181,12 @@ public final class CronJobRules {
     }
 
     /**
-     * Checks that a resumed CronJob skips the newest due run only if some cluster has already started that run. Earlier
-     * runs are not checked: Kubernetes never catches up on them, so they are lost when a fault delays a hand-over for a
-     * whole period.
+     * Checks that resuming a suspended CronJob does not lose the most recent scheduled run. The cluster may skip that
+     * run only if some cluster has already started it. Earlier runs are not checked, because Kubernetes never catches
+     * up on them.
+     *
+     * @param due scheduled time of the most recent run
+     * @param lastRun the CronJob's {@code lastScheduleTime}; it skips all runs up to this time
      */
     public void checkResume(AppKey app, String cluster, long due, long lastRun) {
         InvariantViolation.unless(

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Checks that pods of an exclusive component never run in two clusters. Pods that are terminating still count. */
+/** Checks that a component with {@code fencing: Strict} never has pods in two clusters. Terminating pods count too. */
 public final class ExclusiveComponentRules {
     /** Number of running or terminating pods by component and cluster, to detect a component in two clusters. */
     private final Map<ComponentKey, Map<String, Integer>> pods = new HashMap<>();

@@ -11,13 +11,13 @@ import io.qonnect.testbed.simulation.model.SimReadingSources;
 import java.util.stream.Stream;
 
 /**
- * Checks that faulty readings cause no moves. The checks use the score sheets that the Score task writes and that the
- * lead's decisions cite.
+ * Checks that outliers and outdated metric values do not make components move. Inspects the values that each
+ * {@link ScoreSheet} used to rate the clusters.
  */
 public final class FaultyReadingRules {
     private FaultyReadingRules() {}
 
-    /** Checks that no injected outlier among the meter readings has entered a cluster's score. */
+    /** Checks that every water usage value in the scores lies in the true range, and so is not an injected outlier. */
     public static void published(ScoreSheet sheet) {
         sheet.components().stream()
                 .flatMap(component -> component.candidates().stream())
@@ -34,8 +34,8 @@ public final class FaultyReadingRules {
     }
 
     /**
-     * Checks a move that is based on meter readings: the target cluster must have a fresh value that is better than the
-     * last value of the current cluster.
+     * Checks a move that is meant to save water. The target cluster's water usage must be up to date, and lower than
+     * the last known value of the current cluster.
      */
     static void checkMove(String component, Candidate to, Candidate from) {
         if (!isScoredBy(SimReadingSources.WATER, to) || !isScoredBy(SimReadingSources.WATER, from)) {

@@ -26,9 +26,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the invariants {@link Invariant#S1}, {@link Invariant#S4}, {@link Invariant#S5} and {@link Invariant#S6}
- * during the run, independently of the code under test. They cover the order of decisions and commands, deletions, and
- * the retirement of copies.
+ * Checks the invariants during a run, whenever a decision is logged or an agent executes a command. This class checks
+ * the order of decisions and commands, and the cause of each deletion. It delegates other checks to the rule classes of
+ * this package.
+ *
+ * <p>A decision is <em>effective</em> if readers of the log accept it. They ignore duplicates and late records of a
+ * former leader, for example.
  */
 public final class InvariantChecker {
     private final SimulatedFederation world;
@@ -47,27 +50,36 @@ public final class InvariantChecker {
     public final CronJobRules cronJobRules;
     private long effective;
 
-    /** Number of effective decisions before each offset of the decision log. */
+    /** For each offset of the decision log, the number of earlier decisions that readers accepted. */
     private final List<Long> effectiveBefore = new ArrayList<>();
 
     /** Whether the record at each offset of the decision log is effective, as judged by {@link #reducer}. */
     private final List<Verdict> verdicts = new ArrayList<>();
 
-    /** Number of effective decisions that the lead knew when it made each decision, by term/sequence. */
+    /**
+     * How many accepted decisions the lead knew when it made each decision, keyed by {@code term/sequence}. Compared
+     * with the log to detect a lead that decided on outdated state.
+     */
     private final Map<String, Long> knownWhenDecided = new HashMap<>();
 
     /** The last decision that each lead made, by lead/application. */
     private final Map<String, Decision> last = new HashMap<>();
 
-    /** The highest decision stamp that each agent has acted on, by cluster/component. */
+    /** The {@link Stamp} (epoch and sequence number) of the newest executed command, by cluster and component. */
     private final Map<String, Stamp> acted = new TreeMap<>();
 
-    /** Copies that an effective decision retired, by cluster/component/stamp. */
+    /**
+     * The removals that accepted decisions have ordered, by cluster, component and {@link Stamp}. An agent may delete a
+     * component only if it has an entry here.
+     */
     private final Map<String, Retirement> retired = new HashMap<>();
 
     private record Retirement(CopyState before, boolean wanted) {}
 
-    /** For each component, the stamp of the last decision in which the component was not wanted in any cluster. */
+    /**
+     * For each component, the last decision that assigned it to no cluster, for example because its application was
+     * deleted. Removals up to that decision need no replacement in another cluster.
+     */
     private final Map<ComponentKey, Stamp> unwanted = new TreeMap<>();
 
     public InvariantChecker(SimulatedFederation world) {
@@ -234,7 +246,7 @@ public final class InvariantChecker {
         return decision.application().component(copy.component());
     }
 
-    /** Checks a command that an agent acts on. */
+    /** Checks that a command is not older than the last one that the agent executed for the same component. */
     public void checkCommand(String cluster, Command command) {
         Stamp last = acted.getOrDefault(place(cluster, command.component()), Stamp.NONE);
         InvariantViolation.unless(

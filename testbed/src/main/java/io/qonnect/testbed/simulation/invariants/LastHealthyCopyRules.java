@@ -18,8 +18,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a lead never gives up the last healthy copy of a component. Health is judged by the reports that the lead
- * had read when it made the decision.
+ * Checks that a lead never removes a still wanted component from the only cluster in which it is healthy. Health is
+ * judged by the agents' reports that the lead had read when it decided.
  */
 public final class LastHealthyCopyRules {
     private final SimulatedFederation world;
@@ -28,10 +28,10 @@ public final class LastHealthyCopyRules {
     private final Map<String, ConsumedReport> read = new HashMap<>();
 
     /**
-     * A report that a lead has read.
+     * A component's status report that a lead has read.
      *
-     * @param since when the lead read the first report of an unbroken series with the same decision stamp and condition
-     * @param wasAvailable whether this or an earlier report of the same stamp says Available
+     * @param since since when the lead has seen this condition for this command without interruption
+     * @param wasAvailable whether this or an earlier report for the same command says Available
      */
     private record ConsumedReport(ComponentReport report, long since, boolean wasAvailable) {
         boolean hasSameState(ComponentReport other) {
@@ -63,7 +63,8 @@ public final class LastHealthyCopyRules {
     }
 
     /**
-     * Checks a decision at the moment a lead makes it, whether or not the decision becomes effective.
+     * Checks that a decision does not give up a healthy {@link Copy} too early. Called when the lead makes the
+     * decision, even if readers of the log will ignore it.
      *
      * @param before the application's previous decision as the lead knows it; empty = the application did not exist
      */
@@ -78,8 +79,9 @@ public final class LastHealthyCopyRules {
     }
 
     /**
-     * Checks that a new {@link Copy} has been healthy for a while at two points: when the new copy takes over from a
-     * working copy, and when the old copy is retired.
+     * Checks that a lead waits long enough at each step of a move. The new {@link Copy} must have been Available for a
+     * while before it takes over from a working one. It must have been Available for the drain grace period before the
+     * old copy is removed. It must not time out while its image is being pulled.
      */
     private void succession(AppKey app, Decision before, Copy old, Decision after) {
         ComponentKey key = app.component(old.component());
@@ -186,7 +188,7 @@ public final class LastHealthyCopyRules {
     }
 
     /**
-     * Whether a lead has read that a {@link Copy} was Available at its current decision stamp and is no longer
+     * Whether a lead has read that a {@link Copy} became Available under its current command, and then stopped being
      * Available.
      */
     boolean isBroken(String lead, ComponentKey key, Copy copy) {

@@ -15,7 +15,10 @@ import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the actions of a lead replica, including actions whose records never become effective. */
+/**
+ * Checks that a lead replica writes only while it is entitled to lead. Every attempted write is checked, even if the
+ * record is lost or readers ignore it.
+ */
 public final class LeadRules {
     private final SimulatedFederation world;
 
@@ -26,7 +29,11 @@ public final class LeadRules {
         this.world = world;
     }
 
-    /** Checks that a leadership term begins above the highest epoch that the lead has read. */
+    /**
+     * Checks that a new leader's epoch is higher than the epoch of the log that it has read.
+     *
+     * @param barrier a record without an application; with sequence number 0, it opens a leadership term
+     */
     public static void checkTermStart(Decision barrier, DecisionLogReducer reducer) {
         InvariantViolation.unless(
                 barrier.seq() > 0 || barrier.epoch() > reducer.epoch(),
@@ -38,10 +45,12 @@ public final class LeadRules {
     }
 
     /**
-     * Checks that a lead ends its term in two cases. Either one of the lead's own records is not effective, or another
-     * term with an equal or higher epoch has written an effective record.
+     * Checks that a leader has stepped down if a record in the decision log requires it. It must step down if one of
+     * its own records is rejected, unless that record is merely a duplicate. It must also step down if a record of
+     * another term with an equal or higher epoch is accepted.
      *
-     * @param decision the record that the lead has read and handled
+     * @param decision the record that the lead has just processed
+     * @param verdict whether readers of the log accept that record
      * @param epoch epoch of the term that the lead was in
      * @param term the term that the lead is in now; empty = none
      */
@@ -61,7 +70,9 @@ public final class LeadRules {
                 verdict);
     }
 
-    /** Records that the lead was notified of an append with unknown outcome. */
+    /**
+     * Records that a lead's write to the decision log returned an error. The lead must not write again in this term.
+     */
     public void appendFailed(String term) {
         termsWithUnknownAppend.add(term);
     }
@@ -101,9 +112,10 @@ public final class LeadRules {
     }
 
     /**
-     * Checks a command before it is sent.
+     * Checks that a lead sends a record only with a valid lease and in its own term. A command must not be older than
+     * the one that it replaces in the topic. Its manifests must come from the application version that it names.
      *
-     * @param tail decision stamp of the newest command with that key that the lead has read from the topic
+     * @param tail epoch and sequence number of the last command with the same key that the lead has read
      */
     public void checkSend(
             OutgoingRecord outgoing, String term, @Nullable String lease, DecisionLogReducer reducer, Stamp tail) {

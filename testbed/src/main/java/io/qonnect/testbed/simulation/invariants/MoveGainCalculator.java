@@ -14,9 +14,10 @@ final class MoveGainCalculator {
     private MoveGainCalculator() {}
 
     /**
-     * Returns the gain of a move as a percentage of the greater of the two candidates' values. For a composite metric
-     * without a unit, returns the mean gain of the metric's parts. Returns NaN when the two candidates cannot be
-     * compared.
+     * Returns by how many percent a move improves the application's objective, relative to the greater value. For
+     * example, a move from 100 W to 80 W gains 20 %. For an objective that combines several metrics and has no unit,
+     * returns the mean of their gains. Returns NaN if the clusters cannot be compared, for example because a value is
+     * outdated.
      */
     static double of(Candidate to, Candidate from) {
         if (to.terms().size() != 1 || from.terms().size() != 1) {

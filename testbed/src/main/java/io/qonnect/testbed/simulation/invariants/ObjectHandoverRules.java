@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Checks every deletion of an object that the application still lists in some component. The checks use the published
- * application versions and the actual content of the clusters, not the lead's own record of objects.
+ * Checks that a Kubernetes object is not lost when a new application version lists it under another component. The
+ * checks use the published versions and the actual content of the clusters, not the lead's own record of objects.
  */
 public final class ObjectHandoverRules {
     private final SimulatedFederation world;
@@ -43,7 +43,11 @@ public final class ObjectHandoverRules {
         }
     }
 
-    /** Checks an object that an agent has deleted. */
+    /**
+     * Checks the deletion of an object that is in use and that the application still lists. A PersistentVolumeClaim
+     * must not be deleted. Nor must an object that another component is to take over in the same cluster. Any other
+     * object must already serve elsewhere, unless it is of a kind that components can share.
+     */
     public void checkDeletion(String cluster, Command command, String id, SimObjectInventory.LiveObject object) {
         AppKey app = command.component().application();
         Decision cause = decisions.get(command.stamp());

@@ -8,10 +8,11 @@ import io.qonnect.testbed.simulation.Invariant;
 import io.qonnect.testbed.simulation.InvariantViolation;
 
 /**
- * Checks how a decision binds each new or rebound caller (consumer) to a component that it calls (provider). If the
- * provider has a Serving or Preparing copy, the consumer must be bound to such a copy. For a provider with data, this
- * rule applies only if that copy is in the cluster with the data, because a consumer should wait rather than read an
- * empty database.
+ * Checks that a decision points each caller at a cluster in which the called component (the provider) runs or is
+ * starting. The rule does not apply if there is no such cluster.
+ *
+ * <p>A provider with data must be running or starting in the cluster that has the data for the rule to apply. Until
+ * then, a caller should wait rather than read an empty database elsewhere.
  */
 final class ProviderBindingRules {
     private ProviderBindingRules() {}

@@ -19,13 +19,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks a decision against the score sheet that the decision cites. An outdated sheet, or a sheet computed for another
- * application version, must never be used.
+ * Checks that each decision is based on the right {@link ScoreSheet}, which rates the clusters for an application. The
+ * sheet must be the newest that the lead has read for that application version.
  */
 public final class ScoreSheetRules {
     /**
-     * The candidate clusters of each published {@link ScoreSheet}, by application/generation/profile offset and then by
-     * component@cluster.
+     * The rated clusters of each published {@link ScoreSheet}. The outer key identifies the sheet by application,
+     * generation and offset in the {@code cluster-profiles} topic. The inner key is {@code component@cluster}.
      */
     private final Map<String, Map<String, Candidate>> listed = new HashMap<>();
 
@@ -37,12 +37,17 @@ public final class ScoreSheetRules {
     /** The newest {@link ScoreSheet} that each lead has read, by lead/application. */
     private final Map<String, ScoreSheet> read = new HashMap<>();
 
-    /** Copies that a lead adopts because reports show them running, as term/sequence/component@cluster. */
+    /**
+     * The components that already ran when their application was first decided, and so stay in their cluster. Each is
+     * stored as {@code term/sequence/component@cluster}.
+     */
     private final Set<String> adopted = new HashSet<>();
 
     /**
-     * Records the copies that an application's first decision adopts because they already run. The clusters of adopted
-     * copies need not be listed in any score sheet.
+     * Records which components already run when their application gets its first decision. The lead leaves them where
+     * they are, so their clusters need not be in the {@link ScoreSheet}.
+     *
+     * @param isReported tests whether the lead has read an agent's report that the copy exists
      */
     public void onFirstDecision(Decision decision, Predicate<Copy> isReported) {
         decision.copies().stream().filter(isReported).forEach(copy -> adopted.add(key(decision, copy)));
@@ -58,8 +63,8 @@ public final class ScoreSheetRules {
     }
 
     /**
-     * Checks that a decision is based on the newest score sheet that its lead has read, whether or not the decision
-     * becomes effective.
+     * Checks that a decision is based on the newest {@link ScoreSheet} that its lead has read. Called when the lead
+     * makes the decision, even if readers of the log will ignore it.
      */
     public void checkDecision(Decision decision) {
         DecisionInputs inputs = decision.cited();

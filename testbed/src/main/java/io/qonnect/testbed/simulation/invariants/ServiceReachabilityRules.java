@@ -26,9 +26,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks two rules for one lead: a move must not finish before the new routes work, and callers must not lose the only
- * endpoints of a Service. The checks use the link reports that this lead has read, and assume that every component may
- * call every Service.
+ * Checks that one lead replica does not break calls between clusters. A move must not finish before the new routes
+ * work. Callers must not lose the only endpoints of a Service.
+ *
+ * <p>The routes are taken from each {@link LinkReport} that the replica has read. Every component is assumed to call
+ * every Service.
  */
 public final class ServiceReachabilityRules {
     private final SimulatedFederation world;
@@ -60,7 +62,11 @@ public final class ServiceReachabilityRules {
         return endpoints != null && !endpoints.equals(ServiceEndpoints.NONE);
     }
 
-    /** Checks a decision at the moment the lead makes it. */
+    /**
+     * Checks that a decision advances a move only when the calls to and from the moving component are rerouted.
+     *
+     * @param isReporting tests whether the lead receives a cluster's heartbeats; callers in other clusters are ignored
+     */
     public void checkDecision(Decision before, Decision after, Predicate<String> isReporting) {
         AppKey app = Objects.requireNonNull(after.application());
         if (!world.linked || world.users.isExclusive(app) || before.generation() != after.generation()) {
@@ -110,8 +116,8 @@ public final class ServiceReachabilityRules {
     }
 
     /**
-     * Checks that a copy's successor can reach every Service that the replaced copy reaches in other components.
-     * Services that a newer application version removes are ignored.
+     * Checks that a moving component can call the same Services from its new cluster as from its old one. Its own
+     * Services are ignored, and so are Services that a newer application version removes.
      */
     private void checkProviders(AppKey app, Copy replaced, Copy successor, Decision after) {
         for (Route previousRoute : report(app, replaced.cluster()).routes()) {
@@ -137,8 +143,8 @@ public final class ServiceReachabilityRules {
     }
 
     /**
-     * Checks that cross-cluster links keep routing a Service's calls to a Stranded copy (one in a lost cluster) if no
-     * other copy has endpoints for the Service. Services that the application version no longer lists are exempt.
+     * Checks that calls are still routed to a lost cluster while it has the only endpoints of a Service. Its pods may
+     * well be running, although its agent is silent. Services that the application no longer lists are exempt.
      */
     public void checkLinks(LinkRecord record, Function<AppKey, Optional<Decision>> decisions) {
         byte[] value = record.value();
@@ -180,8 +186,8 @@ public final class ServiceReachabilityRules {
     }
 
     /**
-     * Whether the Service's pods were handed over to a newer {@link Copy} in the same cluster, and that newer copy has
-     * since been replaced and retired.
+     * Whether a newer {@link Copy} in the same cluster took the Service over from {@code donor} and was then retired.
+     * In that case the Service's pods are being removed, so calls need not be routed there.
      */
     private boolean isHandedToRetiredCopy(
             AppKey app, String service, Copy donor, Function<AppKey, Optional<Decision>> decisions) {
@@ -194,9 +200,9 @@ public final class ServiceReachabilityRules {
     }
 
     /**
-     * Whether the Stranded {@link Copy} is the caller's only provider of the Service. For a copy with
-     * PersistentVolumeClaims, the result is false as soon as a successor exists, because the two copies have different
-     * data.
+     * Whether the cluster {@code caller} can reach the Service only in the lost cluster of {@code stranded}. If
+     * PersistentVolumeClaims are involved, the result is false as soon as a replacement exists, even one without
+     * endpoints, because the two have different data.
      */
     private boolean isOnlyProvider(
             AppKey app, String service, Copy stranded, List<Copy> running, String caller, Decision decision) {

@@ -96,8 +96,9 @@ public final class SilentClusterRules {
     }
 
     /**
-     * Called when the lead checks its timers. Time during which the lead itself was paused does not count as silence of
-     * a cluster.
+     * Checks that the lead is not overdue in declaring a silent cluster lost. Called when the lead checks its timers. A
+     * long gap between two calls means that the lead itself was paused, so the clusters' silence is counted from zero
+     * again.
      */
     public void onTick(long now, boolean leads) {
         if (lastTickAt == NEVER || now - lastTickAt >= lostAfter / 2) {
@@ -111,7 +112,7 @@ public final class SilentClusterRules {
     }
 
     /**
-     * Called when the lead reads a report.
+     * Records the heartbeat or the node readiness in a report that the lead has read.
      *
      * @param old whether the report was already in the topic when the lead started; such a report does not show that
      *     the cluster is alive now
@@ -137,7 +138,7 @@ public final class SilentClusterRules {
         view.returnedAt = now;
     }
 
-    /** Called when the lead emits an event. Only the leading replica emits events. */
+    /** Tracks which clusters the lead declares lost or returning, and checks that it declares no loss too early. */
     public void onEvent(Event event, long now) {
         String cluster = event.cluster();
         if (cluster != null) {
@@ -214,7 +215,8 @@ public final class SilentClusterRules {
     }
 
     /**
-     * Called when the lead makes a decision.
+     * Checks that a decision starts nothing in a cluster that is lost, has been silent for too long, or has only just
+     * returned.
      *
      * @param before the application's previous decision as the lead knows it; empty = the application did not exist
      */

@@ -33,8 +33,8 @@ public final class ClusterFactory {
     }
 
     /**
-     * Returns a registration with a unique gateway address. Because the addresses differ, pointing a calling component
-     * at another cluster rolls that component out again.
+     * Returns a cluster's registration, with its own address at which other clusters reach its Services. A move
+     * therefore changes the address of a component, which causes a roll-out of its callers.
      */
     public static ClusterRegistration registration(ClusterProfile profile) {
         return ClusterRegistration.open(

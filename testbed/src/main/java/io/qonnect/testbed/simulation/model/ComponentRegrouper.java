@@ -18,7 +18,7 @@ final class ComponentRegrouper {
 
     private final SplittableRandom random;
 
-    /** The name of the component that each part belongs to, keyed by the part's name. */
+    /** The component that each Bookinfo workload currently belongs to, such as {@code ratings} to {@code alpha}. */
     private final Map<String, String> components = new TreeMap<>();
 
     ComponentRegrouper(SplittableRandom random) {
@@ -26,7 +26,11 @@ final class ComponentRegrouper {
         Bookinfo.unconnected().forEach(part -> components.put(part.name(), anyName()));
     }
 
-    /** Regroups the given parts at random and returns the components of the next version. */
+    /**
+     * Makes up to two random changes to the grouping, and returns the components of the next application version.
+     *
+     * @param parts the Bookinfo workloads, each with its Service and related objects
+     */
     List<ComponentSpec> next(List<ComponentSpec> parts) {
         for (int changes = random.nextInt(3); changes > 0; changes--) {
             change(parts.get(random.nextInt(parts.size())).name());
@@ -40,8 +44,8 @@ final class ComponentRegrouper {
     }
 
     /**
-     * Assigns a random component name to one part, or to all parts of that part's component. An unused name splits or
-     * renames the component. A name that is in use moves the part to that component, or merges the two components.
+     * Assigns a random component name to one workload, or to all workloads of its component. An unused name splits or
+     * renames the component. A name that is in use moves the workload to that component, or merges the two components.
      */
     private void change(String part) {
         String from = components.get(part);
@@ -55,8 +59,9 @@ final class ComponentRegrouper {
     }
 
     /**
-     * Builds a component from parts. The component gets the tiers of the part that has data, or of the first part if
-     * none has data. The other parts may therefore have to move to another cluster.
+     * Merges workloads into one component. Its allowed tiers (cloud, fog, edge) are those of the workload
+     * {@link SimUsers#WITH_DATA} if that is included, and otherwise those of the first. The other workloads may
+     * therefore have to move to another cluster.
      */
     private static ComponentSpec component(String name, List<ComponentSpec> parts) {
         ComponentSpec leading = parts.stream()

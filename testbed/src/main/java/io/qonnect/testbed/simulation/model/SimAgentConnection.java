@@ -114,8 +114,8 @@ final class SimAgentConnection {
     }
 
     /**
-     * Records a change of the node's readiness, which can make the cluster lost or alive although the connection is
-     * unchanged.
+     * Records that the node's readiness changed, so that {@link #isStable} is false for a while. Like a network cut,
+     * such a change can make the lead declare the cluster lost or alive.
      */
     void recordReadinessChange() {
         changedAt = engine.now();

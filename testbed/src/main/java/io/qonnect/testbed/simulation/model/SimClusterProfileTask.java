@@ -17,7 +17,10 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Simulates the Kafka Streams stage Assess: reads registrations, reports and readings, publishes cluster profiles. */
+/**
+ * Simulates the Kafka Streams task that combines a cluster's registration, agent reports and metrics into a
+ * {@link ClusterProfile}. Runs the production {@link AssessCore}.
+ */
 public final class SimClusterProfileTask extends SimStreamsTask {
     private final List<String> topics = new ArrayList<>();
     private AssessCore core = new AssessCore(AssessSettings.fast());

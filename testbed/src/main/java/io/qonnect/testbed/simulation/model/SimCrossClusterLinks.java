@@ -142,8 +142,9 @@ public final class SimCrossClusterLinks {
     }
 
     /**
-     * Returns one message for each difference between an application's actual links and the links that the given copies
-     * need in the steady state.
+     * Checks that this cluster routes an application's calls to the clusters in which the called components run. A
+     * cluster that runs nothing of the application must have no routing objects left. Returns one message for each
+     * mismatch.
      */
     public List<String> differences(AppKey app, List<Copy> copies) {
         Links links = applied.getOrDefault(app, Links.none(app));
@@ -169,7 +170,7 @@ public final class SimCrossClusterLinks {
         return differences;
     }
 
-    /** Returns the endpoints to which links send the calls of a Service. */
+    /** Returns the address in each EndpointSlice that the given {@link Links} contain for a Service. */
     public static List<String> addresses(Links links, String service) {
         return links.objects().stream()
                 .filter(object -> object.at("/metadata/labels")

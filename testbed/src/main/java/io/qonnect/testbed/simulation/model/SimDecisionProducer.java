@@ -8,9 +8,9 @@ import io.qonnect.testbed.simulation.faults.Fault;
 import java.util.TreeSet;
 
 /**
- * The Kafka producer of one lead replica. Also tracks how many effective decisions the replica knew at each append.
- * Appends arrive in order after a delay, even if the replica was killed meanwhile. Once an append has an unknown
- * outcome, all later appends of the term are lost.
+ * The Kafka producer with which one lead replica writes to the decision log. Records arrive in order after a delay,
+ * even if the replica was killed meanwhile. After one write has returned an error, all later writes of that leadership
+ * term are lost.
  */
 final class SimDecisionProducer {
     private final SimulatedFederation world;
@@ -21,7 +21,8 @@ final class SimDecisionProducer {
     private boolean broken;
 
     /**
-     * Number of effective decisions that the replica knows. The replica's own decisions count as soon as they are sent.
+     * Number of accepted decisions that the replica knows, used to check that it never decides on outdated state. Its
+     * own decisions count as soon as they are sent.
      */
     private long known;
 
@@ -34,7 +35,11 @@ final class SimDecisionProducer {
         this.name = name;
     }
 
-    /** Sets the number of effective decisions before the first record that the replica reads. */
+    /**
+     * Starts the count of known decisions when the replica begins to read the log.
+     *
+     * @param effectiveBefore number of accepted decisions that were already trimmed from the log; they count as known
+     */
     void begin(long effectiveBefore) {
         known = effectiveBefore;
     }
@@ -60,7 +65,7 @@ final class SimDecisionProducer {
         inFlight.clear();
     }
 
-    /** Counts an effective decision that the replica has read. */
+    /** Counts an accepted decision that the replica has read as known, unless it was counted when it was sent. */
     void effective(Decision decision) {
         boolean own = decision.term().equals(lead.term()) && inFlight.remove(decision.seq());
         known += own ? 0 : 1;

@@ -10,10 +10,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The workloads of exclusive components (which must never run in two clusters) in one member cluster, and the writes
- * that the agent and the watchdog make to those workloads. Agent and watchdog are models around the production classes
- * in {@link SimWatchdogFence}. Each write names the resource version that was read. A write may arrive late, and is refused if
- * another write came first.
+ * Simulates one cluster's workloads that must never run in two clusters ({@code fencing: Strict}). The agent starts
+ * them, and the watchdog stops them when the agent is silent; see {@link SimWatchdogFence}.
+ *
+ * <p>Both use optimistic locking. An update may reach the API server late, and is refused if the resource version has
+ * changed by then.
  */
 public final class SimExclusiveWorkloads {
     private static final String PREPARED = "prepared";
@@ -22,10 +23,10 @@ public final class SimExclusiveWorkloads {
     /**
      * A workload as the API server stores it.
      *
-     * @param stamp decision stamp of the command that last wrote the workload
+     * @param stamp epoch and sequence number of the command that last wrote the workload
      * @param runs whether the workload has replicas
-     * @param mark marker that the watchdog left when it last stopped the workload; contains the workload's stamp at
-     *     that stop and an id of the agent's period of silence
+     * @param mark left by the watchdog when it stops the workload; names the stopped command and the agent's outage
+     * @param version the resource version
      */
     private record Workload(Stamp stamp, boolean runs, String mark, int version) {
         boolean isFenced() {
@@ -40,8 +41,8 @@ public final class SimExclusiveWorkloads {
     private final Map<ComponentKey, Workload> workloads = new TreeMap<>();
 
     /**
-     * For each component, the decision stamp of the command that the agent refused as too old to start an exclusive
-     * workload.
+     * For each component, the {@link Stamp} of a start command that the agent refused as outdated. The component may
+     * have been started in another cluster since that command was sent.
      */
     private final Map<ComponentKey, Stamp> refused = new TreeMap<>();
 
@@ -77,7 +78,12 @@ public final class SimExclusiveWorkloads {
         return command.stamp().equals(refused.get(command.component()));
     }
 
-    /** Runs the newest command of a component. */
+    /**
+     * Starts or updates a component's workload, unless the command is outdated. Waits until Kafka has recently
+     * acknowledged a heartbeat, so that a cluster that is cut off starts nothing.
+     *
+     * @param processNumber identifies the agent process that read the command; retries end when the agent restarts
+     */
     void run(int processNumber, Command command) {
         run(processNumber, command, 0);
     }
@@ -147,7 +153,10 @@ public final class SimExclusiveWorkloads {
         });
     }
 
-    /** Delivers a write of the agent, even if the agent has been replaced since. */
+    /**
+     * Runs {@code body} after a random delay, to simulate an agent's request on its way to the API server. The request
+     * arrives even if the agent has restarted meanwhile.
+     */
     private void write(String what, Runnable body) {
         long delay = engine.span(cluster.name, 1, 10);
         if (world.injects(cluster.name, Fault.WriteLate)) {
@@ -163,7 +172,11 @@ public final class SimExclusiveWorkloads {
         refused.remove(key);
     }
 
-    /** Stops all workloads that the watchdog has not yet stopped during the agent's current period of silence. */
+    /**
+     * Scales all workloads to zero on behalf of the watchdog.
+     *
+     * @param silence identifies the agent's current outage; workloads already stopped for this outage are skipped
+     */
     private void stop(String silence) {
         workloads.forEach((key, seen) -> {
             String mark = seen.stamp().text() + " " + silence;

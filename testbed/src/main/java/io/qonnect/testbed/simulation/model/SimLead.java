@@ -334,8 +334,8 @@ public final class SimLead {
     }
 
     /**
-     * Handles the acknowledgement of a record of the current term. After the term's opening (barrier) record is
-     * acknowledged, the lead has to catch up to the end offsets of all input topics.
+     * Tells the lead that Kafka has acknowledged one of its decision records. If it is the first record of the
+     * leadership term, also notes the end offsets of all input topics. The lead must read up to them before it decides.
      */
     void acked(Decision decision, int offset) {
         handle(new LeadInput.AppendAcked(decision.stamp(), offset));
@@ -379,12 +379,16 @@ public final class SimLead {
         lease.giveUp(end.backOffNanos());
     }
 
-    /** Checks a command or placement that is about to be sent. */
+    /**
+     * Checks that this replica is still entitled to send a record, and that a command does not replace a newer one.
+     *
+     * @param tail epoch and sequence number of the last command with the same key that the replica has read
+     */
     void checkSend(OutgoingRecord outgoing, Stamp tail) {
         world.checker.leads.checkSend(outgoing, term, lease.heldLease(), core.decisionLog(), tail);
     }
 
-    /** Checks cross-cluster Service routes that are about to be sent. */
+    /** Checks that the routes about to be sent to a cluster do not drop the only endpoints of a Service. */
     void checkSend(LinkRecord links) {
         calls.checkLinks(links, core.decisionLog()::decision);
     }

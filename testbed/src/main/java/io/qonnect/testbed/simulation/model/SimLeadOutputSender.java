@@ -19,8 +19,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The output side of a lead replica: the production {@link OutputReconciler} and the simulated delivery of commands and
- * placements.
+ * Writes a lead replica's records to the command topics and the {@code placements} topic. The production
+ * {@link OutputReconciler} chooses the records. This class adds delays, errors and duplicates.
  */
 final class SimLeadOutputSender {
     private static final String COMMANDS = "commands.";
@@ -33,7 +33,10 @@ final class SimLeadOutputSender {
 
     private LinkReconciler links = new LinkReconciler();
 
-    /** Decision stamp of the newest command read from the topic, by cluster/component. */
+    /**
+     * The {@link Stamp} of the last command read back from Kafka, by cluster and component. Used to check that the
+     * replica never sends an older command.
+     */
     private final Map<String, Stamp> tails = new HashMap<>();
 
     private boolean sending;
@@ -69,7 +72,10 @@ final class SimLeadOutputSender {
         reconciler.decision(effective, null);
     }
 
-    /** Handles a record read from an output topic. Returns false for any other topic. */
+    /**
+     * Passes a record of a command topic or the {@code placements} topic to the reconcilers, so that they know what is
+     * already written. Returns false, and does nothing, for any other topic.
+     */
     boolean tail(String topic, String key, @Nullable Object value) {
         if (topic.startsWith(COMMANDS) && SimCrossClusterLinks.isKey(key)) {
             links.tail(topic.substring(COMMANDS.length()), key, (byte[]) value);
@@ -92,7 +98,9 @@ final class SimLeadOutputSender {
     }
 
     /**
-     * Sends pending commands and placements. A replica that is not allowed to send only updates its view of the topics.
+     * Sends the next batch of records that the output topics lack.
+     *
+     * @param maySend whether the replica may act as the leader now; if not, it only works out which records are due
      */
     void sendPending(boolean maySend, SimLead lead) {
         if (!maySend) {

@@ -39,7 +39,8 @@ public final class SimMember {
     private int position;
 
     /**
-     * The time until which the agent reads no commands from offset {@link #stalledFromOffset} on. The agent still sends reports.
+     * The time until which the agent reads no commands from offset {@link #stalledFromOffset} on. The agent still sends
+     * reports.
      */
     private long stalledUntil;
 
@@ -112,7 +113,10 @@ public final class SimMember {
         uplink.cut(nanos);
     }
 
-    /** Drops the cluster's outgoing reports for at least the given time; commands still arrive. */
+    /**
+     * Keeps the agent's reports from reaching Kafka for the given time; commands still arrive. Does nothing if the
+     * cluster is already cut off.
+     */
     public void mute(long nanos) {
         if (!uplink.isCut()) {
             mutedUntil = engine.now() + nanos;
@@ -127,9 +131,10 @@ public final class SimMember {
     }
 
     /**
-     * Kills the watchdog and restarts it after the given time, which must be below half of the fence timeout. Does
-     * nothing while the agent is cut off, because the fence works only if one watchdog process observes the agent's
-     * whole period of silence.
+     * Kills the watchdog and restarts it after the given time. Does nothing while the agent is cut off, because a new
+     * watchdog would time the agent's silence from zero and stop workloads too late.
+     *
+     * @param nanos the downtime; must be below half of the time that the watchdog lets the agent be silent
      */
     public void restartWatchdog(long nanos) {
         if (world.hasWatchdogs && !uplink.isCut()) {
@@ -269,7 +274,7 @@ public final class SimMember {
         });
     }
 
-    /** Reports the condition of a component. */
+    /** Sends the agent's status report for a component, such as Progressing or Available, to Kafka. */
     void reportComponent(ComponentKey key) {
         report(incarnation, key, null);
     }
@@ -297,7 +302,7 @@ public final class SimMember {
         uplink.send(Report.LINKS_KEY + report.application(), Report.of(incarnation(), ++sequence, report));
     }
 
-    /** Reports the state of the node. */
+    /** Sends the node's readiness, resource requests and metrics to Kafka. */
     void reportNode() {
         nodeReport(incarnation);
     }
@@ -311,8 +316,8 @@ public final class SimMember {
     }
 
     /**
-     * Returns the decision stamp of a component's running pods. Empty if the cluster had a recent outage, or if a pod
-     * has failed since the pods became available.
+     * Returns the {@link Stamp} of the command that a component's healthy pods run. Empty if there are no such pods, or
+     * if the cluster has an outage or had one recently.
      */
     public Optional<Stamp> runsCleanly(ComponentKey key) {
         return uplink.isStable() && node.isReady()
@@ -339,12 +344,15 @@ public final class SimMember {
         return since >= 0 && since < uplink.returnedAt();
     }
 
-    /** Whether pods of the component serve in this cluster. */
+    /** Whether the component has been available in this cluster and is not being stopped. Crashes are ignored. */
     public boolean serves(ComponentKey key) {
         return objects.serves(key);
     }
 
-    /** Returns the offset in its command topic before which the agent has applied all cross-cluster Service routes. */
+    /**
+     * Returns the offset below which tombstones may be compacted out of this cluster's command topic. This is the
+     * agent's read position, or 0 while it has read Service routes that it could not apply yet.
+     */
     public int appliedUpTo() {
         return links.hasPending() ? 0 : position;
     }

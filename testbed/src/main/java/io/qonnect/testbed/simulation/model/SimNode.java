@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
-/** The single node of a member cluster: its resources, readiness and readings. */
+/** The single node of a member cluster: its resources, its readiness, and its power, cost and bandwidth metrics. */
 public final class SimNode {
     private static final String NAME = "n";
     private static final List<Metric> MEASURED = List.of(Metric.POWER, Metric.COST, Metric.BANDWIDTH);

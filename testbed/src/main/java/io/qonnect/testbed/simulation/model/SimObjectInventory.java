@@ -51,7 +51,10 @@ public final class SimObjectInventory {
         this.cluster = cluster;
     }
 
-    /** Executes a command that runs a component. Returns whether the component has taken over pods that serve. */
+    /**
+     * Applies the objects of a Run command, and deletes the component's obsolete objects. Returns whether the component
+     * has taken over running pods from another component, as happens after a rename.
+     */
     boolean run(Command wanted) {
         ComponentKey key = wanted.component();
         AppKey app = key.application();
@@ -191,7 +194,10 @@ public final class SimObjectInventory {
                 .findFirst();
     }
 
-    /** Notes that the pods of a command have become available. */
+    /**
+     * Marks a command's objects as used, because its pods have become available. From now on, a PersistentVolumeClaim
+     * among them counts as holding data.
+     */
     void available(Command command) {
         Map<String, LiveObject> own = objectsOf(command.component());
         command.objects().stream()

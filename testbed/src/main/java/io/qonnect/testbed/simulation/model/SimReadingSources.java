@@ -21,9 +21,9 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * The sources of readings: a meter with a drifting value in each cluster, and a market that publishes a calendar of
- * prices. The product evaluates readings over minutes, so readings use a clock that runs 60 times as fast as the
- * simulated clock.
+ * Publishes two metrics for each cluster to the {@code readings} topic: a drifting water usage, and a schedule of
+ * future electricity prices. QONNECT evaluates metrics over minutes, so their timestamps use a clock that runs 60 times
+ * as fast as the simulated clock.
  */
 public final class SimReadingSources {
     /** The metric that each cluster's simulated meter measures. */
@@ -69,7 +69,7 @@ public final class SimReadingSources {
         this.random = engine.random(RANDOM);
     }
 
-    /** Returns the current time on the clock for readings, which runs 60 times as fast as the simulated clock. */
+    /** Returns the current time for metric timestamps, which passes 60 times as fast as the simulated time. */
     Instant time() {
         return Instant.EPOCH.plusNanos(engine.now() * SPEED);
     }
@@ -183,7 +183,10 @@ public final class SimReadingSources {
         }
     }
 
-    /** Returns one message for each metric in which a profile differs from the steady-state value. */
+    /**
+     * Compares the water usage and price in a {@link ClusterProfile} with their true final values. Returns one message
+     * for each metric that is missing, outdated or different.
+     */
     public List<String> differences(ClusterProfile profile) {
         List<String> differences = new ArrayList<>();
         Map.of(WATER, meter(profile.cluster()).value, PRICE, lastPrices.getOrDefault(profile.cluster(), Double.NaN))
@@ -201,7 +204,7 @@ public final class SimReadingSources {
         return differences;
     }
 
-    /** Whether a published value is so close to the true value that the product would not publish the difference. */
+    /** Whether a published value is within about 2 % of the true value. QONNECT does not publish smaller changes. */
     private static boolean isNear(double reportedValue, double value) {
         return Math.abs(reportedValue - value) <= 0.021 * value;
     }

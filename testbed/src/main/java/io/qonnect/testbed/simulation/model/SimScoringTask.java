@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Simulates the Kafka Streams stage Score: reads applications, placements and cluster profiles, and publishes how each
- * cluster rates for each component.
+ * Simulates the Kafka Streams task that rates each cluster for each component, and publishes the ratings as a
+ * {@link ScoreSheet}. Runs the production {@link ScoreCore}.
  */
 public final class SimScoringTask extends SimStreamsTask {
     private static final List<String> TOPICS = List.of(

@@ -44,7 +44,7 @@ public final class SimUsers {
     /** Object id of the PersistentVolumeClaim in a stateful application. */
     public static final String CLAIM = "PersistentVolumeClaim/data";
 
-    /** Name of the component that has the CronJob, unless users regroup the application. */
+    /** Name of the component that has the CronJob, before {@link ComponentRegrouper} renames or merges components. */
     private static final String WITH_CRON_JOB = "ratings";
 
     public final WishHistory versions = new WishHistory();
@@ -55,7 +55,7 @@ public final class SimUsers {
     public final Map<AppKey, Wish> wishes = new TreeMap<>();
     private final Map<Long, Wish> byGeneration = new TreeMap<>();
 
-    /** Applications whose components must never run twice. */
+    /** Applications whose components must never run in two clusters at once. */
     private final Set<AppKey> exclusive = new TreeSet<>();
 
     /** Applications in which one component has a PersistentVolumeClaim. */
@@ -175,7 +175,10 @@ public final class SimUsers {
                 .toList());
     }
 
-    /** Returns the image tag of a generation as it appears in JSON text, with the colon and the closing quote. */
+    /**
+     * Returns the text to search for in JSON manifests to tell which application version they come from. The text is
+     * that version's image tag, with the colon before it and the closing quote.
+     */
     public static String version(long generation) {
         return ":1.20.3-" + generation + "\"";
     }

@@ -11,12 +11,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Models the fence that stops components in a cut-off cluster if they must never run in two clusters. The fence
- * consists of the agent and the watchdog, each with its production class, and the two Leases through which they monitor
- * each other. Both use the local API server, so network faults never separate the agent from the watchdog.
+ * Simulates how a cluster that is cut off from Kafka stops the components that must never run in two clusters. The
+ * agent renews a Kubernetes Lease while Kafka acknowledges its heartbeats. The watchdog stops the components when the
+ * renewals end. It renews a second Lease to show the agent that it is running.
+ *
+ * <p>Both Leases are in the local API server, so network faults never separate the agent from the watchdog.
  */
 final class SimWatchdogFence {
-    /** How long the agent may be silent before the watchdog stops exclusive workloads, as in profile {@code fast}. */
+    /** How long the agent may be silent before the watchdog stops workloads, as with {@code QONNECT_PROFILE=fast}. */
     private static final long FENCE_TIMEOUT = 8_000 * DiscreteEventEngine.MS;
 
     /** Interval at which the watchdog reads the agent's Lease. */
@@ -27,7 +29,7 @@ final class SimWatchdogFence {
     private final DiscreteEventEngine engine;
     private final String name;
 
-    /** Callback that stops the exclusive workloads; its argument identifies the agent's period of silence. */
+    /** Stops the workloads that must never run in two clusters. The argument identifies the agent's current outage. */
     private final Consumer<String> stop;
 
     private FenceLeaseController fenceController;

@@ -57,8 +57,8 @@ public final class SimWorkloads {
         long downSince = -1;
 
         /**
-         * Decision stamp of the newest command whose pods became available; null if no pods became available, or if
-         * there was a failure afterwards.
+         * The {@link Stamp} of the command that the healthy pods run; null before any pods are available, and after a
+         * crash or a failed roll-out.
          */
         @Nullable
         Stamp clean;
@@ -79,7 +79,7 @@ public final class SimWorkloads {
         return changes;
     }
 
-    /** Applies the objects of a command. */
+    /** Applies the objects of a command. Starts a roll-out if the workload is new, has changed or had failed. */
     void apply(Command command) {
         ComponentKey key = command.component();
         WorkloadState old = running.get(key);
@@ -334,16 +334,13 @@ public final class SimWorkloads {
                 .reduce(Resources.ZERO, Resources::plus);
     }
 
-    /**
-     * Returns the decision stamp of a component's running pods; null if no pods run, or if the pods failed after
-     * becoming available.
-     */
+    /** Returns the {@link Stamp} of the command that a component's healthy pods run; null if there are no such pods. */
     public @Nullable Stamp healthyPodsStamp(ComponentKey key) {
         WorkloadState now = running.get(key);
         return now == null || now.stopping ? null : now.clean;
     }
 
-    /** Whether pods of the component serve in this cluster. */
+    /** Whether the component has been available in this cluster and is not being stopped. Crashes are ignored. */
     boolean serves(ComponentKey key) {
         WorkloadState now = running.get(key);
         return now != null && !now.stopping && now.everAvailable;

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /** The application versions that users have published, with the objects that each of them lists. */
 public final class WishHistory {
     /**
-     * The component that lists an object, by application, generation and object. The generation of a deletion lists no
-     * objects.
+     * For each application and version, maps each object id to the component whose manifests contain the object. The
+     * map is empty for a version that deletes the application.
      */
     private final Map<AppKey, NavigableMap<Long, Map<String, String>>> listers = new HashMap<>();
 
@@ -32,7 +32,11 @@ public final class WishHistory {
         return listers.computeIfAbsent(app, none -> new TreeMap<>());
     }
 
-    /** Returns the component that lists an object in a generation; null = none does. */
+    /**
+     * Returns the component whose manifests contain an object in the given application version; null = none.
+     *
+     * @param id kind and name of the object, such as {@code Service/ratings}
+     */
     public @Nullable String lister(AppKey app, String id, long generation) {
         return of(app).getOrDefault(generation, Map.of()).get(id);
     }
@@ -43,10 +47,7 @@ public final class WishHistory {
                 .allMatch(listed -> listed.containsKey(id));
     }
 
-    /**
-     * Returns the names of the Services that a copy's component lists in the copy's generation. The pods behind those
-     * Services belong to the same copy.
-     */
+    /** Returns the names of a component's Services, in the application version that the given {@link Copy} runs. */
     public List<String> services(AppKey app, Copy copy) {
         return of(app).getOrDefault(copy.generation(), Map.of()).entrySet().stream()
                 .filter(listed -> listed.getValue().equals(copy.component())
