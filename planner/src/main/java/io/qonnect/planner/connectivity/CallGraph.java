@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * Determines which components of one application version have the pods of a Service, and which components call the
  * Service by name. If no component declares {@code connectivity}, every component may call every Service of the other
  * components. Otherwise a component calls only the Services that it declares, except those whose address it reads from
- * a placeholder. In both cases, an Ingress or route calls its backends, and a Service routes to its pods. Not thread
- * safe.
+ * a placeholder such as {@code ${db.host}}. In both cases, an Ingress or route calls its backends, and a Service routes
+ * to its pods. Not thread safe.
  */
 public final class CallGraph {
     /**
@@ -50,7 +50,10 @@ public final class CallGraph {
     private final Map<String, HostReferenceScanner> mentions = new HashMap<>();
     private final boolean onlyNamed;
 
-    /** A component, with the Services that it names under {@code connectivity} or as backends. */
+    /**
+     * A component, with the Services that it calls by name: those under {@code connectivity} in its spec, and the
+     * backends of its Ingresses and routes.
+     */
     private record ComponentNode(ComponentSpec spec, Set<String> named) {}
 
     /** A Service, with the components that have its pods. */
@@ -71,8 +74,8 @@ public final class CallGraph {
     }
 
     /**
-     * Returns why a Service cannot be linked, because it would behave differently in another cluster; empty = it can be
-     * linked.
+     * Returns why a Service cannot be made callable from other clusters, where it would behave differently; empty = it
+     * can.
      */
     public static Optional<String> whyNeverLinked(ProvidedService service) {
         if (service.isAlias()) {
@@ -86,7 +89,10 @@ public final class CallGraph {
                 : Optional.empty();
     }
 
-    /** Whether the owner of a Service lets another application call it from other clusters. */
+    /**
+     * Whether the Service's {@link #CALLERS} annotation is absent or names the calling application. An entry without a
+     * namespace, such as {@code shop}, means {@code shop/shop}.
+     */
     public static boolean admits(ProvidedService service, AppKey caller) {
         JsonNode callers = service.manifest().at("/metadata/annotations").path(CALLERS);
         return callers.isMissingNode()
@@ -145,14 +151,14 @@ public final class CallGraph {
                 .toList();
     }
 
-    /** Returns a Service that can be called from other clusters. */
+    /** Returns the first Service with this name; empty = there is none that can be called from other clusters. */
     public Optional<ProvidedService> service(String name) {
         return servicesByName.getOrDefault(name, List.of()).stream()
                 .map(ServiceProviders::service)
                 .findFirst();
     }
 
-    /** Returns the Services that a component lists or has pods of. */
+    /** Returns the Services that are among a component's manifests or that select its pods. */
     public List<ProvidedService> servicesOf(String component) {
         return services().stream()
                 .filter(service ->
@@ -174,7 +180,7 @@ public final class CallGraph {
         return own != null && own.service().component().name().equals(component);
     }
 
-    /** Returns the objects that make the pods of a Service, as {@link ObjectIds} names them. */
+    /** Returns the {@link ObjectIds} of the workloads whose pods a Service selects, such as {@code Deployment/web}. */
     public Set<String> workloads(ProvidedService service) {
         Set<String> providers = providers(service);
         return parts.values().stream()
@@ -213,9 +219,9 @@ public final class CallGraph {
     }
 
     /**
-     * Whether the application spec shows that a component calls a Service. That is so if the component declares or
-     * mentions the Service, or if its manifests contain the Service while other components have the Service's pods.
-     * Such a call is not necessarily linked.
+     * Whether the application spec gives evidence that a component calls a Service; {@link #calls} only says that it
+     * may. Evidence is a declared dependency, or the Service's host name in a manifest. A component that defines the
+     * Service also counts if other components have its pods.
      */
     public boolean isKnownToCall(String component, ProvidedService service) {
         ComponentNode part = parts.get(component);
@@ -228,7 +234,10 @@ public final class CallGraph {
         return part.named().contains(service.name()) || mentions(component).mentions(service.manifest());
     }
 
-    /** Whether a component names a Service under {@code connectivity} and reads its address from a placeholder. */
+    /**
+     * Whether a component declares a Service under {@code connectivity} and gets its address from a placeholder such as
+     * {@code ${db.host}}, instead of calling it by name.
+     */
     public boolean usesPlaceholderFor(String component, ProvidedService service) {
         ComponentNode part = parts.get(component);
         return part != null
@@ -246,7 +255,7 @@ public final class CallGraph {
                         part == null ? List.of() : part.spec().manifests()));
     }
 
-    /** Returns the Services of other applications that a component names. */
+    /** Returns the Services of other applications that a component declares under {@code connectivity}. */
     public List<CrossAppServiceRef> foreignServices(String component) {
         ComponentNode part = parts.get(component);
         return part == null ? List.of() : part.spec().foreignServices();

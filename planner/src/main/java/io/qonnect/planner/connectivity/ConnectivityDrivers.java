@@ -18,7 +18,9 @@ import java.util.Optional;
 public final class ConnectivityDrivers {
     private ConnectivityDrivers() {}
 
-    /** Returns the driver that writes a cluster's links; empty = the cluster has none. */
+    /**
+     * Returns the driver that renders a cluster's objects for cross-cluster calls; empty = the cluster has no driver.
+     */
     static Optional<ConnectivityDriver> of(ClusterNetwork network) {
         return switch (network.driver()) {
             case VALUES -> Optional.empty();
@@ -54,9 +56,9 @@ public final class ConnectivityDrivers {
     /**
      * Returns why calls cannot pass over a link yet, as a sentence without a full stop; empty = no known obstacle.
      *
-     * @param atProvider what the provider's cluster reports for the Service
+     * @param atProvider what the called cluster reports for the Service
      * @param atCaller what the caller's cluster reports for the Service
-     * @param servingCopies number of copies that are exported now
+     * @param servingCopies number of clusters that export the Service now, which a ServiceImport is expected to list
      */
     public static Optional<String> whyUnreachable(
             ServiceLink link, ServiceEndpoints atProvider, ServiceEndpoints atCaller, int servingCopies) {

@@ -3,10 +3,11 @@ package io.qonnect.planner.connectivity;
 import io.qonnect.kb.name.AppKey;
 
 /**
- * A copy of another application that names a Service under {@code connectivity}.
+ * A component of another application that declares, under {@code connectivity}, that it calls a Service of this
+ * application.
  *
  * @param application the caller's application
- * @param cluster cluster of the copy
- * @param service name of the Service
+ * @param cluster the cluster in which the caller runs
+ * @param service name of the called Service
  */
 public record ExternalCaller(AppKey application, String cluster, String service) {}

@@ -21,15 +21,20 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Plans the cross-cluster links of one application in one cluster. A Service that is called in this cluster and runs
- * elsewhere gets a local stand-in Service whose endpoints lead to the other cluster. A Service that runs in this
- * cluster and is called from elsewhere gets an export. The result depends only on the newest decisions and the reported
- * endpoints, so endpoints follow their pods without a new decision.
+ * Plans the Kubernetes objects ({@link Links}) that one cluster needs for an application's cross-cluster calls. A
+ * Service that is called here and runs elsewhere gets a local Service of the same name, which leads to the other
+ * cluster. A Service that runs here and is called from elsewhere is exported.
+ *
+ * <p>The result depends only on the newest decisions and the reported endpoints, so endpoints follow their pods without
+ * a new decision.
  */
 public final class LinkPlanner {
     private LinkPlanner() {}
 
-    /** Returns the cross-cluster links of a cluster; empty = it needs none. */
+    /**
+     * Returns the objects and routes that a cluster needs for the application's cross-cluster calls; empty = it needs
+     * none, or has no connectivity driver.
+     */
     public static Optional<Links> plan(Decision decision, String cluster, LinkPlanningContext context) {
         Optional<ConnectivityDriver> driver = ConnectivityDrivers.of(context.network(cluster));
         if (driver.isEmpty()) {
@@ -65,8 +70,8 @@ public final class LinkPlanner {
                         .thenComparing(copy -> -copy.generation()))
                 .flatMap(copy -> context.calls(copy.generation()).servicesOf(copy.component()).stream())
                 .forEach(service -> services.putIfAbsent(service.name(), service));
-        // A new version may give a Service to a component that has no copy yet. Keep that Service linked while an old
-        // copy still runs its pods.
+        // A new version may give a Service to a component that has no copy yet. Keep that Service reachable while an
+        // old copy still runs its pods.
         context.calls(decision.generation()).services().stream()
                 .filter(service -> !services.containsKey(service.name()))
                 .filter(service -> !ServiceBackends.of(decision, service, context)

@@ -26,11 +26,11 @@ public final class ProbePeerPlanner {
     private ProbePeerPlanner() {}
 
     /**
-     * Returns the addresses that a cluster's agent probes; empty = the cluster has no driver, and no address is to be
-     * measured.
+     * Returns the addresses that a cluster's agent probes; empty = the cluster has no connectivity driver and
+     * {@code addresses} is empty.
      *
      * @param probes endpoints of the probe port of each cluster's agent
-     * @param addresses the addresses that applications name, the most important first
+     * @param addresses further addresses to which applications need round-trip times, the most important first
      */
     public static Optional<ProbePeers> plan(
             ClusterNetwork localNetwork,

@@ -41,9 +41,10 @@ public record ReachabilityCheck(Map<String, LinkReport> reports, Function<String
     }
 
     /**
-     * Returns why calls would not arrive at the pods that a cluster exports; empty = no known obstacle.
+     * Returns why calls from the cluster {@code from} would not reach the Service's pods in the cluster {@code to};
+     * empty = no known obstacle.
      *
-     * @param serving number of copies that are exported now
+     * @param serving number of clusters that export the Service now, which a ServiceImport is expected to list
      */
     public Optional<String> whyUnreachable(ProvidedService service, String from, String to, int serving) {
         ClusterNetwork provider = networks.apply(to);
@@ -60,8 +61,8 @@ public record ReachabilityCheck(Map<String, LinkReport> reports, Function<String
 
     /** Returns why calls over an applied route would not arrive; empty = no known obstacle. */
     public Optional<String> whyUnreachable(ProvidedService service, String from, Route route, int serving) {
-        // Trust a route within the caller's own cluster unless the route is known to be empty. The agent reports the
-        // endpoints of local pods only during a move, so there is usually nothing to check.
+        // Trust a route within the caller's own cluster unless the route is known to have no endpoints. The agent
+        // reports the endpoints of local pods only during a move, so there is usually nothing to check.
         Optional<String> why = route.cluster().equals(from) && !route.empty()
                 ? Optional.empty()
                 : whyUnreachable(service, from, route.cluster(), serving);
@@ -77,14 +78,20 @@ public record ReachabilityCheck(Map<String, LinkReport> reports, Function<String
                 || whyUnreachable(service, from, to, 1).isEmpty();
     }
 
-    /** Whether a cluster's driver has its own endpoint discovery, which finds only serving copies. */
+    /**
+     * Whether a cluster leaves the discovery of remote endpoints to an Istio mesh or the Multi-Cluster Services API.
+     * These see a moving component's new copy only once it serves, so its endpoints cannot be checked earlier.
+     */
     public boolean findsEndpoints(String cluster) {
         return ConnectivityDrivers.of(networks.apply(cluster))
                 .filter(ConnectivityDriver::findsEndpoints)
                 .isPresent();
     }
 
-    /** Returns why a cluster has not applied its newest cross-cluster links. */
+    /**
+     * Returns the message for a cluster whose routing of cross-cluster calls is out of date: its agent's error if there
+     * is one, else a general sentence.
+     */
     public String notApplied(String cluster) {
         return problem(cluster).orElse(cluster + " has not applied its newest links");
     }

@@ -11,10 +11,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The newest reports on cross-cluster links, by application and cluster. Not thread safe. */
+/**
+ * The newest {@link LinkReport} of each application and cluster, which says how that cluster routes and exports the
+ * application's Services. Not thread safe.
+ */
 public final class ReportedLinks {
     private final Map<AppKey, Map<String, LinkReport>> reports = new HashMap<>();
-    /** Clusters whose last heartbeat shows that their agent is too old to support cross-cluster links. */
+    /** Clusters whose agent, according to its last heartbeat, is of a release that cannot route cross-cluster calls. */
     private final Set<String> withoutLinkSupport = new HashSet<>();
 
     /** Stores a report. Returns whether it differs from the last one. */
@@ -31,8 +34,8 @@ public final class ReportedLinks {
     }
 
     /**
-     * Handles a heartbeat. If the agent does not support cross-cluster links, drops the link reports of the cluster's
-     * previous agent, because the current agent would never delete them.
+     * Records whether a cluster's agent can route cross-cluster calls ({@code takesLinks}), as its heartbeat says. If
+     * it cannot, drops the reports of the cluster's previous agent, because the current agent would never delete them.
      */
     public void heartbeat(String cluster, boolean takesLinks) {
         if (takesLinks) {

@@ -13,10 +13,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The running copies that list one Service or have its pods. Each copy is evaluated against the application version of
- * its own generation, since a new version may give the Service or its pods to another component. An old version may
- * have been compacted away before a new lead starts, so for an old copy the objects recorded in the decision take
- * precedence.
+ * The running copies that have the manifest or the pods of one Service. Each copy is evaluated against the application
+ * version of its own generation, since a new version may give the Service or its pods to another component. An old
+ * version may have been compacted away before a new lead starts, so for an old copy the objects recorded in the
+ * decision take precedence.
  *
  * @param listers copies whose command contains the Service
  * @param holders old copies that keep the Service unchanged until the component that now lists the Service takes it

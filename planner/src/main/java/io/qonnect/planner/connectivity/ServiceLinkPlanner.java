@@ -40,9 +40,9 @@ final class ServiceLinkPlanner {
     private final List<CallTarget> callTargets;
 
     /**
-     * A destination of calls from this cluster: a copy and the link to it.
+     * A destination of calls from this cluster: a copy and the network path to it.
      *
-     * @param empty whether the copy is known to have no endpoint on that link
+     * @param empty whether the copy is known to have no endpoint on that path
      */
     private record CallTarget(Copy copy, ServiceLink link, boolean empty) {}
 
@@ -74,8 +74,8 @@ final class ServiceLinkPlanner {
     }
 
     /**
-     * Whether a copy may call the Service. An old copy also counts as a caller if its component provides the Service in
-     * a newer application version while the copy does not have the Service's pods yet.
+     * Whether a copy may call the Service. This includes a running copy that does not have the Service's pods although
+     * the call graph assigns them to its component, as when a newer version moves the pods to that component.
      */
     private boolean calls(Copy copy) {
         CallGraph graph = context.calls(copy.generation());
@@ -128,7 +128,7 @@ final class ServiceLinkPlanner {
         if (selects && !listed) {
             objects.add(serviceWithSelector(besideCopy));
         } else if (!selects && called) {
-            // keep the stand-in Service even without a destination: callers may have cached its address
+            // keep the local Service even if it leads nowhere now: callers may have cached its address
             ObjectNode standIn = driver.standIn(service, besideCopy);
             if (copies.listers().stream().anyMatch(copy -> isLocal(copy) && copy.unannounced())) {
                 ExternalDnsAnnotations.hide(standIn);
@@ -139,8 +139,8 @@ final class ServiceLinkPlanner {
     }
 
     /**
-     * Returns the Service with its pod selector, for a cluster that runs the Service's pods while the component that
-     * lists the Service runs elsewhere.
+     * Returns the Service with its pod selector, for a cluster that runs the Service's pods while the component with
+     * the Service's manifest runs elsewhere.
      */
     private ObjectNode serviceWithSelector(boolean besideCopy) {
         ObjectNode selecting = StandInServiceRenderer.standIn(service, besideCopy);
@@ -170,8 +170,8 @@ final class ServiceLinkPlanner {
     }
 
     /**
-     * Returns one destination for each component. If the pods pass to another component, the old component receives the
-     * calls until the new one has endpoints.
+     * Returns the copy to call for each component that has pods of the Service. If a new version gives the pods to
+     * another component, the old component receives the calls until the new one serves and has endpoints.
      */
     private List<CallTarget> chooseCallTargets() {
         List<CallTarget> desiredTargets = copies.components().stream()
@@ -213,8 +213,8 @@ final class ServiceLinkPlanner {
     }
 
     /**
-     * Whether a local copy needs its own Service although calls go to another copy: the pods of a StatefulSet find each
-     * other through the Service, and a mesh with its own discovery reads the endpoints from it.
+     * Whether the Service must keep selecting the local pods although calls should go to another cluster. The pods of a
+     * StatefulSet need that to find each other. A mesh with its own discovery needs it to find a serving copy.
      */
     private boolean keepsItsService(Copy local) {
         return (service.isHeadless() && service.componentHas("StatefulSet", set -> true))

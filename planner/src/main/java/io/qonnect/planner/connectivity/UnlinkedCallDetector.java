@@ -26,7 +26,8 @@ public final class UnlinkedCallDetector {
     private UnlinkedCallDetector() {}
 
     /**
-     * A call that the manifests show and that is not linked, so that it works only while both ends are in one cluster.
+     * A call that appears in the manifests but is not routed between clusters, so that it works only while both ends
+     * are in one cluster.
      *
      * @param caller the calling component
      * @param application the application of the Service; null = the caller's own
@@ -73,8 +74,8 @@ public final class UnlinkedCallDetector {
     }
 
     /**
-     * Whether a component can still call a Service in the new version. The component must list the Service, run the
-     * Service's pods, have a cross-cluster link to the Service, or read the Service's address from a placeholder.
+     * Whether a component can still call a Service in the new version. It can if it has the Service's manifest or pods,
+     * if its calls are routed between clusters, or if it gets the address from a placeholder.
      */
     private static boolean stillReaches(CallGraph next, String caller, Optional<ProvidedService> service) {
         return service.filter(one -> one.component().name().equals(caller)
@@ -85,7 +86,7 @@ public final class UnlinkedCallDetector {
     }
 
     /**
-     * Returns a warning for each call that an application is known to make and that cannot be linked.
+     * Returns a warning for each call that an application is known to make and that is not routed between clusters.
      *
      * @param others the newest versions of all applications
      */
@@ -97,7 +98,7 @@ public final class UnlinkedCallDetector {
                 .toList();
     }
 
-    /** Returns the calls that an application is known to make and that are not linked. */
+    /** Returns the calls that appear in an application's spec or manifests but are not routed between clusters. */
     public static List<UnlinkedCall> find(AppKey application, ApplicationSpec spec, Map<AppKey, Wish> others) {
         CallGraph graph = new CallGraph(spec);
         List<ProvidedService> services = listed(spec).toList();
@@ -119,7 +120,10 @@ public final class UnlinkedCallDetector {
         return found;
     }
 
-    /** Returns the calls of one component to other applications that are not linked. */
+    /**
+     * Returns a component's calls to other applications that are not routed between clusters, or whose Service does not
+     * exist.
+     */
     private static List<UnlinkedCall> foreign(
             AppKey application, ComponentSpec caller, HostReferenceScanner mentions, Map<AppKey, Wish> others) {
         Set<String> namespaces = new HashSet<>(mentions.namespaces());

@@ -66,7 +66,10 @@ public final class UnreachableClusterPairs {
         return calls.isEmpty();
     }
 
-    /** Returns whether missing network paths restrict the placement of the two ends of a connection. */
+    /**
+     * Whether the component {@code consumer} and the dependency that it calls must avoid the pairs of clusters that
+     * have no network path.
+     */
     public boolean affects(String consumer, Dependency dependency) {
         return calls.contains(new Pair(consumer, dependency.service()));
     }

@@ -69,8 +69,8 @@ public final class Planner {
 
     /** Runs the rules for an application that is not deleted. Each group needs the results of those before it. */
     private static void applyRules(DecisionDraft draft) {
-        // 1. Apply what the new application version hands over or removes. Objects go to their new component first, so
-        // that they are not deleted with the old component.
+        // 1. Remove the components that the new application version no longer has. Objects that it lists under another
+        // component go to that component first, so that they are not deleted with the old one.
         ObjectHandoverRule.backfillObjects(draft);
         ScoreSheet sheet = draft.input.usableSheet();
         if (sheet != null) {
@@ -105,7 +105,7 @@ public final class Planner {
         }
         MoveRollbackRule.apply(draft);
 
-        // 6. Bind each copy to the providers that it calls, now that all copies are known.
+        // 6. Give each copy the addresses of the components that it calls, now that all copies are known.
         ProviderBindingRule.apply(draft);
 
         // 7. Decide which copies are removed. This comes late, when it is certain that no other rule needs those
@@ -186,8 +186,8 @@ public final class Planner {
     }
 
     /**
-     * Returns the trigger for a decision in which only the explanations, the recorded failures or the recorded objects
-     * have changed.
+     * Returns the trigger to record if no rule has added a cause. In such a decision, only the explanations, the
+     * recorded failures or the recorded objects have changed.
      */
     private static DecisionTrigger withoutCause(DecisionDraft draft, List<CopyObjects> objects) {
         Decision current = draft.input.current();

@@ -35,7 +35,7 @@ public record PlanningResult(
         Set<MoveQueueKey> waitsForTurns,
         long wakeAt) {
     /**
-     * The content of a decision without its author and stamp.
+     * The content of a decision without its author, epoch and sequence number.
      *
      * @param generation generation of the application spec that was planned
      * @param deleted whether that generation is a deletion

@@ -1,4 +1,7 @@
-/** Planning of copies: the rules that turn one decision of an application into the next. */
+/**
+ * The rules that compute an application's next decision: which copies start, serve and stop. A copy is one component's
+ * deployment in one cluster.
+ */
 @NullMarked
 package io.qonnect.planner.copies;
 

@@ -6,7 +6,7 @@ import io.qonnect.kb.link.Driver;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The network of a cluster, as declared.
+ * The network settings that determine how a cluster and other clusters can call each other.
  *
  * @param gateway host or IP address at which other clusters reach its services; null = none
  */

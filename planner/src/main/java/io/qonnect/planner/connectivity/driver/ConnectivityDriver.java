@@ -6,8 +6,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Turns the links between clusters into Kubernetes objects. Which copy receives the calls is decided elsewhere,
- * independently of the driver. Two clusters are linked only if they have the same driver.
+ * Renders the Kubernetes objects that carry calls from one cluster to a Service in another. Which copy receives the
+ * calls is decided elsewhere, independently of the driver. Two clusters are connected only if they have the same
+ * driver.
  */
 public interface ConnectivityDriver {
     String NEEDS_ONE_NETWORK = "a headless Service needs both clusters in one network";
@@ -26,9 +27,10 @@ public interface ConnectivityDriver {
             ProvidedService service, ClusterNetwork localNetwork, Set<NetworkPath> ways, boolean wanted);
 
     /**
-     * Returns the objects that give the caller's Service its endpoints.
+     * Returns the objects, such as EndpointSlices, that lead the Service in the caller's cluster to the called pods.
      *
-     * @param links one link or more, all for the same Service. A link's path may be {@link NetworkPath#LOCAL}
+     * @param links the destinations, at least one and all for the same Service; one may be in the caller's own cluster
+     *     ({@link NetworkPath#LOCAL})
      */
     List<ObjectNode> callerObjects(List<ServiceLink> links);
 
@@ -41,17 +43,18 @@ public interface ConnectivityDriver {
     }
 
     /**
-     * Returns the Service that callers use while no copy in their own cluster receives calls.
+     * Returns a Service for the caller's cluster that has the called Service's name but leads to another cluster.
      *
-     * @param besideCopy whether a copy runs in that cluster, whose Service this one replaces temporarily
+     * @param besideCopy whether the original Service is deployed in the caller's cluster too, and is replaced
+     *     temporarily
      */
     default ObjectNode standIn(ProvidedService service, boolean besideCopy) {
         return StandInServiceRenderer.standIn(service, besideCopy);
     }
 
     /**
-     * Whether an external system, rather than QONNECT, discovers the endpoints in every cluster that exports the
-     * Service.
+     * Whether a mesh or a Multi-Cluster Services implementation discovers the endpoints in other clusters. If false,
+     * QONNECT copies them from the agents' reports.
      */
     default boolean findsEndpoints() {
         return false;

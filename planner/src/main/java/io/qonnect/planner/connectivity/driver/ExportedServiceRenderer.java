@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Renders the objects by which a provider's cluster offers a Service to other clusters. */
+/** Renders the objects that make a Service's pods in one cluster callable from other clusters. */
 public final class ExportedServiceRenderer {
-    /** The fields of a Service that decide which of its pods gets a call, and at which address. */
+    /** The spec fields that are copied to the exported Service, so that it routes to the pods as the original does. */
     private static final List<String> KEPT = List.of(
             "selector",
             "publishNotReadyAddresses",
@@ -31,8 +31,10 @@ public final class ExportedServiceRenderer {
     private ExportedServiceRenderer() {}
 
     /**
-     * Returns a second Service for the pods of a copy. The agent reports the endpoints of this Service. The Service has
-     * node ports or a load balancer only if a caller needs them.
+     * Returns an additional Service, {@code <name>-qonnect}, that selects the same pods as the original. The agent
+     * reports its endpoints for use in other clusters.
+     *
+     * @param ways the network paths that callers use; they decide between LoadBalancer, NodePort and ClusterIP
      */
     public static ObjectNode service(ProvidedService service, ClusterNetwork localNetwork, Set<NetworkPath> ways) {
         ObjectNode export = service.object(LinkObjectKind.SERVICE, service.linkName());
@@ -70,9 +72,9 @@ public final class ExportedServiceRenderer {
     }
 
     /**
-     * Adds the cluster's declared load balancer settings and the provider's own source ranges to an exported Service.
-     * The provider's annotations are left out, because they may claim an address or a DNS name that only one load
-     * balancer can have.
+     * Adds the cluster's declared load balancer settings and the original Service's source ranges to an exported
+     * Service. The original's annotations are left out, because they may claim an address or a DNS name that only one
+     * load balancer can have.
      */
     private static void configureBalancer(ObjectNode export, ProvidedService service, LoadBalancerSettings declared) {
         declared.annotations()
@@ -83,8 +85,8 @@ public final class ExportedServiceRenderer {
             spec.put("loadBalancerClass", declared.className());
         }
         Set<String> ranges = ownSourceRanges(service);
-        // If the cluster restricts source addresses, drop a range such as 0.0.0.0/0 from the provider's Service,
-        // because that range would admit everybody.
+        // If the cluster restricts source addresses, drop a range such as 0.0.0.0/0 from the original Service, because
+        // that range would admit everybody.
         if (declared.limitsSources()) {
             ranges.removeIf(range -> range.endsWith("/0"));
             // several narrower ranges can admit everybody too, alone or with the cluster's ranges

@@ -13,7 +13,7 @@ public final class IpAddressCheck {
 
     private IpAddressCheck() {}
 
-    /** Whether the text is an IP address that can be that of another machine. */
+    /** Whether the text is an IPv4 or IPv6 address other than an unspecified, loopback or link-local one. */
     public static boolean isUsable(String text) {
         return (IPV4.matcher(text).matches() || IPV6.matcher(text).matches())
                 && !OWN.matcher(text).matches();

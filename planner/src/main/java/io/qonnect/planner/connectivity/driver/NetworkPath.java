@@ -46,9 +46,9 @@ public enum NetworkPath {
     }
 
     /**
-     * Returns the endpoints that callers use on this path. If the target cluster's gateway is an IP address, it
-     * replaces the node addresses. Addresses that are not valid for a Service are dropped, because remote agents report
-     * them.
+     * Returns the endpoints that callers use on this path. For node ports, the target cluster's gateway address
+     * replaces the node addresses if it is an IP address. Invalid and loopback addresses are dropped, because the
+     * report comes from another cluster and is not trusted.
      */
     public List<Endpoint> endpoints(ServiceEndpoints reported, ClusterNetwork to) {
         String gateway = to.gateway();

@@ -47,7 +47,10 @@ public record ProvidedService(ComponentSpec component, JsonNode manifest) {
                 .anyMatch(object -> object.path("kind").asText().equals(kind) && condition.test(object));
     }
 
-    /** Returns the name of the objects that QONNECT adds for this Service: a DNS label. */
+    /**
+     * Returns the name of the objects that QONNECT adds for this Service, such as {@code web-qonnect}. A long name is
+     * shortened with a hash to fit into a DNS label.
+     */
     public String linkName() {
         String name = name();
         int maxPrefixLength = MAX_NAME - SUFFIX.length();
@@ -60,7 +63,10 @@ public record ProvidedService(ComponentSpec component, JsonNode manifest) {
         return Sha256.hex(text.getBytes(StandardCharsets.UTF_8)).substring(0, HASH_LENGTH);
     }
 
-    /** Returns an object for this Service with nothing but its kind, name and label. */
+    /**
+     * Creates a manifest without a spec in this Service's namespace. The {@link Links#LINK} label names the Service's
+     * component.
+     */
     public ObjectNode object(LinkObjectKind kind, String name) {
         ObjectNode object = JsonNodeFactory.instance.objectNode();
         object.put("apiVersion", kind.apiVersion()).put("kind", kind.kind());

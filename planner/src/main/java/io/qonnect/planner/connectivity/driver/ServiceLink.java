@@ -6,17 +6,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The calls from one cluster to a Service, and where they must go.
+ * The destination of one cluster's calls to a Service.
  *
- * @param to cluster of the copy that receives the calls
- * @param endpoints the ready endpoints of that copy on the network path
+ * @param way the network path that the calls take
+ * @param to the cluster that receives the calls
+ * @param endpoints the ready endpoints in that cluster, as callers address them on this path
  */
 public record ServiceLink(ProvidedService service, NetworkPath way, ClusterNetwork to, List<Endpoint> endpoints) {
     public ServiceLink {
         endpoints = List.copyOf(endpoints);
     }
 
-    /** Returns why the link has no endpoint that accepts calls; empty = it has one. */
+    /**
+     * Returns why the destination has no endpoint that accepts calls; empty = it has one.
+     *
+     * @param atProvider what the called cluster reports for the Service
+     * @param atCaller what the caller's cluster reports, including the addresses that it cannot connect to
+     */
     public Optional<String> whyNoEndpoint(ServiceEndpoints atProvider, ServiceEndpoints atCaller) {
         String export = "Service " + service.linkName() + " in " + to.cluster();
         if (!endpoints.isEmpty()) {

@@ -5,7 +5,10 @@ import io.qonnect.kb.link.LinkLabels;
 import io.qonnect.kb.link.LinkObjectKind;
 import java.util.List;
 
-/** Renders the Service that stands in for a provider's Service in a caller's cluster. */
+/**
+ * Renders a Service for a caller's cluster with the name of a Service that runs elsewhere, so that the caller can keep
+ * using that name.
+ */
 public final class StandInServiceRenderer {
     /** Annotations with this prefix tell the proxies of callers how to treat a Service. */
     private static final String ISTIO_ANNOTATIONS = "networking.istio.io/";
@@ -13,9 +16,10 @@ public final class StandInServiceRenderer {
     private StandInServiceRenderer() {}
 
     /**
-     * Returns a Service with the provider's name and ports that selects no pods. In a cluster that runs a copy of the
-     * provider, the Service keeps that copy's node ports and load balancer. In other clusters the Service is not
-     * exposed externally.
+     * Returns a Service with the original's name and ports that selects no pods. The driver supplies its endpoints.
+     *
+     * @param besideCopy whether the result replaces the original in the same cluster; only then does it keep the
+     *     original's node ports and load balancer
      */
     public static ObjectNode standIn(ProvidedService service, boolean besideCopy) {
         ObjectNode standIn = service.object(LinkObjectKind.SERVICE, service.name());

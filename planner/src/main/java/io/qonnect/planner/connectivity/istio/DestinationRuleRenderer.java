@@ -12,8 +12,8 @@ final class DestinationRuleRenderer {
     private DestinationRuleRenderer() {}
 
     /**
-     * Returns copies of the provider's own DestinationRules for the Service, with their subsets. If the provider has
-     * none, returns a default rule with outlier detection.
+     * Returns duplicates of the DestinationRules that the Service's component defines for it, with their subsets. If
+     * there are none, returns a default rule with outlier detection.
      */
     static List<ObjectNode> of(ProvidedService service) {
         List<ObjectNode> rules = new ArrayList<>();

@@ -21,8 +21,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Gives the caller's Service a WorkloadEntry for each pod of the provider. For a pod in another network, the
- * WorkloadEntry makes istiod route through that network's east-west gateway. No istiod needs access to another cluster.
+ * Connects clusters by creating, in the caller's cluster, an Istio WorkloadEntry for each called pod. For a pod in
+ * another network, the WorkloadEntry makes istiod route through that network's east-west gateway. No istiod needs
+ * access to another cluster.
  */
 public final class IstioDriver implements ConnectivityDriver {
     /** The port on which east-west gateways pass mutual TLS through. */
@@ -71,8 +72,8 @@ public final class IstioDriver implements ConnectivityDriver {
     }
 
     /**
-     * Returns the WorkloadEntry for one endpoint. Its labels match the selectors of both the stand-in and the
-     * component's own Service, because either Service may replace the other.
+     * Returns the WorkloadEntry for one endpoint. Its labels match the selectors of both the original Service and the
+     * substitute that leads to other clusters, because one replaces the other during a move.
      */
     private static ObjectNode entry(ServiceLink link, Endpoint endpoint) {
         ProvidedService service = link.service();

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Exports the copy of a Service that should receive the calls, in a mesh whose istiods read each other's clusters with
- * remote secrets.
+ * Connects clusters of a mesh whose istiods read each other's clusters with remote secrets. Istio finds the endpoints
+ * itself, and this driver creates a ServiceExport in the cluster that should receive the calls.
  */
 public final class IstioMulticlusterDriver implements ConnectivityDriver {
     @Override

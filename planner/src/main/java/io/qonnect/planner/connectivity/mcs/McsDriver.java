@@ -48,10 +48,10 @@ public final class McsDriver implements ConnectivityDriver {
     }
 
     /**
-     * Returns why the caller's ServiceImport does not include the provider's cluster yet; empty = the cluster is
-     * included, or the caller's agent does not report the import. A cluster set may use other ids for clusters than
-     * QONNECT. An import that does not name the cluster is therefore accepted once it lists as many clusters as export
-     * the Service.
+     * Returns why the caller's ServiceImport does not include the called cluster yet; empty = the cluster is included,
+     * or the caller's agent does not report the import. A cluster set may use other ids for clusters than QONNECT. An
+     * import that does not name the cluster is therefore accepted once it lists at least {@code servingCopies}
+     * clusters, the number that export the Service.
      */
     public static Optional<String> whyNotImported(
             ServiceLink link, ServiceEndpoints atProvider, ServiceEndpoints atCaller, int servingCopies) {

@@ -25,7 +25,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Gives the caller's Service EndpointSlices with the provider's pods, node ports or load balancer. */
+/**
+ * Connects clusters by creating EndpointSlices in the caller's cluster that point to the pods, node ports or load
+ * balancer of the called Service.
+ */
 public final class ServiceDriver implements ConnectivityDriver {
     /** Maximum number of endpoints that Kubernetes accepts in one EndpointSlice. */
     private static final int SLICE_SIZE = 1000;
@@ -75,10 +78,15 @@ public final class ServiceDriver implements ConnectivityDriver {
         return slices;
     }
 
-    /** What the endpoints of one slice have in common. */
+    /**
+     * The key by which endpoints are grouped into EndpointSlices: address family, ports, and whether the addresses are
+     * those of a load balancer.
+     */
     private record Group(String family, ArrayNode ports, boolean balanced) {}
 
-    /** Returns the ports of a slice, named as in the caller's Service even if the provider reports other names. */
+    /**
+     * Returns the ports of a slice, named as in the caller's Service even if the called cluster reports other names.
+     */
     private static ArrayNode ports(ProvidedService service, Endpoint endpoint) {
         ArrayNode ports = JsonNodeFactory.instance.arrayNode();
         for (JsonNode own : service.spec().path("ports")) {

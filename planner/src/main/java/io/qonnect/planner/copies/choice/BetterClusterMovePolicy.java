@@ -20,9 +20,9 @@ final class BetterClusterMovePolicy {
     }
 
     /**
-     * Whether the component may move to a better-scoring cluster. A component that is given up or is on trial after a
-     * missed service level may not. Any other component may move if its application spec is new, if a failed move is
-     * being retried on another cluster, or if it serves and has no unfinished move.
+     * Whether the component may move to a better-scoring cluster. It may if its application spec is new, if its last
+     * move failed, or if it serves and has no unfinished move. It never may after its retries are used up, or while it
+     * is testing a cluster after a missed service level.
      */
     boolean mayMove(ComponentSpec component, CopyDraft present) {
         if (draft.exhausted(component.name()) || SlowClusterFilter.isOnTrial(draft, component.name())) {

@@ -125,8 +125,8 @@ final class ClusterChoiceRecorder {
     }
 
     /**
-     * Returns the scores without their candidates, and with the selector's rejection counts. The result describes a
-     * component that no listed cluster could take.
+     * Returns the input for explaining why no cluster can take a component: scores with no candidates, and with the
+     * number of clusters that {@code pick} rejected for each reason.
      */
     private static ComponentScores refused(ComponentScores scores, SelectionResult pick) {
         int unlisted = scores.feasible() - scores.candidates().size();
@@ -134,8 +134,8 @@ final class ClusterChoiceRecorder {
     }
 
     /**
-     * Whether the component's chosen cluster has a Stranded copy. The choice of cluster is then kept, because the
-     * cluster may return.
+     * Whether the component's chosen cluster was lost with a copy in it. The choice is then kept, because the cluster
+     * may return.
      */
     private boolean strandedThere(String component) {
         CopyDraft target = draft.targetCopy(component);

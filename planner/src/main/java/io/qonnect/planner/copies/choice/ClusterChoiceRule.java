@@ -94,8 +94,8 @@ public final class ClusterChoiceRule {
             @Nullable CopyDraft present) {}
 
     /**
-     * Handles a step without a score sheet, in which no new cluster can be chosen. If the chosen cluster has no working
-     * copy, falls back to a copy that still runs.
+     * Falls back to a copy that still runs, for each component whose chosen cluster is lost or has no running copy.
+     * Used while the cluster scores have not arrived, so that no new cluster can be chosen.
      */
     private static void withoutSheet(DecisionDraft draft) {
         for (ComponentSpec component : draft.input.spec().components()) {
@@ -111,7 +111,10 @@ public final class ClusterChoiceRule {
         }
     }
 
-    /** Prepares the choice for a component; null = nothing is to be chosen now. */
+    /**
+     * Returns the component's current copy and the scores of the clusters that it may use. Returns null if no cluster
+     * is to be chosen now, for example because its Jobs have completed or another rule places it.
+     */
     @Nullable
     ComponentToPlace prepareChoice(ComponentSpec component) {
         ComponentScores all = sheet.component(component.name()).orElse(null);
@@ -192,8 +195,10 @@ public final class ClusterChoiceRule {
     }
 
     /**
-     * Returns a component's current cluster, with the capacity that the component holds there and whether it may or
-     * must move. {@code offers} and {@code tooFar} are as in {@link #pick}.
+     * Returns a component's current cluster, the capacity that it holds there, and whether it may or must move.
+     *
+     * @param offers whether the component may move to a better-scoring cluster
+     * @param tooFar why the component must leave because of a round-trip time; null = it need not
      */
     CurrentPlacement place(ComponentSpec component, CopyDraft present, boolean offers, @Nullable String tooFar) {
         String servingFailure = servingFailure(present);
@@ -208,7 +213,10 @@ public final class ClusterChoiceRule {
                 leave == null ? tooFar : leave);
     }
 
-    /** Returns why a copy broke on the cluster where it serves; null = it did not. */
+    /**
+     * Returns why the serving copy is broken and should be replaced; null = it is not broken, or another cluster is
+     * already chosen.
+     */
     @Nullable
     String servingFailure(CopyDraft present) {
         return draft.isTarget(present) ? draft.servingFailures.get(present.component) : null;
@@ -245,8 +253,8 @@ public final class ClusterChoiceRule {
     }
 
     /**
-     * Returns the scores with the cluster on which the component last worked as the first candidate, if that cluster is
-     * a candidate.
+     * Moves the component's previous cluster to the front of the candidates, so that a broken component prefers to
+     * return there.
      */
     private ComponentScores previousFirst(String component, ComponentScores scores) {
         ClusterChoice choice = draft.choices.get(component);
@@ -258,8 +266,8 @@ public final class ClusterChoiceRule {
     }
 
     /**
-     * Returns why a copy must leave its cluster although the scores allow the cluster; null = the copy may stay, or is
-     * delayed by the limit on simultaneous moves.
+     * Returns the missed service level or the drain for which a copy must leave its cluster. Returns null if the copy
+     * may stay, or if the limit on simultaneous moves delays its drain.
      */
     private @Nullable String leave(CopyDraft present) {
         ServiceLevelMoveRequest departure = draft.departures.get(present.component);

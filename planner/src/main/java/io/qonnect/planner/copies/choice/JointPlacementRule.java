@@ -179,8 +179,9 @@ final class JointPlacementRule {
     }
 
     /**
-     * Returns the joint selector's input for an exclusive component that must stop elsewhere before it starts in its
-     * chosen cluster. Returns null for any other component.
+     * Describes a component that has a chosen cluster but no copy there yet, so that the others are placed around it.
+     * An example is a component that must stop in its old cluster before it may start. Returns null for any other
+     * component.
      */
     private @Nullable JointPlacementComponent movingMember(ComponentSpec component) {
         String name = component.name();
@@ -249,7 +250,10 @@ final class JointPlacementRule {
         return MovePolicy.ForOffers;
     }
 
-    /** Returns the Required limit that a component still violates if it stays; null = none. */
+    /**
+     * Returns the mandatory limit on its connections, such as a round-trip time, that a component violates by staying
+     * in its cluster; null = it violates none, or it moves.
+     */
     private static @Nullable String broken(
             ComponentToPlace open, @Nullable SelectionResult pick, JointPlacement placement) {
         CopyDraft present = open.present();

@@ -15,8 +15,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Adopts running copies when their application has no decision, as after a restore into an empty Kafka. The next
- * decision checks these placements like any other. If an exclusive component has two copies, neither is adopted.
+ * Keeps components in the clusters where they already run if their application has no decision, as after a restore into
+ * an empty Kafka. The next decision checks these placements like any other. If a component that must never run twice is
+ * found in several clusters, none of its copies is adopted.
  */
 public final class RunningCopyAdoptionRule {
     /** Ranks the copies of one component: Available ones are best, and among them the one decided last. */

@@ -28,8 +28,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves a component that misses its service level for a whole window to the next best cluster, once, as a trial. After
- * a whole window in the new cluster, the component stays if its readings are clearly better, and returns otherwise.
+ * Moves a component that misses its service level for a whole measurement window to the next best cluster, once, as a
+ * trial. After a whole window in the new cluster, the component stays if its measurements are clearly better, and
+ * returns otherwise.
  *
  * <p>This rule only requests the moves and later records their outcome. {@link ClusterChoiceRule} runs in between and
  * makes the moves, within all limits of the application spec.
@@ -38,7 +39,10 @@ public final class ServiceLevelRule {
     /** How long a component avoids a cluster in which it missed its service level. */
     private static final long AVOID_NANOS = Duration.ofDays(1).toNanos();
 
-    /** How many measurement windows to wait after a trial move for readings that cover one whole window. */
+    /**
+     * How many measurement windows to wait for a full window of measurements from the new cluster. Without them, the
+     * trial ends as Unmeasured and the component stays there.
+     */
     private static final int TIMEOUT_WINDOWS = 4;
 
     private final DecisionDraft draft;
@@ -55,7 +59,10 @@ public final class ServiceLevelRule {
         this.messages = new TrialMoveMessageFormatter(name, level);
     }
 
-    /** Judges the readings of all components, and asks for the moves that are due. */
+    /**
+     * Compares each component's measurements with its service level, and requests a move to another cluster, or back,
+     * where one is due.
+     */
     public static void apply(DecisionDraft draft) {
         Decision current = draft.input.current();
         if (current == null || draft.input.usableSheet() == null) {
@@ -141,8 +148,8 @@ public final class ServiceLevelRule {
         TrialMove newTrial =
                 new TrialMove(Phase.Over, from, missed, List.of(), earlier == null ? Map.of() : earlier.slow());
         String obstacle = obstacle(copy);
-        // reuse the earlier CannotMove record with its readings, so that new readings do not cause a new decision while
-        // the component cannot move
+        // reuse the earlier CannotMove record, or every new measurement would cause a new decision while the component
+        // cannot move
         TrialMove stays = earlier != null
                         && earlier.phase() == Phase.CannotMove
                         && earlier.from().equals(from)
@@ -233,7 +240,7 @@ public final class ServiceLevelRule {
         return true;
     }
 
-    /** Records where the components that were asked to leave are going. */
+    /** Records the outcome of each move that {@link #apply} requested: the new cluster, or that the component stays. */
     public static void recordDepartures(DecisionDraft draft) {
         draft.departures.forEach((component, departure) -> {
             String target = draft.target(component);

@@ -25,7 +25,7 @@ public final class HandoverPlacementRule {
     private final DecisionDraft draft;
     private final ObjectOwnershipTracker objects;
 
-    /** The object lists of the donors: copies with Kubernetes objects that now belong to other components. */
+    /** The objects of each copy that must hand at least one of them over to another component. */
     private final List<CopyObjects> donors;
 
     private HandoverPlacementRule(DecisionDraft draft) {
@@ -81,7 +81,10 @@ public final class HandoverPlacementRule {
                 : ids.stream().filter(id -> !ObjectIds.isShareable(id)).toList();
     }
 
-    /** Whether the scores let a component run on a cluster where its pods are already. */
+    /**
+     * Whether a component may take over pods that already run in a cluster. The cluster must be a candidate, or be
+     * rejected for a reason that applies only to new placements.
+     */
     private static boolean allows(ComponentScores scores, String cluster) {
         return scores.candidates().stream()
                         .anyMatch(candidate -> candidate.cluster().equals(cluster))

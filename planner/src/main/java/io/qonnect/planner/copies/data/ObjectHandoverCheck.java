@@ -13,8 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the hand-over of objects to their new components, and determines whether the donor is still needed. The donor
- * is the copy that has the objects before the hand-over.
+ * Checks whether a copy is still needed after a new application version lists some of its Kubernetes objects under
+ * another component. The copy that has the objects is called the donor, and the other component the recipient.
  */
 public final class ObjectHandoverCheck {
     private ObjectHandoverCheck() {}
@@ -54,14 +54,17 @@ public final class ObjectHandoverCheck {
     }
 
     /**
-     * Whether a Preparing copy must be kept because of objects that it has taken over. Later rules then treat the copy
-     * as running.
+     * Whether a Preparing copy has taken over an object that no serving copy of its component has, so that retiring the
+     * copy would lose the object. Always false if the application must never run in two clusters.
      */
     public static boolean isIndispensable(DecisionDraft draft, CopyDraft copy) {
         return !draft.input.spec().isExclusive() && hasOnlyInstance(draft, copy, CopyState.Preparing);
     }
 
-    /** Whether another copy in the same cluster is about to take over objects of the donor. */
+    /**
+     * Whether objects of {@code donor} go to another copy in the same cluster whose command the agent has not yet
+     * started to apply.
+     */
     static boolean isBeingTakenOver(DecisionDraft draft, CopyDraft donor) {
         CopyObjects entry = draft.objects.of(donor);
         return draft.reachable(donor)
@@ -135,8 +138,8 @@ public final class ObjectHandoverCheck {
     }
 
     /**
-     * Whether the agent has started to apply a copy's command. An older agent cannot take objects over, and reports
-     * AlreadyExists instead.
+     * Whether the agent has started to apply a copy's command. A report of AlreadyExists does not count: it comes from
+     * an older agent release that cannot transfer objects between components.
      */
     private static boolean hasBegun(DecisionDraft draft, CopyDraft copy) {
         ObservedCopy observed = copy.before == null || copy.changed() ? null : draft.input.seen(copy.before);
@@ -147,8 +150,8 @@ public final class ObjectHandoverCheck {
     }
 
     /**
-     * Returns the copies in other clusters that have workloads which the newest application version gives to a
-     * component.
+     * Returns the copies outside {@code cluster} that still have a workload, such as a Deployment, which the newest
+     * application version transfers to {@code component}.
      */
     public static List<CopyDraft> donorsOfWorkloads(DecisionDraft draft, String component, String cluster) {
         return draft.all().stream()

@@ -14,18 +14,19 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Keeps objects running while they pass from one component to another. The copy that has the objects is the donor.
- * Until the hand-over is complete, the donor is not retired and keeps the objects, even when it is updated to a new
- * generation. The hand-over is complete when each new component has taken the objects over in the donor's cluster, or
- * serves with them in another cluster. Claims are never given up in favour of a copy in another cluster, because that
- * copy has other data.
+ * Keeps Kubernetes objects running when a new application version lists them under another component. The copy that has
+ * the objects (the donor) keeps them, and is not retired, until the hand-over is complete.
+ *
+ * <p>The hand-over is complete when each new component has taken the objects over in the donor's cluster, or serves
+ * with them in another cluster. Volume claims are handed over only within one cluster, because a claim elsewhere has
+ * other data.
  */
 public final class ObjectHandoverRule {
     private ObjectHandoverRule() {}
 
     /**
-     * Records the objects of copies that were placed by an older version of the lead, which did not record objects.
-     * Only copies of the newest generation are handled.
+     * Fills in the object lists that decisions of older QONNECT releases lack. This is possible only for copies of the
+     * newest application version, whose manifests are known.
      */
     public static void backfillObjects(DecisionDraft draft) {
         for (CopyDraft copy : draft.all()) {
@@ -37,8 +38,8 @@ public final class ObjectHandoverRule {
     }
 
     /**
-     * Runs after the rules that retire copies. Cancels the retirement of donors that are still needed, and updates the
-     * recorded objects of every copy.
+     * Cancels the retirement of copies whose objects are still needed, and updates the recorded objects of every copy.
+     * Must run after the rules that retire copies.
      */
     public static void apply(DecisionDraft draft) {
         Map<CopyDraft, List<String>> held = new HashMap<>();
@@ -78,8 +79,8 @@ public final class ObjectHandoverRule {
     }
 
     /**
-     * Whether a Stranded copy restarts with a new application version. The copy's own objects then count as inherited,
-     * so that they are not deleted if the restart fails.
+     * Whether a copy restarts in this step because its lost cluster has returned. The copy's own objects then count as
+     * inherited, so that they are not deleted if the restart fails.
      */
     private static boolean startsAgain(CopyDraft copy) {
         return copy.before != null && copy.before.state() == CopyState.Stranded && copy.is(CopyState.Preparing);
@@ -90,8 +91,8 @@ public final class ObjectHandoverRule {
     }
 
     /**
-     * Removes objects that other components have taken over from the object records of older generations, and from the
-     * records of volume claims that removed copies left behind.
+     * Removes an object from its former owner's list once the new owner is Available in the same cluster. Copies that
+     * run the newest application version are skipped; {@link #apply} updates their lists.
      */
     public static void forgetTaken(DecisionDraft draft) {
         for (CopyObjects entry : draft.objects.all()) {

@@ -56,9 +56,8 @@ final class VolumeHandoverRule {
     }
 
     /**
-     * Restores the record of which cluster holds a component's data (its home), after a hand-over of its volume claims
-     * was reverted. This happens when a new version gives the claims back to the component while their cluster is Lost,
-     * so that the hand-over never took place.
+     * Pins a component to the cluster with its volume claims again after their hand-over was reverted. For example,
+     * version 2 gives a claim to another component while the cluster is Lost, and version 3 gives it back.
      */
     static void restoreHomes(DecisionDraft draft) {
         for (CopyDraft copy : draft.all()) {
@@ -81,13 +80,15 @@ final class VolumeHandoverRule {
                         !entry.cluster().equals(cluster) && entry.all().contains(claim) && hasData(draft, entry));
     }
 
-    /** Whether the volume claims in an object record hold the current data. */
+    /**
+     * Whether the volume claims in {@code entry} hold the current data, rather than data left from an earlier
+     * placement.
+     */
     private static boolean hasData(DecisionDraft draft, CopyObjects entry) {
         CopyDraft copy = draft.copy(entry.component(), entry.cluster());
-        // Normally the volume claims are current if they are in the cluster recorded for their component's data (its
-        // home). The other two cases cover an unfinished hand-over, in which the home is already recorded for the new
-        // component while the old component still has the claims: the cluster is unreachable, or the new copy has not
-        // started.
+        // Normally, draft.homes names the cluster with the current data. During a hand-over it names that cluster for
+        // the new component, while the old component still has the claims. The last two cases cover that: the cluster
+        // is unreachable, or the new component has not started there.
         return entry.cluster().equals(draft.homes.get(entry.component()))
                 || (copy != null && isCutOff(draft, copy) && draft.homes.containsValue(entry.cluster()))
                 || (copy != null
@@ -113,8 +114,8 @@ final class VolumeHandoverRule {
     }
 
     /**
-     * Whether a donor passes a volume claim with current data to the receiving component. A claim that the receiver
-     * already has in the cluster with its own data does not count.
+     * Whether {@code donor} passes a volume claim with current data to the component {@code recipient}. A claim that
+     * the recipient already has in the cluster with its own data does not count.
      */
     private static boolean handsOverData(DecisionDraft draft, CopyObjects donor, String recipient) {
         return hasData(draft, donor)

@@ -46,9 +46,9 @@ public final class VolumePinningRule {
     }
 
     /**
-     * Records the cluster of each serving copy with volume claims as its component's home, the cluster that holds the
-     * data. The home must be recorded in the decision that gives the copy its claims. A later decision could be too
-     * late, because the next version may list the claims under another component.
+     * Records the cluster of each serving copy with volume claims as the location of its component's data. This must
+     * happen in the decision that gives the copy its claims, because the next application version may already list them
+     * under another component.
      */
     public static void recordDataClusters(DecisionDraft draft) {
         for (CopyDraft copy : draft.all()) {
@@ -66,9 +66,9 @@ public final class VolumePinningRule {
     }
 
     /**
-     * Whether the newest application version may never take effect for a component, and so must not change which
-     * cluster is recorded as holding the data. That is so while that version has no score sheet, or if it gives one
-     * component volume claims that are in different clusters.
+     * Whether it is still open if the newest application version will take effect for a component. That is so while the
+     * version has no cluster scores, or if it gives one component volume claims from several clusters. Such a version
+     * must not erase the recorded location of the data.
      */
     private static boolean isUndecided(DecisionDraft draft, String component) {
         return draft.input.waitsForSheet() || draft.heldUpByData.contains(component);
@@ -97,9 +97,8 @@ public final class VolumePinningRule {
     }
 
     /**
-     * Whether a serving copy's cluster may be recorded as the home cluster, which holds the component's data. A copy
-     * that starts to serve in this planning step has no data yet. Such a copy qualifies only if the component is not
-     * pinned to a home cluster already.
+     * Whether a serving copy's cluster may be recorded as the location of the component's data. A copy that only starts
+     * to serve in this step has no data yet, so it must not override a cluster to which the component is pinned.
      */
     private static boolean mayHoldData(DecisionDraft draft, CopyDraft copy) {
         boolean served = copy.before != null && copy.before.state() == CopyState.Serving;
@@ -139,7 +138,7 @@ public final class VolumePinningRule {
     }
 
     /**
-     * Whether a copy may replace the other copies of its component. Returns false if the component's data is in another
+     * Whether a copy is in the cluster that holds its component's data. Always true if the component is not pinned to a
      * cluster.
      */
     public static boolean hasData(DecisionDraft draft, CopyDraft copy) {
@@ -154,8 +153,8 @@ public final class VolumePinningRule {
     }
 
     /**
-     * Returns the scores to choose from. If the component has a home cluster, which holds its data, only the scores of
-     * that cluster are returned.
+     * Restricts the scores to the cluster {@code home}, so that no other cluster can be chosen. If {@code home} is
+     * null, returns all scores.
      */
     public static ComponentScores scores(@Nullable String home, ComponentScores all) {
         if (home == null) {
@@ -169,8 +168,8 @@ public final class VolumePinningRule {
     }
 
     /**
-     * Whether the score sheet, which lists only the best clusters, does not mention {@code home}, the cluster with the
-     * component's data.
+     * Whether the cluster {@code home} may have been cut off the scores, which list only the best clusters. It then
+     * appears neither as a candidate nor as rejected.
      */
     public static boolean isUnlisted(String home, ComponentScores all) {
         return all.feasible() > all.candidates().size()

@@ -10,10 +10,10 @@ import io.qonnect.planner.selection.ClusterAvailability;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The availability of clusters for the components of one application.
+ * Determines which clusters can take the components of one application, and how much capacity they have free.
  *
- * @param exclusive whether components must never run twice; they may then start only on clusters whose watchdog would
- *     stop them
+ * @param exclusive whether a component must never run in two clusters; it may then start only in a cluster with a
+ *     watchdog, the process that stops its pods when the cluster's agent falls silent
  */
 public record ApplicationClusterAvailability(AppKey application, boolean exclusive, PlanningContext facts)
         implements ClusterAvailability {

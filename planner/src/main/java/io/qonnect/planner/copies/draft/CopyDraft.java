@@ -21,7 +21,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The mutable state of one copy during a planning step. */
+/**
+ * The mutable form of a {@link Copy}, one component's deployment in one cluster, while the next decision is planned.
+ */
 public final class CopyDraft {
     /** The copy in the newest decision; null = created in this step. */
     public final @Nullable Copy before;
@@ -36,14 +38,14 @@ public final class CopyDraft {
     public String reason;
 
     /**
-     * How long the pods may take to stop after the watchdog stops them; null = the copy is not known to be exclusive.
-     * See {@link Copy#graceSeconds()}.
+     * How long the pods may take to terminate once the cluster's watchdog stops them. Null unless the copy is known to
+     * be exclusive (limited to one cluster at a time). See {@link Copy#graceSeconds()}.
      */
     public @Nullable Integer graceSeconds;
 
     /**
-     * Position of the cluster's newest report when the copy got its latest command; null = the copy is not exclusive.
-     * See {@link Copy#heard()}.
+     * Position of the cluster's newest report when the copy got its latest command. Null unless the copy is exclusive
+     * (limited to one cluster at a time). See {@link Copy#heard()}.
      */
     public @Nullable ReportPosition position;
 
@@ -53,7 +55,10 @@ public final class CopyDraft {
      */
     public boolean unannounced;
 
-    /** Images that other copies had built when this copy was decided on. See {@link Copy#images()}. */
+    /**
+     * Container images that were already built for this component, and that this copy may reuse instead of building
+     * them again. See {@link Copy#images()}.
+     */
     public List<BuiltImage> images = List.of();
 
     /** Names of the CronJobs that must start no run in this copy. See {@link CronJobHandover#suspended()}. */
@@ -126,7 +131,10 @@ public final class CopyDraft {
         this.reason = reason;
     }
 
-    /** Creates a Retired copy for volume claims left on a cluster, so that they are deleted now. */
+    /**
+     * Creates a Retired copy that represents volume claims left in a cluster. The stop command for this copy makes the
+     * cluster delete the claims.
+     */
     public CopyDraft(RetainedVolumeClaims kept, long generation, String why) {
         before = null;
         component = kept.component();
@@ -168,13 +176,13 @@ public final class CopyDraft {
         forGood = true;
     }
 
-    /** Restarts the copy with a new decision stamp, even if nothing else about it changes. */
+    /** Sets the copy back to Preparing and forces a new command to its cluster, even if nothing else changes. */
     public void restart(String why) {
         transitionTo(CopyState.Preparing, why);
         restarted = true;
     }
 
-    /** Gives the copy a new decision stamp, because its command changes although its generation does not. */
+    /** Forces a new command to the copy's cluster, for a change that {@link #changed} cannot detect from the fields. */
     public void restamp() {
         restarted = true;
     }
@@ -219,7 +227,10 @@ public final class CopyDraft {
         return state == wanted;
     }
 
-    /** Whether the copy gets a new decision stamp, because its command changes or it restarts. */
+    /**
+     * Whether this planning step creates, restarts, stops or modifies the copy, so that its cluster needs a new
+     * command.
+     */
     public boolean changed() {
         return before == null
                 || changesMoreThanSchedules()
@@ -242,8 +253,12 @@ public final class CopyDraft {
     }
 
     /**
-     * Builds the immutable copy for the decision with the given stamp. {@code wasAvailable} and {@code has} are used
-     * only if the copy gets a new stamp.
+     * Builds the immutable copy for the next decision. The arguments are used only if the copy has {@link #changed};
+     * otherwise it keeps its previous values.
+     *
+     * @param stamp the epoch and sequence number of the next decision
+     * @param wasAvailable whether the copy was Available before the change
+     * @param has the replicas and resources that the cluster runs until it applies the change
      */
     Copy finish(Stamp stamp, boolean wasAvailable, ComponentSize has) {
         boolean fresh = changed();
@@ -265,7 +280,10 @@ public final class CopyDraft {
                 .build();
     }
 
-    /** Returns the CronJob state for a copy that gets a new decision stamp; null = nothing to record. */
+    /**
+     * Returns the suspended CronJobs and last run times for the copy's new command; null = nothing to record. If only
+     * the CronJobs changed, the result also identifies the earlier command that is otherwise the same.
+     */
     private @Nullable CronJobHandover schedules() {
         Stamp amends = null;
         if (before != null && !changesMoreThanSchedules()) {

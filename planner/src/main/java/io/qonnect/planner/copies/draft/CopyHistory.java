@@ -8,13 +8,14 @@ import org.jspecify.annotations.Nullable;
  * History of a copy for its latest command, derived from the reports read so far. Times are monotonic nanoseconds of
  * this process.
  *
- * @param since when the first report with the current decision stamp was read, or the first report after the copy
- *     stopped being Available; start timeouts count from this time
+ * @param since when the first report on the latest command was read, or the first report after the copy stopped being
+ *     Available; start timeouts count from this time
  * @param behind number of copies that the cluster was starting or stopping at the time {@code since}, and that may have
  *     delayed this copy
  * @param breaks how often the copy stopped being Available
  * @param availableSince start of the present uninterrupted Available time; null = the copy is not Available
- * @param paused total time for which the start deadline was paused, without the present pause
+ * @param paused total time for which the start deadline was paused (during an image pull, for example), without the
+ *     present pause
  * @param pausedSince start of the present pause of the start deadline; null = the deadline runs
  */
 public record CopyHistory(
@@ -31,7 +32,12 @@ public record CopyHistory(
                 nanos, behind, 0, isAvailable(report) ? nanos : null, 0, isPaused(report) ? nanos : null);
     }
 
-    /** Returns the history after another report with the same decision stamp. */
+    /**
+     * Returns the history after another report on the same command. If the copy has stopped being Available, the
+     * interruption is counted and the start deadline begins again.
+     *
+     * @param behindNow number of copies that the cluster is starting or stopping now
+     */
     public CopyHistory with(ComponentReport report, long nanos, int behindNow) {
         if (availableSince != null && !isAvailable(report)) {
             return new CopyHistory(nanos, behindNow, breaks + 1, null, 0, isPaused(report) ? nanos : null);

@@ -10,7 +10,11 @@ import org.jspecify.annotations.Nullable;
 public final class CurrentCopyFinder {
     private CurrentCopyFinder() {}
 
-    /** Returns the copy that represents the present place of the component; null = none. */
+    /**
+     * Returns the Serving or Preparing copy in the component's chosen cluster. If there is none, or it failed to start,
+     * returns the {@link #fallback} instead. Without a fallback, the failed copy is returned only if no other cluster
+     * will be tried; otherwise the result is null.
+     */
     public static @Nullable CopyDraft of(DecisionDraft draft, String component) {
         CopyDraft target = draft.targetCopy(component);
         boolean runs = target != null && (target.is(CopyState.Serving) || target.is(CopyState.Preparing));
@@ -28,8 +32,8 @@ public final class CurrentCopyFinder {
     }
 
     /**
-     * Returns the best other copy on a reachable cluster: preferably one that does not fail, then a Serving one, then
-     * the newest generation.
+     * Returns a Serving or Draining copy in a reachable cluster that can be used instead of {@code excluded}; null =
+     * none. Prefers a copy that is not failing, then a Serving one, then the newest application version.
      */
     public static @Nullable CopyDraft fallback(DecisionDraft draft, String component, @Nullable CopyDraft excluded) {
         Optional<CopyDraft> best = draft.copiesOf(component).stream()

@@ -38,10 +38,13 @@ public final class DecisionDraft {
     /** Failure reasons in this generation, keyed by component and then by cluster. */
     public final Map<String, Map<String, String>> failures = new TreeMap<>();
 
-    /** Components that broke on the cluster where they serve, with the reason. */
+    /** Components whose serving copy broke and was not repaired in time, with the reason. They move if they can. */
     public final Map<String, String> servingFailures = new TreeMap<>();
 
-    /** Clusters that cannot take a component, by component. The Score stage is asked to list others instead. */
+    /**
+     * Clusters that cannot take a component, by component. A score sheet lists only the best clusters, so a new sheet
+     * is requested that leaves these out.
+     */
     public final Map<String, Set<String>> full = new TreeMap<>();
 
     /** Clusters that hold the data of components with volume claims, by component. */
@@ -60,12 +63,12 @@ public final class DecisionDraft {
     public final Set<String> newlyPlaced = new TreeSet<>();
 
     /**
-     * Components that keep their placement and the recorded location of their data, because the newest application
-     * version would give one component volume claims from several clusters.
+     * Components that must stay where they are, because the newest application version would give one component volume
+     * claims from several clusters. Their entries in {@link #homes} are kept too.
      */
     public final Set<String> heldUpByData = new TreeSet<>();
 
-    /** Trials of other clusters for components that missed their service levels, by component. */
+    /** Moves that test whether a component that missed its service level does better elsewhere, by component. */
     public final Map<String, TrialMove> trials = new TreeMap<>();
 
     /** Moves that are requested in this step because of missed service levels, by component. */
@@ -119,8 +122,8 @@ public final class DecisionDraft {
     }
 
     /**
-     * Clears the failures that were recorded for providers but were caused by a broken consumer. These providers no
-     * longer count as given up.
+     * Clears failures that were blamed on a called component when its caller was the broken one, so that the called
+     * component may be tried again. See {@link CallerFailureHandler}.
      */
     private void clearProviderFailures() {
         failures.forEach((component, places) -> {
@@ -132,8 +135,9 @@ public final class DecisionDraft {
     }
 
     /**
-     * Returns the placement of a copy that is Stranded or being replaced, if its pods still occupy nodes; null = there
-     * is no such copy. A new version in that cluster needs capacity only for what it requests beyond the old copy.
+     * Returns the capacity that a component's old pods still occupy in a cluster; null = none. Old pods are those of a
+     * copy that is being replaced or whose cluster was lost. A new version in that cluster needs capacity only for what
+     * it requests beyond them.
      */
     private @Nullable CurrentPlacement oldCopy(String cluster, String component) {
         CopyDraft copy = copy(component, cluster);
@@ -162,9 +166,9 @@ public final class DecisionDraft {
     }
 
     /**
-     * Whether the pods of a copy still occupy nodes. This is true for a Serving or Draining copy. It is true for a
-     * Stranded copy unless the copy is exclusive, in which case a watchdog has stopped the pods. A Preparing copy
-     * counts only if it is kept because it has the only instance of an object.
+     * Whether the pods of a copy count as occupying nodes. The pods in a lost cluster (Stranded) count unless the
+     * application is exclusive, in which case the cluster's watchdog stops them. A Preparing copy counts only if it is
+     * kept for objects that it has taken over.
      */
     private boolean hasPods(CopyDraft copy) {
         return copy.is(CopyState.Serving)
@@ -242,13 +246,16 @@ public final class DecisionDraft {
         return choice == null ? null : choice.cluster();
     }
 
-    /** Whether the component has completed its work and must not start again. */
+    /** Whether the component consists of Jobs that have all completed, so that it must not start again. */
     public boolean isDone(String component) {
         ClusterChoice choice = choices.get(component);
         return choice != null && choice.done() != null;
     }
 
-    /** Sets the cluster chosen for a component, and the reasons. Completed work on the same cluster stays completed. */
+    /**
+     * Sets the cluster chosen for a component, with its score ({@code total}) and the reasons. If the cluster is
+     * unchanged, a component whose Jobs have completed stays marked as done.
+     */
     public void chooseCluster(String component, String cluster, double total, List<String> why) {
         ClusterChoice before = choices.get(component);
         RetainedVolumeClaims left = kept.get(place(component, cluster));
@@ -316,7 +323,7 @@ public final class DecisionDraft {
         return confirmed(copy) || (observed != null && observed.present() && observed.ready() > 0);
     }
 
-    /** Whether the copy is not expected to become Available. */
+    /** Whether the copy is reported as failed or blocked, or has missed its start deadline. */
     public boolean failing(CopyDraft copy) {
         return copy.before != null && input.failing(copy.before) != null;
     }
@@ -345,8 +352,8 @@ public final class DecisionDraft {
     }
 
     /**
-     * Whether the component is given up, because it failed on too many clusters or because of its own image or
-     * manifest. The next leader learns this state from the decision log.
+     * Whether no further clusters are tried for the component. That is so if it failed in too many clusters, if its own
+     * image or manifest is at fault, or if an earlier decision already stopped the retries.
      */
     public boolean exhausted(String component) {
         return MissingKindFailureHandler.countOtherFailures(failuresOf(component))
@@ -355,7 +362,7 @@ public final class DecisionDraft {
                 || atFault.contains(component);
     }
 
-    /** Returns the Pending record of a component that an earlier step gave up; null = none. */
+    /** Returns the record with which an earlier decision stopped retrying the component; null = none. */
     public @Nullable PendingComponent abandonedPending(String component) {
         return leftAlone.get(component);
     }
@@ -377,7 +384,10 @@ public final class DecisionDraft {
         return waitsFor;
     }
 
-    /** Requests confirmation that the cluster's silence is real and not caused by unread reports. */
+    /**
+     * Requests another planning step once the cluster's reports topic is read to the end. Only then is it certain that
+     * the cluster sent no heartbeat, and that this process is not just lagging.
+     */
     public void confirmSilence(String cluster) {
         silences.add(cluster);
     }
@@ -431,7 +441,7 @@ public final class DecisionDraft {
         }
     }
 
-    /** Whether the copy was Available before it got its latest decision stamp, which may be assigned in this step. */
+    /** Whether the copy was Available before its latest command, including a command that this step gives it. */
     public boolean wasAvailable(CopyDraft copy) {
         Copy before = copy.before;
         if (before == null) {

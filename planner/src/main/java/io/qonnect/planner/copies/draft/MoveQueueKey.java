@@ -3,8 +3,8 @@ package io.qonnect.planner.copies.draft;
 import java.util.Comparator;
 
 /**
- * A queue of moves with the same reason and destination. The number of simultaneous moves to a cluster is limited, so
- * an application waits for its turn in this queue.
+ * Identifies a queue of moves with the same reason and destination. The number of simultaneous moves to a cluster is
+ * limited, so an application waits for its turn in this queue.
  *
  * @param reason why the component moves
  * @param cluster the destination of the move

@@ -5,7 +5,7 @@ package io.qonnect.planner.copies.draft;
  * cluster or a broken constraint are never delayed.
  */
 public enum MoveReason {
-    /** All copies have to leave the cluster. */
+    /** The component's cluster is being drained, so all components have to leave it. */
     Drain,
     /** Another cluster scores better. */
     Offer

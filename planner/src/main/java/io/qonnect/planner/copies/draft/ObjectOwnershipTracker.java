@@ -17,15 +17,15 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Tracks, during a planning step, the objects that each component has in each cluster, and which components list each
- * object in the newest application version.
+ * Tracks which component owns each Kubernetes object, both in the clusters now and in the newest application version.
+ * Where the two differ, the object must be handed over to its new component.
  */
 public final class ObjectOwnershipTracker {
     private final Map<String, CopyObjects> entries = new TreeMap<>();
     private final Map<String, List<String>> wantedByComponent = new HashMap<>();
     private final Map<String, List<String>> componentsByObject = new HashMap<>();
 
-    /** The object records of the newest decision. */
+    /** The objects of each copy before this planning step, keyed by {@code component/cluster}. */
     private final Map<String, CopyObjects> before;
 
     ObjectOwnershipTracker(PlanningInput input) {
@@ -51,8 +51,8 @@ public final class ObjectOwnershipTracker {
     }
 
     /**
-     * Whether the objects of a copy are recorded. They are not if an older version of the lead placed the copy. A
-     * recorded list may be empty, as for a donor that has handed over all its objects.
+     * Whether it is recorded which Kubernetes objects a component has in a cluster. Decisions written by older QONNECT
+     * releases lack this record. An empty list counts as recorded.
      */
     public boolean knows(String component, String cluster) {
         return entries.containsKey(component + "/" + cluster);
@@ -63,8 +63,8 @@ public final class ObjectOwnershipTracker {
     }
 
     /**
-     * Whether a copy listed an object before this step and still lists it. A copy whose objects are not recorded is
-     * assumed to list the object.
+     * Whether an object is among a copy's manifests both before this step and now. If the copy's objects are not
+     * recorded, the copy is assumed to have the object.
      */
     public boolean keepsListing(CopyDraft copy, String id) {
         String place = copy.component + "/" + copy.cluster;
@@ -94,7 +94,7 @@ public final class ObjectOwnershipTracker {
         return components.contains(holder) ? List.of() : components;
     }
 
-    /** Returns the objects in a record that the newest application version gives to other components. */
+    /** Returns the ids of those objects of a copy that belong to other components in the newest application version. */
     public List<String> objectsToHandOver(CopyObjects entry) {
         return entry.all().stream()
                 .filter(id -> !recipients(entry.component(), id).isEmpty())
@@ -102,8 +102,8 @@ public final class ObjectOwnershipTracker {
     }
 
     /**
-     * Whether a record has volume claims that the newest application version gives to another component. These must not
-     * be deleted.
+     * Whether a copy's objects include volume claims that belong to another component in the newest application
+     * version. Such claims must not be deleted with the copy.
      */
     public boolean hasWantedClaims(CopyObjects entry) {
         return objectsToHandOver(entry).stream().anyMatch(ObjectIds::isClaim);

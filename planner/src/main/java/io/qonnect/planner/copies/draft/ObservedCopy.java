@@ -9,9 +9,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last report of a copy.
+ * What a cluster's agent last reported about one component in that cluster.
  *
- * @param stamp decision stamp of the report, which all other fields refer to
+ * @param stamp epoch and sequence number of the decision whose command the agent reports on
  * @param condition reported condition
  * @param present whether the report describes the present state: it comes from the agent that now sends the cluster's
  *     heartbeats, and all reports buffered during a loss of the cluster were read
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param work CronJobs and unfinished Jobs of the copy
  * @param entries addresses at which users reach the copy, by object; an empty list = none yet
  * @param images images that an operator has built for the copy
- * @param history history of the copy at that stamp
+ * @param history what earlier reports on the same command showed
  */
 public record ObservedCopy(
         Stamp stamp,

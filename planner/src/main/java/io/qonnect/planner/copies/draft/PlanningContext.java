@@ -16,10 +16,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Facts about clusters and copies when an application is planned. */
 public interface PlanningContext {
-    /** Pseudo cluster name that a plan waits for when it depends on round-trip times. No real cluster has this name. */
+    /**
+     * Name to pass to {@link DecisionDraft#waitFor}, in place of a cluster, to plan again when round-trip times change.
+     */
     String ROUND_TRIP_TIMES = "*distances";
 
-    /** Pseudo cluster name that a plan waits for when it depends on the network paths between clusters. */
+    /**
+     * Name to pass to {@link DecisionDraft#waitFor}, in place of a cluster, to plan again when the network paths
+     * between clusters change.
+     */
     String NETWORK_PATHS = "*ways";
 
     /** Returns the monotonic time of the planning step. */
@@ -72,8 +77,8 @@ public interface PlanningContext {
     boolean hasOperatorAnywhere(String operator);
 
     /**
-     * Whether all reports that existed when the leadership term began are read. Until then, the last known report of a
-     * copy may be outdated.
+     * Whether the cluster's reports topic has been read up to where it ended when this process became the leader. Until
+     * then, the last known report of a copy may be outdated.
      */
     boolean isCaughtUp(String cluster);
 
@@ -83,7 +88,7 @@ public interface PlanningContext {
     /** Returns how other clusters reach services of this one. */
     ClusterNetwork network(String cluster);
 
-    /** Returns the routes that a cluster reports for the calls of an application. */
+    /** Returns where a cluster reports that it sends the calls to each Service of an application. */
     default List<Route> routes(String cluster, AppKey application) {
         return links().routes(cluster, application);
     }

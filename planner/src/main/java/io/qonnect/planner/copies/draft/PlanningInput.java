@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The input of one planning step for one application.
  *
- * @param wish the newest accepted version
+ * @param wish the newest accepted version of the application
  * @param current the newest decision; null = none
- * @param sheet the newest score sheet; null = none yet
- * @param failures clusters on which this generation failed, with the reason, by component
- * @param full clusters that the sheet was asked to omit, by component
+ * @param sheet the newest ranking of clusters for each component; null = none yet
+ * @param failures clusters on which this version failed, with the reason, by component
+ * @param full clusters that could not take a component and are to be left out of the ranking, by component
  * @param strays copies that clusters report although no decision placed them there
- * @param resumed whether components that were given up are to be retried
+ * @param resumed whether an operator asked to retry the components that were given up
  * @param clocks times at which copies and components entered their present state
  * @param readings recent service-level measurements of the components
  * @param wallClock the time of the step, to record it for later leaders; times are compared on the monotonic clock
@@ -73,8 +73,8 @@ public record PlanningInput(
     }
 
     /**
-     * Returns the score sheet of the newest application version; null = it has not arrived, and no cluster can be
-     * chosen.
+     * Returns the cluster scores for the newest application version. Returns null if they have not arrived or the
+     * application is deleted; no new cluster can then be chosen.
      */
     public @Nullable ScoreSheet usableSheet() {
         return sheet != null && !wish.deleted() && sheet.generation() == wish.generation() ? sheet : null;
@@ -114,8 +114,8 @@ public record PlanningInput(
     }
 
     /**
-     * Returns the start of the uninterrupted Available time, on a cluster that sent heartbeats all the time; null = the
-     * copy is not Available.
+     * Returns the monotonic time since which the copy has been Available and its cluster has sent heartbeats, both
+     * without interruption; null = the copy is not Available.
      */
     public @Nullable Long availableSince(Copy copy) {
         ObservedCopy seen = seen(copy);
@@ -152,7 +152,7 @@ public record PlanningInput(
         if (seen != null && ended && MissingKindFailureHandler.REASON.equals(seen.reason())) {
             return MissingKindFailureHandler.text(copy.cluster(), String.valueOf(seen.text()));
         }
-        // the start deadline decides how long a start may take, not the Deployment's own deadline
+        // ignore the Deployment's ProgressDeadlineExceeded: lateAt() decides how long a start may take
         if (seen != null && ended && !NO_PROGRESS.equals(seen.reason())) {
             return condition + " in " + copy.cluster() + (seen.text() == null ? "" : ": " + seen.text());
         }
@@ -189,7 +189,10 @@ public record PlanningInput(
         return nanos > Long.MAX_VALUE - Math.max(0, time) ? Long.MAX_VALUE : time + nanos;
     }
 
-    /** Returns when the cluster first reported the copy; before the first report, when the copy was decided. */
+    /**
+     * Returns the time from which the start deadline counts: when the copy entered its state, or
+     * {@link CopyHistory#since} if that is later.
+     */
     private long waitsSince(Copy copy, @Nullable ObservedCopy seen) {
         long since = clocks.since(copy);
         return seen == null ? since : Math.max(since, seen.history().since());
@@ -200,7 +203,7 @@ public record PlanningInput(
         return facts.state(cluster) == ClusterState.Lost && facts.nanos() - facts.stateSince(cluster) >= nanos;
     }
 
-    /** Returns how long the application tolerates a Lost cluster, in nanoseconds. */
+    /** Returns how long a cluster may be Lost before its serving copies are replaced, in nanoseconds. */
     public long toleration() {
         return spec().tolerationSeconds() * 1_000_000_000L;
     }

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param cluster the cluster to leave
  * @param reason why, one sentence
- * @param back the only cluster that the component may go to; null = the best cluster that is not known to be slow
+ * @param back the cluster to return to after a move that did not help; null = the best cluster that is not known to be
+ *     slow
  * @param outcome returns the record of the trial move for the cluster that the component goes to; its argument is null
  *     if no cluster takes the component
  */

@@ -19,7 +19,7 @@ final class StartDeadlineCalculator {
      */
     private static final long MAX_PAUSE_NANOS = 3_600_000_000_000L;
 
-    /** Reason code of a paused Deployment, which only an operator can resume. */
+    /** Reason code of a paused Deployment. Only a user can resume it, so its start deadline is paused without limit. */
     private static final String PAUSED_DEPLOYMENT = "DeploymentPaused";
 
     /** Matches the messages with which the API server rejects a pod because of a quota, Pod Security or a webhook. */
@@ -27,8 +27,8 @@ final class StartDeadlineCalculator {
             Pattern.compile("exceeded quota|failed quota|violates PodSecurity|denied (the )?request");
 
     /**
-     * A copy whose pods the API server rejects may wait for the progress deadline divided by this number. During that
-     * wait, terminating pods may free their quota.
+     * Divisor that shortens the deadline of a copy whose pods the API server rejects: the copy gets a quarter of
+     * {@link CopyLimits#progressDeadline}. That leaves time for terminating pods to free their quota.
      */
     private static final int REFUSAL_PART = 4;
 
@@ -46,7 +46,11 @@ final class StartDeadlineCalculator {
         return refused ? limits.progressDeadline() / REFUSAL_PART : Long.MAX_VALUE;
     }
 
-    /** Returns the deadline in nanoseconds; Long.MAX_VALUE = none. */
+    /**
+     * Returns how long the component may take to start, in nanoseconds; Long.MAX_VALUE if it has a paused Deployment.
+     *
+     * @param usual the default, used if neither the component nor its manifests set a deadline
+     */
     static long of(@Nullable ComponentSpec component, long usual) {
         if (component == null) {
             return usual;
@@ -69,7 +73,8 @@ final class StartDeadlineCalculator {
     }
 
     /**
-     * Returns the total time for which the deadline is paused, assuming that a present pause takes its maximum length.
+     * Returns the nanoseconds to add to the start deadline for pauses, such as image pulls. A pause that has not ended
+     * counts with its maximum length.
      */
     static long pauses(ObservedCopy observed) {
         long over = observed.history().paused();

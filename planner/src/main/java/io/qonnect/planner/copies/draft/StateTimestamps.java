@@ -12,10 +12,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records three kinds of monotonic times: when this process first saw each copy in its present state and stamp, when
- * each component came to its cluster, and when a cluster was found slow. The times of copies are not in the decision
- * log, so they restart with each leadership term. The other two kinds are converted once from the wall-clock time in
- * the decision, so that a later change of the system clock has no effect.
+ * Holds the monotonic times from which an application's deadlines and cooldowns count.
+ *
+ * <p>For each copy, this is when this process first saw its present state and command. These times are not persisted,
+ * so they restart with each new leader.
+ *
+ * <p>For each component, this is when its cluster was chosen, and when it found a cluster too slow. These times are
+ * converted once from the wall-clock times in the decision, so a later change of the system clock has no effect.
  */
 public final class StateTimestamps {
     /** Upper limit for an age, so that a wrong clock cannot overflow its value in nanoseconds. */
@@ -95,7 +98,9 @@ public final class StateTimestamps {
         return Math.max(notBefore, nanos);
     }
 
-    /** Returns when the copy entered its present state at its decision stamp. */
+    /**
+     * Returns when the copy's state or command last changed, or the time of the last {@link #restart} if that is later.
+     */
     public long since(Copy copy) {
         Entry entry = copies.get(key(copy.component(), copy.cluster()));
         return entry == null ? notBefore : Math.max(notBefore, entry.since);

@@ -13,15 +13,15 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Handles the period in which an entry point has several copies. Only one copy is announced to external-dns, and an old
- * copy forwards calls for as long as users may have cached its address.
+ * Keeps users connected while an entry point (Ingresses, routes and load balancers) moves to another cluster. Only one
+ * copy is visible to external-dns. The old copy forwards calls for as long as users may have cached its address.
  */
 public final class EntryPointOverlapRule {
     private EntryPointOverlapRule() {}
 
     /**
-     * Chooses the copy of each entry point that is announced under the DNS name: a serving copy, preferably in the
-     * chosen cluster.
+     * Chooses the copy of each entry point whose address external-dns publishes, and hides the other copies. A serving
+     * copy is preferred, then the copy in the chosen cluster.
      */
     public static void apply(DecisionDraft draft) {
         if (draft.input.usableSheet() == null) {
@@ -62,8 +62,9 @@ public final class EntryPointOverlapRule {
     }
 
     /**
-     * Whether a copy may be announced under the DNS name. In a failover, the name moves only once the new pods serve.
-     * Until then the old entry point may still work, because a cluster counts as Lost even if only its agent is silent.
+     * Whether external-dns may point the entry point's DNS name to this copy. In a failover, the name moves only once
+     * the new pods serve. Until then the old entry point may still work, because a cluster counts as Lost even if only
+     * its agent is silent.
      */
     private static boolean mayAnnounce(DecisionDraft draft, CopyDraft copy) {
         boolean hasName = copy.before != null

@@ -26,7 +26,11 @@ import org.jspecify.annotations.Nullable;
 public final class EntryPointPlacementRule {
     private EntryPointPlacementRule() {}
 
-    /** Whether this rule chooses the cluster of a component in this step, and not {@link ClusterChoiceRule}. */
+    /**
+     * Whether the component is an entry point that this rule places, so that {@link ClusterChoiceRule} must skip it.
+     * That is so if it belongs to a backend component and has no cluster affinity, or if it already serves in an
+     * allowed cluster.
+     */
     public static boolean decides(DecisionDraft draft, ComponentSpec component) {
         EntryPointSpec entry = component.entry();
         if (entry == null) {

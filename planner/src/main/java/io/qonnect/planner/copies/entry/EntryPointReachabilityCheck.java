@@ -25,8 +25,9 @@ public final class EntryPointReachabilityCheck {
     private EntryPointReachabilityCheck() {}
 
     /**
-     * Returns a component's scores without the clusters that its entry point cannot reach, if that has the policy
-     * Stays. An entry point in a Lost cluster excludes no cluster, so that it does not block a failover.
+     * Removes from a component's candidates the clusters that its entry point could not forward calls to. Only entry
+     * points with the policy Stays count, because they do not follow the pods. An entry point in a Lost cluster removes
+     * nothing, so that it does not block a failover.
      */
     public static ComponentScores reachable(DecisionDraft draft, ComponentSpec component, ComponentScores scores) {
         ComponentScores left = scores;

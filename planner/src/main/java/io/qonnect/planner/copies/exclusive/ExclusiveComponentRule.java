@@ -24,9 +24,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts and stops copies of exclusive components, in place of {@link CopyStartRule}: the old copy is retired first, and a
- * new copy starts only when no other copy can still be running. A retired copy may be running until its agent reports
- * it as gone, or until its cluster has been silent for so long that the watchdog has certainly stopped it.
+ * Starts and stops exclusive components, which must never run in two clusters. Unlike in {@link CopyStartRule}, the old
+ * copy is retired first, and a new copy starts only when no other copy can still be running. A retired copy may be
+ * running until its agent reports it as gone, or until its cluster has been silent for so long that the watchdog
+ * process in that cluster has certainly stopped it.
  */
 public final class ExclusiveComponentRule {
     private static final long NANOS = 1_000_000_000L;
@@ -35,7 +36,7 @@ public final class ExclusiveComponentRule {
 
     public static void apply(DecisionDraft draft) {
         if (draft.input.usableSheet() == null) {
-            return; // the clusters for the newest wish are not known yet
+            return; // the clusters for the newest application version are not known yet
         }
         for (ComponentSpec component : draft.input.spec().components()) {
             String target = draft.target(component.name());
@@ -108,8 +109,9 @@ public final class ExclusiveComponentRule {
     }
 
     /**
-     * Whether an exclusive component must wait before a cluster is chosen: it has no Serving or Preparing copy, but an
-     * old copy may still be running. Records the reason if the wait may be long.
+     * Whether choosing a cluster must wait, because the component must never run twice and an old copy may not have
+     * stopped yet. Always false if it has a Serving or Preparing copy. If the wait may be long, marks the component as
+     * Pending with the reason.
      */
     public static boolean waits(DecisionDraft draft, String component) {
         List<CopyDraft> copies = List.copyOf(draft.copiesOf(component));
@@ -181,7 +183,8 @@ public final class ExclusiveComponentRule {
     }
 
     /**
-     * Whether the cluster's watchdog has certainly stopped the copy. If not, schedules a planning step to check again.
+     * Whether the cluster has sent no heartbeat for so long that its watchdog must have stopped the copy's pods. If
+     * that time has yet to come or to be confirmed, requests another planning step.
      */
     private static boolean isCertainlyStopped(DecisionDraft draft, CopyDraft copy) {
         HeartbeatGap silence = draft.input.facts().silence(copy.cluster);
@@ -206,12 +209,13 @@ public final class ExclusiveComponentRule {
     }
 
     /**
-     * Handles a copy on a Lost cluster: it is retired once the watchdog has certainly stopped it. If the cluster
-     * returns first, the copy gets its earlier state back.
+     * Retires a copy in a Lost cluster once that cluster's watchdog has certainly stopped its pods. If the cluster
+     * returns first and reports the copy as not Available, the copy becomes Preparing. If the cluster was removed for
+     * good, the copy is dropped.
      */
     public static void stranded(DecisionDraft draft, CopyDraft copy) {
         if (EntryPointPlacementRule.isKept(draft, copy)) {
-            return; // keep an entry: it has no pods to fence, and retiring it would lose its address
+            return; // keep an entry point: it has no pods to stop, and retiring it would lose its address
         }
         if (draft.input.facts().forgotten(copy.cluster)) {
             draft.forget(copy);
@@ -231,8 +235,8 @@ public final class ExclusiveComponentRule {
     }
 
     /**
-     * Restarts a copy that the watchdog stopped. The restart uses a new decision stamp, so that no command from before
-     * the agent went silent can start the copy.
+     * Restarts a copy that the cluster's watchdog stopped while the agent was silent, once heartbeats arrive again. The
+     * restart needs a new command, because a command from before the silence must not start the copy.
      */
     public static void fenced(DecisionDraft draft, CopyDraft copy) {
         Copy before = copy.before;
@@ -246,8 +250,8 @@ public final class ExclusiveComponentRule {
     }
 
     /**
-     * Records for each running copy how long its watchdog needs to stop it, and the report position that is needed to
-     * restart it.
+     * Records two values for each running copy of an application that must never run twice: how long its pods take to
+     * terminate, and the cluster's newest report at the time of its command. Clears both for other applications.
      */
     public static void recordGrace(DecisionDraft draft) {
         if (draft.input.usableSheet() == null && draft.input.newGeneration()) {

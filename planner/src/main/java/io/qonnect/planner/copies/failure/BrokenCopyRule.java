@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * Finds serving copies that broke, have no replacement, and are not repaired by their cluster. Such a component is then
  * placed again, preferably in its previous cluster, else in the next best cluster.
  *
- * <p>A broken copy stays in three cases. The copy has some ready pods, so it still answers. Or its cluster only
- * rejected the newest application version, so the old pods may still run. Or one of its providers is or recently was
- * unhealthy, so the provider is the likely cause.
+ * <p>A copy stays if it still has ready pods. It stays if its cluster only rejected the newest application version,
+ * because the old pods may still run. It also stays if a component that it calls is or recently was unhealthy, because
+ * that is the likely cause.
  */
 public final class BrokenCopyRule {
     private BrokenCopyRule() {}
@@ -40,9 +40,9 @@ public final class BrokenCopyRule {
     }
 
     /**
-     * Whether the rule applies to a copy. The copy must be unchanged and Serving in its chosen cluster, and that
-     * cluster must send heartbeats. The component must have no serving copy that is Available, and must not be
-     * completed, at fault, given up or tied to its data.
+     * Whether a copy is a candidate for replacement: it is Serving in its chosen cluster, but no serving copy of the
+     * component is Available. A component is skipped if a move cannot help or is not allowed, for example because its
+     * image is faulty or its volumes are in this cluster.
      */
     private static boolean isEligible(DecisionDraft draft, CopyDraft copy) {
         return copy.is(CopyState.Serving)
@@ -98,8 +98,8 @@ public final class BrokenCopyRule {
     }
 
     /**
-     * Whether all providers of a failing consumer can be ruled out as the cause. Each provider must have been Available
-     * since before the consumer began to fail, or for long enough that the consumer could have recovered.
+     * Whether the components that a failing copy ({@code consumer}) calls can be ruled out as the cause. Each must have
+     * been Available since before the failure began, or for long enough that the caller could have recovered.
      */
     private static boolean providersAreHealthy(DecisionDraft draft, CopyDraft consumer, Copy before) {
         ObservedCopy observed = draft.input.seen(before);
@@ -110,7 +110,7 @@ public final class BrokenCopyRule {
                 continue;
             }
             if (!provider.state.runs()) {
-                return false; // the provider was just given up: the consumer gets a new binding, which may repair it
+                return false; // the called copy was just retired: a new address may repair the caller
             }
             Long availableSince = provider.before == null ? null : draft.input.availableSince(provider.before);
             boolean wasHealthy = availableSince != null
@@ -124,8 +124,8 @@ public final class BrokenCopyRule {
     }
 
     /**
-     * Whether one copy uses another, directly or indirectly. Copies that depend on each other do not wait for each
-     * other.
+     * Whether {@code from} calls {@code to}, directly or indirectly. Used to detect call cycles, in which broken copies
+     * would wait forever for each other to recover.
      */
     private static boolean dependsOn(DecisionDraft draft, CopyDraft from, CopyDraft to, Set<CopyDraft> seen) {
         for (ProviderBinding binding : from.bindings) {

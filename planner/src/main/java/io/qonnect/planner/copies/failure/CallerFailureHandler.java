@@ -6,9 +6,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Handles failures that are blamed on a provider because of its consumer. For example, if a frontend fails while its
- * backend moves, the move is abandoned and recorded as a failure of the backend. That record is cleared if the frontend
- * turns out to be at fault: the frontend also failed with healthy providers, and has left its cluster.
+ * Recognizes failures that were wrongly blamed on a component because its caller broke. For example, if a frontend
+ * fails while its backend moves, the move is abandoned and recorded as a failure of the backend. That record is cleared
+ * if the frontend also fails with a healthy backend and leaves its cluster.
  */
 public final class CallerFailureHandler {
     private static final Pattern TEXT = Pattern.compile("([a-z0-9-]+) in ([a-z0-9-]+) failed by the move: ");
@@ -16,17 +16,17 @@ public final class CallerFailureHandler {
     private CallerFailureHandler() {}
 
     /**
-     * Returns the failure text to record for the provider. The names of the consumer and its cluster are later parsed
-     * from this text.
+     * Returns the failure text for a component whose move broke the calling copy {@code consumer}. {@link #isOver}
+     * parses the caller's name and cluster from this text.
      */
     static String text(CopyDraft consumer, String why) {
         return consumer.component + " in " + consumer.cluster + " failed by the move: " + why;
     }
 
     /**
-     * Whether a failure recorded for a provider is outdated, because the consumer that caused it has failed by its own
-     * fault and left its cluster. This cannot repeat endlessly, because a consumer never returns to a cluster on which
-     * it failed.
+     * Whether a failure created by {@link #text} can be cleared, because the caller that it names has since failed by
+     * its own fault and left its cluster. This cannot repeat endlessly, because the caller does not return to a cluster
+     * in which it failed.
      */
     public static boolean isOver(DecisionDraft draft, String failure) {
         Matcher matcher = TEXT.matcher(failure);

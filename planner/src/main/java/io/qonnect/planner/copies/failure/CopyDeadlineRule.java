@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Detects copies that failed or missed a deadline, and records their cluster as failed, so that the next placement
  * avoids that cluster. The rule checks Preparing copies. It also checks a replacement while the previous copy is still
- * Available, for failures of the replacement itself and of its consumers. A replacement fails as soon as it is no
- * longer Available, because the previous copy can take over at once.
+ * Available, for failures of the replacement itself and of the components that call it. A replacement fails as soon as
+ * it is no longer Available, because the previous copy can take over at once.
  */
 public final class CopyDeadlineRule {
     /** A Preparing copy fails after it stopped being Available this many times. */
@@ -48,7 +48,7 @@ public final class CopyDeadlineRule {
         }
         for (CopyDraft copy : draft.all()) {
             Copy before = copy.before;
-            // a copy whose provider was just given up gets a new binding, which may repair it
+            // skip a copy that calls a retired copy: it is about to get another address to call, which may repair it
             if (before != null && !copy.changed() && mayFallBack(draft, copy) && !losesProvider(draft, copy)) {
                 String why = fails(draft, before);
                 if (why != null) {
@@ -171,16 +171,16 @@ public final class CopyDeadlineRule {
     }
 
     /**
-     * Whether the copy serves on the chosen cluster while the previous copy is still there, Available and with all
-     * data.
+     * Whether the copy is the serving destination of a move that can still be undone: the previous copy is still
+     * Available, and the component's data is not in another cluster than that copy.
      */
     private static boolean isReplacement(DecisionDraft draft, CopyDraft copy) {
         return replaces(draft, copy, draft::confirmed);
     }
 
     /**
-     * Whether the previous copy may take over again from the given copy. A previous copy that is in a roll-out may take
-     * over only if the given copy has no ready pods.
+     * Whether the move to the given copy can be undone. Normally the previous copy must be Available. If the given copy
+     * has no ready pod, one ready pod of the previous copy is enough.
      */
     private static boolean mayFallBack(DecisionDraft draft, CopyDraft copy) {
         return isReplacement(draft, copy) || (!draft.hasReadyPods(copy) && replaces(draft, copy, draft::hasReadyPods));
@@ -205,7 +205,7 @@ public final class CopyDeadlineRule {
         draft.addCause(DecisionCause.Deadline, why);
     }
 
-    /** Gives up a replacement if a consumer bound to it was Available before and does not recover. */
+    /** Abandons the move to {@code replacement} if a copy that calls it was Available before and is failing now. */
     private static void checkConsumers(DecisionDraft draft, CopyDraft replacement) {
         for (CopyDraft consumer : draft.all()) {
             Copy before = consumer.before;
@@ -217,8 +217,8 @@ public final class CopyDeadlineRule {
                     || !boundTo(consumer, replacement)) {
                 continue;
             }
-            // A consumer that has just moved counts against the provider only if the consumer fails to start. If the
-            // consumer breaks later, its own move can be rolled back instead.
+            // If the caller has just moved too, blame the called copy only if the caller fails to start. If the caller
+            // breaks later, its own move can be rolled back instead.
             String why = isReplacement(draft, consumer) ? late(draft, before) : fails(draft, before);
             if (why != null) {
                 giveUp(draft, replacement, CallerFailureHandler.text(consumer, why));

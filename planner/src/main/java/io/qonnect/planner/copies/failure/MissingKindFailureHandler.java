@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Handles failures that occur because a cluster does not serve a kind that the component uses. Nothing was applied in
- * that cluster. The component may work in another cluster, or in the failed cluster once the kind is installed.
+ * Recognizes failures that occur because a cluster does not serve a kind that the component uses, as with a missing
+ * CRD. Such failures normally do not count against the component's retry limit, and are cleared once the kind is
+ * installed.
  */
 public final class MissingKindFailureHandler {
     /** Reason code with which an agent reports a kind that its cluster does not serve. */
@@ -41,7 +42,10 @@ public final class MissingKindFailureHandler {
         return missing != null && missing.stream().noneMatch(failure::contains);
     }
 
-    /** Returns the number of failures that count against the component itself. */
+    /**
+     * Returns the number of failures that count against the component's retry limit. Failures for a missing kind are
+     * left out, unless the total has reached {@link #MAX_CLUSTERS}.
+     */
     public static long countOtherFailures(Map<String, String> failures) {
         return failures.size() >= MAX_CLUSTERS
                 ? failures.size()

@@ -9,9 +9,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles components that failed on so many clusters that the component itself is probably at fault. A serving copy is
- * kept, even in a cluster that it should leave. If no copy serves, one copy is kept running, and is moved only if it
- * cannot stay in its cluster.
+ * Stops trying further clusters for components that failed on so many clusters that the component itself is probably at
+ * fault. A serving copy is kept, even in a cluster that it should leave. If no copy serves, one copy is kept running,
+ * and is moved only if it cannot stay in its cluster.
  */
 public final class RetryExhaustedRule {
     private RetryExhaustedRule() {}
@@ -28,8 +28,8 @@ public final class RetryExhaustedRule {
     }
 
     /**
-     * Records a component that is given up as Pending. The record is repeated until the component runs the newest
-     * application version on an allowed cluster.
+     * Marks a component that has used up its retries as Pending, with its failures as the reason. The mark stays until
+     * the component serves the newest application version in an allowed cluster.
      */
     public static void explain(DecisionDraft draft, String component, SelectionResult pick) {
         if (!draft.exhausted(component)) {
@@ -54,7 +54,10 @@ public final class RetryExhaustedRule {
                 && target.generation == draft.input.wish().generation();
     }
 
-    /** Repeats the earlier Pending record, because a later leader knows the failures only from the log. */
+    /**
+     * Carries the Pending record over to the next decision, or creates one. From this record, later planning steps and
+     * leaders know that the retries have stopped.
+     */
     private static void repeatEarlier(DecisionDraft draft, String component) {
         PendingComponent earlier = draft.abandonedPending(component);
         draft.pending.put(component, earlier != null ? earlier : pending(draft, component, null));

@@ -15,10 +15,10 @@ import java.util.Map;
 
 /**
  * Keeps completed Jobs from running again. A component whose Jobs are all complete is neither moved to a better cluster
- * nor bound to new providers. If its cluster is Lost, the component waits for the cluster to return, because the
- * results exist nowhere else. If all copies must leave the cluster, the completed copy is removed without a
- * replacement. A copy with volume claims is kept, because the claims may hold the results. Only an application spec
- * with other manifests starts the component again.
+ * nor given new addresses for the components that it calls. If its cluster is Lost, the component waits for the cluster
+ * to return, because the results exist nowhere else. If all copies must leave the cluster, the completed copy is
+ * removed without a replacement. A copy with volume claims is kept, because the claims may hold the results. Only an
+ * application spec with other manifests starts the component again.
  */
 public final class CompletedJobRule {
     private CompletedJobRule() {}

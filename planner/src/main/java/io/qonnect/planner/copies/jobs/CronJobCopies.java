@@ -29,7 +29,8 @@ final class CronJobCopies {
     private final ComponentSpec component;
 
     /**
-     * The CronJob's manifest in the newest application version; a missing node = only older copies have the CronJob.
+     * The CronJob's manifest in the newest application version, or a {@link MissingNode} if that version has removed
+     * it.
      */
     private final JsonNode manifest;
 
@@ -102,7 +103,7 @@ final class CronJobCopies {
         return isUnknownTo(copy.component, copy.cluster, copy.generation);
     }
 
-    /** Whether a running copy gets the CronJob in this step, with the newest application version. */
+    /** Whether this step adds the CronJob to an existing copy whose previous application version did not have it. */
     boolean isNewTo(CopyDraft copy) {
         return copy.before != null && isUnknownTo(copy.component, copy.cluster, copy.before.generation());
     }
@@ -169,7 +170,8 @@ final class CronJobCopies {
         if (observed == null || (copy.state.runs() && isActiveIn(copy) && copy.component.equals(component.name()))) {
             return false;
         }
-        // an older agent reports no CronJobs; its suspension counts as applied once the copy is Available or Gone
+        // older agent releases do not report CronJobs; then assume the suspension is applied once the copy is Available
+        // or Gone
         boolean applied = observed.condition() == CopyCondition.Gone || observed.condition() == CopyCondition.Available;
         return last == null ? applied : last.suspended();
     }

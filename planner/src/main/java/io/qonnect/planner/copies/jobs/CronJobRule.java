@@ -128,12 +128,12 @@ public final class CronJobRule {
         return cronJob.hasPolicy("Forbid") && runs(copy).anyMatch(run -> cronJob.name.equals(run.cronJob()));
     }
 
-    /** Returns the runs that a copy must finish before it is retired. */
+    /** Returns the Jobs that must finish before a copy is retired. In a forced drain there are none. */
     private Stream<BatchJobStatus.Run> awaitedRuns(CopyDraft copy) {
         return draft.input.facts().forced(copy.cluster) ? Stream.empty() : runs(copy);
     }
 
-    /** Returns the unfinished runs of a copy. A run that cannot start counts only until the start deadline. */
+    /** Returns the unfinished Jobs of a copy. A Job that cannot start counts only until the start deadline. */
     private Stream<BatchJobStatus.Run> runs(CopyDraft copy) {
         if (isGivenUp(draft, copy)) {
             return Stream.empty();
@@ -155,7 +155,10 @@ public final class CronJobRule {
         return true;
     }
 
-    /** Whether a Draining copy has a run that must end first, or may still start one. */
+    /**
+     * Whether a copy must stay for its Jobs: one is unfinished, or one of its CronJobs is still active or has not been
+     * handed over to the new copy yet.
+     */
     public boolean hasWork(CopyDraft copy) {
         ComponentSpec component = draft.input.spec().component(copy.component).orElse(null);
         if (component == null || isGivenUp(draft, copy)) {

@@ -29,7 +29,10 @@ import org.jspecify.annotations.Nullable;
  * the newest application version changes its manifest, because the Job would be replaced anyway.
  */
 public final class RunningJobRule {
-    /** The object kinds that a component may contain and still count as only running Jobs. */
+    /**
+     * Kinds that serve no requests. A forced drain may stop a component that has only these kinds before its
+     * replacement is ready.
+     */
     private static final Set<String> JOB_KINDS =
             Set.of("Job", "ConfigMap", "Secret", "ServiceAccount", "Role", "RoleBinding", "NetworkPolicy");
 
@@ -70,17 +73,17 @@ public final class RunningJobRule {
     }
 
     /**
-     * Returns the Jobs and CronJobs in the last report of a copy. The report's decision stamp does not matter, because
-     * a command with a new stamp ends no Job.
+     * Returns the Jobs and CronJobs in the last report of a copy. A report on an earlier command counts too, because
+     * Jobs keep running when a new command is issued.
      */
     static BatchJobStatus lastReported(DecisionDraft draft, CopyDraft copy) {
         return lastReported(draft, copy.before);
     }
 
     /**
-     * Returns the Jobs and CronJobs in the last report of a copy. A Gone report with an older decision stamp describes
-     * a previous copy in the same cluster, and is ignored. Some lead replicas have already dropped that report, so
-     * using the report would make the result depend on which replica leads.
+     * Returns the Jobs and CronJobs in the last report of a copy. A Gone report on an earlier command describes a
+     * previous copy in the same cluster, and is ignored. Some replicas of this process have already dropped that
+     * report, so using it would make the result depend on which replica is the leader.
      */
     static BatchJobStatus lastReported(DecisionDraft draft, @Nullable Copy copy) {
         ObservedCopy last = copy == null

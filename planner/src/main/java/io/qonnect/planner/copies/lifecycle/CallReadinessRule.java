@@ -53,7 +53,7 @@ public final class CallReadinessRule {
         return context.links().takesLinks(cluster) ? context.network(cluster) : ClusterNetwork.unknown(cluster);
     }
 
-    /** Whether a Preparing copy has all the network paths of the copies that it replaces. */
+    /** Whether a Preparing copy can receive and make all the calls that the copies it replaces can. */
     static boolean mayTakeOver(DecisionDraft draft, CopyDraft copy) {
         return missing(draft, copy).isEmpty();
     }
@@ -120,9 +120,8 @@ public final class CallReadinessRule {
     }
 
     /**
-     * Returns the clusters from which other applications call this application, except Lost clusters. A cluster that
-     * was removed from the federation is not monitored and never becomes Lost, so such a cluster is left out as soon as
-     * it is silent.
+     * Returns the clusters from which other applications call this application, except Lost clusters. An unregistered
+     * cluster is not monitored and never becomes Lost, so such a cluster is left out as soon as it is silent.
      */
     static List<String> externalCallerClusters(DecisionDraft draft) {
         PlanningContext context = draft.input.facts();
@@ -135,8 +134,8 @@ public final class CallReadinessRule {
     }
 
     /**
-     * Returns why the callers that are not moving have not yet switched to the successor; empty = all these callers
-     * have switched.
+     * Returns why some cluster's callers still need the copy that {@code successor} replaces; empty = all have
+     * switched. Callers that are moving themselves are not checked.
      */
     public static Optional<String> notSwitched(DecisionDraft draft, CopyDraft successor) {
         List<CopyDraft> oldCopies = draft.copiesOf(successor.component).stream()
@@ -188,7 +187,7 @@ public final class CallReadinessRule {
                 .observed(copy.cluster, draft.input.application().component(copy.component));
     }
 
-    /** Returns the calls that reach the old copy and would not reach the new one. */
+    /** Returns a message for each call that reaches the old copy but would not reach the new one. */
     private Stream<String> missingCallers(CopyDraft old) {
         return graph.services().stream()
                 .filter(service -> provides(draft, successor.component, service))
@@ -219,8 +218,8 @@ public final class CallReadinessRule {
     }
 
     /**
-     * Returns the calls that the old copy can make and the new copy cannot. A cluster without a connectivity driver is
-     * not checked, because the cluster may be connected by means that QONNECT does not know.
+     * Returns a message for each call that the old copy can make and the new copy cannot. A cluster without a
+     * connectivity driver is not checked, because the cluster may be connected by means that QONNECT does not know.
      */
     private Stream<String> missingProviders(CopyDraft old) {
         if (network(successor.cluster).driver() == Driver.VALUES) {

@@ -39,8 +39,8 @@ public final class CopyPromotionRule {
     }
 
     /**
-     * Whether a Preparing copy must keep running although another cluster is chosen now. That is the case if no other
-     * copy works, or if a serving consumer is still bound to the Preparing copy.
+     * Whether a Preparing copy is already in use, so that it must keep running even if another cluster is chosen. Its
+     * pods must answer requests, and either no other copy works or a serving component calls this copy.
      */
     public static boolean mustKeepRunning(DecisionDraft draft, CopyDraft copy) {
         if (!answers(draft, copy)) {
@@ -63,7 +63,7 @@ public final class CopyPromotionRule {
     }
 
     /**
-     * Whether a copy's last report, at any decision stamp, shows pods that answer requests. Ready pods are enough,
+     * Whether a copy's last report, even on an earlier command, shows pods that answer requests. Ready pods are enough,
      * because old pods keep answering during a roll-out, and an agent reports Available only some time after the pods
      * are ready.
      */
@@ -79,9 +79,9 @@ public final class CopyPromotionRule {
     }
 
     /**
-     * Whether a copy has the component's data and answers requests. The copy answers if the report for its current
-     * decision stamp shows ready pods. Without a report for that stamp, the copy counts as answering if it was
-     * Available before. A new leader trusts an old report until a newer report arrives.
+     * Whether a Serving or Draining copy has the component's data and answers requests. It answers if the report on its
+     * latest command says Available or shows ready pods. Until that report arrives, it counts as answering if it was
+     * Available before the command.
      */
     static boolean works(DecisionDraft draft, CopyDraft copy) {
         return VolumePinningRule.hasData(draft, copy) && worksWithAnyData(draft, copy);

@@ -29,7 +29,10 @@ public final class CopyStateUpdateRule {
         }
     }
 
-    /** Drops retired copies of a deleted application that are gone. */
+    /**
+     * Removes Retired copies from the decision once they are reported gone or their cluster is removed for good. Used
+     * instead of {@link #apply} for a deleted application.
+     */
     public static void retired(DecisionDraft draft) {
         draft.all().stream().filter(c -> c.is(CopyState.Retired)).forEach(c -> retired(draft, c));
     }
@@ -65,7 +68,9 @@ public final class CopyStateUpdateRule {
         }
     }
 
-    /** Handles a Stranded copy. The copy serves again if its cluster returns before a working replacement serves. */
+    /**
+     * Lets a copy whose cluster was lost serve again, if it is reported Available before a working replacement serves.
+     */
     private static void stranded(DecisionDraft draft, CopyDraft copy) {
         CopyDraft target = draft.targetCopy(copy.component);
         boolean replaced = target != null && target != copy && target.is(CopyState.Serving) && !draft.failing(target);
@@ -96,8 +101,8 @@ public final class CopyStateUpdateRule {
      * Records the volume claims that a stopped copy left in its cluster, so that they can be reused or deleted later.
      *
      * <p>Nothing is recorded for a deleted component, because any claims that survive the deletion belong to somebody
-     * else. Nothing is recorded for a stray copy either. Its claims may have been restored from a backup, and the
-     * planner would delete recorded claims that no application spec names.
+     * else. Nothing is recorded for a copy that was found running without a component either. Its claims may have been
+     * restored from a backup, and the planner would delete recorded claims that no application spec names.
      */
     private static void keep(DecisionDraft draft, CopyDraft copy) {
         Copy before = copy.before;

@@ -16,17 +16,17 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Retires a Draining copy after its grace period, once another copy has been Available without interruption for a grace
- * period too. This rule runs last, when no other rule can need the copy any more.
+ * Retires a replaced (Draining) copy after its grace period, once another copy has been Available without interruption
+ * for a grace period too. This rule runs after the rules that may put the copy back into use.
  *
- * <p>A provider drains longer than its consumers: if both leave a cluster together, the old consumer needs the old
- * provider for its last requests. A copy also stays until its CronJobs are handed over and their runs have ended. The
- * providers that these runs are bound to stay equally long.
+ * <p>A component drains longer than its callers: if a frontend and its backend move together, the old frontend needs
+ * the old backend for its last requests. A copy also stays until its CronJobs are handed over and their Jobs have
+ * ended, and so do the copies that it calls.
  */
 public final class DrainGracePeriodRule {
     /**
-     * Maximum length of a consumer chain that extends a provider's grace period. The limit also stops the count in a
-     * cycle of consumers.
+     * Maximum number of callers in a call chain that extend a component's grace period. The limit also ends the count
+     * if components call each other in a cycle.
      */
     private static final int MAX_LEVELS = 4;
 
@@ -71,8 +71,8 @@ public final class DrainGracePeriodRule {
     }
 
     /**
-     * Whether a copy is still needed for unfinished Jobs or CronJobs: its own, or those of a Draining consumer that
-     * uses the copy directly or indirectly.
+     * Whether a copy is still needed for unfinished Jobs or CronJobs: its own, or those of a Draining copy that calls
+     * it directly or indirectly.
      */
     private boolean isNeededByJobs(CopyDraft copy, Set<CopyDraft> visited) {
         return visited.add(copy)
@@ -84,8 +84,8 @@ public final class DrainGracePeriodRule {
     }
 
     /**
-     * Returns a component's grace period: the normal period, plus half a period for each consumer in the longest call
-     * chain that leads to the component.
+     * Returns how long a component's old copy keeps running: the normal grace period, plus half of it for each level of
+     * callers. If web calls api and api calls db, they get 1, 1.5 and 2 periods.
      */
     private long grace(String component) {
         long grace = draft.input.limits().drainGrace();
@@ -99,8 +99,8 @@ public final class DrainGracePeriodRule {
     }
 
     /**
-     * Returns, for each component, the length of the longest chain of consumers that call it; 0 or absent = no
-     * component calls it.
+     * Returns each component's depth in the longest call chain that leads to it. If web calls api and api calls db, api
+     * has 1, db has 2, and web is absent.
      */
     private static Map<String, Integer> levels(DecisionDraft draft) {
         Map<String, Integer> levels = new HashMap<>();

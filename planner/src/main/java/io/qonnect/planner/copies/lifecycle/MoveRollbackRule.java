@@ -12,7 +12,7 @@ import java.util.List;
 /**
  * Rolls a move back by letting a Draining copy serve again. This happens when no other copy of the component serves. It
  * also happens when the successor was given up and none of the remaining Serving copies is Available. This rule runs
- * before {@link ProviderBindingRule}, so that the same decision binds the consumers to the restored copy.
+ * before {@link ProviderBindingRule}, so that the same decision points the callers to the restored copy.
  */
 public final class MoveRollbackRule {
     private MoveRollbackRule() {}

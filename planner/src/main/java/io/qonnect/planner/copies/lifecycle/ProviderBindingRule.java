@@ -20,13 +20,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Binds each consumer to a copy of its provider. The order of preference is: the confirmed Serving copy in the
- * provider's chosen cluster, the Serving copy that is already bound, any Serving copy, and finally the Preparing copy,
- * whose address is already known.
+ * Chooses the address (a {@link ProviderBinding}) at which a calling component, the consumer, reaches each component
+ * that it calls, a provider. The provider's copies are preferred in this order: the Serving and Available copy in its
+ * chosen cluster, the Serving copy that is called already, any Serving copy, a Preparing copy.
  *
- * <p>A consumer of an older generation keeps its bindings, because its command cannot be rendered any more. If its
- * provider's copy no longer runs, the consumer is updated in place to the newest application version. That update
- * requires that the newest version allows the consumer's cluster and fits there.
+ * <p>A caller that runs an older application version keeps its addresses, because commands can be rendered only from
+ * the newest version. If the copy that it calls no longer runs, the caller is updated in place to the newest version,
+ * provided that this version allows the caller's cluster and fits there.
  */
 public final class ProviderBindingRule {
     private final DecisionDraft draft;
@@ -79,7 +79,10 @@ public final class ProviderBindingRule {
         }
     }
 
-    /** Whether the consumer is bound to a copy that no longer runs, although another copy of that provider runs. */
+    /**
+     * Whether the given copy calls a copy that is stopped or lost, although the called component serves or starts in
+     * another cluster.
+     */
     private boolean broken(CopyDraft consumer) {
         return consumer.bindings.stream().anyMatch(binding -> {
             CopyDraft provider = draft.copy(binding.provider(), binding.cluster());
@@ -90,7 +93,10 @@ public final class ProviderBindingRule {
         });
     }
 
-    /** Whether the newest application version allows the consumer's cluster and fits into its capacity. */
+    /**
+     * Whether the given copy may be updated in place: the newest application version does not rule out its cluster, and
+     * the component is not Pending for lack of a cluster that fits.
+     */
     private boolean mayRunNewest(CopyDraft consumer) {
         ScoreSheet sheet = draft.input.usableSheet();
         ComponentScores scores =
@@ -104,7 +110,7 @@ public final class ProviderBindingRule {
                 || draft.staysForNow(consumer.component);
     }
 
-    /** Adds the broken binding to the message of a pending component. */
+    /** Adds to a Pending component's message that it still calls a copy which no longer runs. */
     private void explainBroken(CopyDraft consumer) {
         String text = "; until then it stays bound to what does not run any more";
         draft.pending.computeIfPresent(
@@ -120,8 +126,8 @@ public final class ProviderBindingRule {
         if (provider == null) {
             ProviderBinding kept = bindingTo(dependency, consumer);
             if (kept != null && draft.input.spec().isExclusive()) {
-                // An exclusive provider has no running copy in the middle of a move. Keep its old address, because a
-                // temporary address would roll out the consumer needlessly.
+                // A component that must never run twice has no running copy in the middle of a move. Keep its old
+                // address, because a temporary address would restart the caller's pods needlessly.
                 return kept;
             }
             return new ProviderBinding(dependency.target(), "", host(dependency, null, consumer), dependency.port());
@@ -158,9 +164,9 @@ public final class ProviderBindingRule {
     }
 
     /**
-     * Whether the provider has moved into the consumer's cluster while the provider's old copy still runs. The consumer
-     * then keeps a host name that resolves to both copies. With the local host name, a crash of the new copy would
-     * disconnect the consumer until the consumer's next roll-out.
+     * Whether the called component ({@code provider}) has moved into its caller's cluster while its old copy still
+     * runs. The caller then keeps a host name that resolves to both copies. With the local host name, a crash of the
+     * new copy would disconnect the caller until its next roll-out.
      */
     private boolean isMovingIn(@Nullable CopyDraft provider, CopyDraft consumer) {
         return provider != null

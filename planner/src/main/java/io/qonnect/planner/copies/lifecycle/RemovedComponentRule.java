@@ -29,8 +29,8 @@ public final class RemovedComponentRule {
             running.forEach(copy -> orphan(draft, copy.component, copy.cluster));
             draft.kept().forEach(claims -> orphan(draft, claims.component(), claims.cluster()));
         }
-        // when orphaning, do not mark the stop as final: a lead of an older version does not know orphaning and would
-        // delete the data
+        // If the objects are to be left running (orphan), do not retire the copies permanently. An older QONNECT
+        // release that became the leader would ignore the orphan flag and delete the data.
         running.forEach(copy -> retire(copy, !orphan, why));
         draft.kept().forEach(claims -> remove(draft, claims, DecisionCause.Deleted, why));
         draft.addCause(DecisionCause.Deleted, why);

@@ -18,15 +18,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Retires old copies once their successor serves. A Serving copy becomes Draining when its successor is confirmed and
- * nothing uses the old copy any more. A Stranded copy becomes Retired.
+ * Takes old copies out of use once their replacement serves and is Available. A Serving copy becomes Draining when
+ * nothing calls it any more. A copy whose cluster was lost (Stranded) becomes Retired.
  *
  * <p>Copies in use are found as a garbage collector finds live objects: the search starts from the copies that stay and
- * follows their bindings. Old copies that only use each other, in chains or cycles, are therefore retired together.
+ * follows their calls. Old copies that only call each other therefore drain together.
  *
- * <p>A consumer that was Available but has not yet reported its current bindings counts as using every copy of its
- * providers. An old copy is also in use while a consumer's cluster reports a route to that copy, or no working route to
- * the successor. Callers in other applications count as consumers.
+ * <p>A caller that was Available but has not confirmed its latest command may still have old addresses, so it counts as
+ * using every Serving copy of the components that it calls. An old copy is also in use while a caller's cluster reports
+ * a route to it, or no working route to the replacement. Callers in other applications count too.
  */
 public final class ReplacedCopyDrainRule {
     private final DecisionDraft draft;
@@ -58,8 +58,8 @@ public final class ReplacedCopyDrainRule {
     }
 
     /**
-     * Returns the message that explains why a copy starts to drain. If consumers use a host name that all clusters
-     * share, the message adds that this name also resolves to the old copy until the old copy is gone.
+     * Returns the message that explains why a copy starts to drain. If callers use a host name that all clusters share,
+     * the message adds that this name also resolves to the old copy until the old copy is gone.
      */
     private String succeededBy(String component, @Nullable String place) {
         List<ProviderBinding> uses = draft.all().stream()
@@ -79,7 +79,7 @@ public final class ReplacedCopyDrainRule {
         return all ? "every consumer uses the copy in " + place : "the copy in " + place + " serves in its place";
     }
 
-    /** Whether a confirmed copy serves on the cluster chosen for the component. */
+    /** Whether another copy of the same component is Serving and reported Available in the chosen cluster. */
     private boolean hasSuccessor(CopyDraft copy) {
         CopyDraft target = draft.targetCopy(copy.component);
         return target != null
@@ -139,7 +139,10 @@ public final class ReplacedCopyDrainRule {
         return uses;
     }
 
-    /** Returns the serving copies that the links of a cluster route to, or that the callers there still need. */
+    /**
+     * Returns the Serving copies that callers in a cluster depend on: their calls are routed to the copy, or do not
+     * reach its replacement yet.
+     */
     private Set<CopyDraft> calledFrom(String cluster) {
         Set<CopyDraft> called = new LinkedHashSet<>();
         for (Route route : draft.input.facts().routes(cluster, draft.input.application())) {

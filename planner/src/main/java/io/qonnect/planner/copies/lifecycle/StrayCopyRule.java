@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * wrong cluster name reports all its copies under that name; by the end of the deadline, its real cluster is silent and
  * the copies there count as lost.
  *
- * <p>A stray copy of an exclusive component is stopped at once, unless it is the known copy reported under another
- * cluster name. The component starts on its chosen cluster once the stray copy is gone.
+ * <p>A stray copy of a component that must never run twice is stopped at once, unless it is the known copy reported
+ * under another cluster name. The component starts on its chosen cluster once the stray copy is gone.
  */
 public final class StrayCopyRule {
     private final DecisionDraft draft;
@@ -57,7 +57,10 @@ public final class StrayCopyRule {
         }
     }
 
-    /** Whether the stray copy is known to be running now, with a stamp older than the newest decision. */
+    /**
+     * Whether current reports show that the unexpected copy exists. If the application has a decision, the copy must
+     * have been started by an earlier one.
+     */
     private boolean runs(StrayCopy stray, ObservedCopy observed) {
         PlanningContext context = input.facts();
         @Nullable Decision current = input.current();
@@ -70,8 +73,8 @@ public final class StrayCopyRule {
     }
 
     /**
-     * Whether a stray copy is a second copy of an exclusive component. A stray with the decision stamp of a known copy
-     * is not a second copy, but the known copy reported under another cluster name.
+     * Whether an unexpected copy is a second instance of a component that must never run twice. If it reports on the
+     * same decision as a known copy, it is taken to be that copy, reported under a wrong cluster name.
      */
     private boolean isDuplicateExclusiveCopy(String component, ObservedCopy observed) {
         return input.spec().isExclusive()
