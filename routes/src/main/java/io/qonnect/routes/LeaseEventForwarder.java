@@ -18,8 +18,8 @@ final class LeaseEventForwarder implements LeaseListener {
 
     @Override
     public void granted(long epoch, long mayActUntilNanos) {
-        // notify the routes first: the main loop may end the leadership term at once, and the routes would then see the
-        // lease as granted after it has ended
+        // Notify the Camel routes before the main loop. The loop may give up the leadership at once, and a later call
+        // of granted() would leave the routes believing that this replica still leads.
         leadership.granted(epoch, mayActUntilNanos);
         mailbox.postInput(new LeadInput.LeaseRenewed(mayActUntilNanos));
         mailbox.postInput(new LeadInput.TermGranted(epoch, UUID.randomUUID().toString()));

@@ -40,15 +40,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One replica of the lead, with all its connections. The replica starts as a hot standby, and is the leader while it
- * holds the lease.
+ * One replica of the lead, the process that decides where components run. Connects the main loop to Kafka, etcd and
+ * Camel. Every replica reads all input topics, so that it can take over at once. Only the replica that holds the lease
+ * in etcd decides.
  */
 public final class Replica implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
     private static final TopicFindingLogger FINDINGS = new TopicFindingLogger(LOG::warn, LOG::info);
     private static final Duration TOPICS_TIMEOUT = Duration.ofSeconds(10);
 
-    /** Maximum time for which an unresponsive partition delays the start. */
+    /**
+     * How long the start waits for the input topics to be read to their end before it continues anyway. The topic
+     * {@code decisions} is awaited without limit, with a warning at this interval.
+     */
     private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(30);
 
     private final ReplicaConfig config;
@@ -147,8 +151,8 @@ public final class Replica implements AutoCloseable {
     }
 
     /**
-     * Sends the event that announces this replica as ready. This also loads and connects the producer before the first
-     * leadership term.
+     * Publishes the event that announces this replica as ready. As a side effect, the Kafka producer for events is
+     * already connected when this replica becomes the leader.
      */
     private void sendReadyEvent() {
         String name = config.settings().name();
@@ -195,7 +199,10 @@ public final class Replica implements AutoCloseable {
         }
     }
 
-    /** Checks the topics of all clusters in the background, because there may be thousands of topics. */
+    /**
+     * Checks the configuration of each member cluster's topics, and logs any problems. Called after the replica has
+     * become ready, because there may be thousands of topics.
+     */
     private void checkMembersTopics() {
         TopicAdmin topics = new TopicAdmin(admin, TOPICS_TIMEOUT);
         try {

@@ -1,5 +1,6 @@
 /**
- * The leader process. Planning and state are in packages without I/O; each external system has a package of its own.
+ * The lead process, whose elected replica decides where components run. Its subpackages connect the decision logic to
+ * Kafka, etcd and Camel.
  */
 @NullMarked
 package io.qonnect.routes;

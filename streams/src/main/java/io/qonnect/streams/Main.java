@@ -58,7 +58,8 @@ public final class Main {
     }
 
     /**
-     * Ends the process from any thread. The exit runs the shutdown hook, which must not wait for the calling thread.
+     * Exits the process with code 1. {@code System.exit} runs on a new thread, because the shutdown hook may wait for
+     * the calling thread and would then deadlock.
      */
     private static void fail() {
         LOG.error("A Kafka Streams application failed, the process exits for a restart");

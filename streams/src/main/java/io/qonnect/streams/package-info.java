@@ -1,4 +1,7 @@
-/** The Streams process: wires Intake, Assess and Score into Kafka Streams applications. */
+/**
+ * The Kafka Streams process. Its three stages validate submitted applications (Intake), summarise the state of each
+ * cluster (Assess), and rate the clusters for each component (Score).
+ */
 @NullMarked
 package io.qonnect.streams;
 

@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
 public final class PlacementExplainer {
     private static final double SMALL = 0.01;
 
-    /** Minimum gain, in per cent, at which the explanation points out a difference that the ranking hides. */
+    /**
+     * Minimum gain, in per cent, at which {@link #remarks} points out a cluster that has much better values than the
+     * chosen cluster but no higher score.
+     */
     private static final double LARGE_GAIN = 20;
 
     private PlacementExplainer() {}
@@ -64,8 +67,9 @@ public final class PlacementExplainer {
     }
 
     /**
-     * Returns remarks on what the total scores do not show: a move that is held back, a large difference in values, or
-     * a different currency.
+     * Returns sentences that tell the user what the total scores do not show. They say why the component does not move
+     * to a cluster that scores better, and which cluster has much better values without scoring higher. They also name
+     * values that were not compared because their unit or currency differs.
      */
     public static List<String> remarks(ComponentScores scores, String chosen, RankingAlgorithm algorithm) {
         List<String> sentences = new ArrayList<>();
@@ -151,8 +155,8 @@ public final class PlacementExplainer {
     }
 
     /**
-     * Whether the number of violated limits decides between the two candidates. If so, the first sentence of the
-     * explanation already mentions that number.
+     * Whether the candidates are in equally preferred tiers but violate a different number of Preferred constraints. If
+     * so, {@link #decidingReason} already states that number, and the explanation must not repeat it.
      */
     private static boolean limitsDecide(Candidate winner, Candidate alternative) {
         return winner.tierRank() == alternative.tierRank() && winner.broken() != alternative.broken();

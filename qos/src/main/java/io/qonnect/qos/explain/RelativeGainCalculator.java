@@ -26,6 +26,9 @@ public final class RelativeGainCalculator {
     /**
      * Returns the gain of a move in per cent, -100 to 100; negative when the current cluster is better. Objectives that
      * only one of the two candidates has are ignored.
+     *
+     * @param offer the cluster to which the component would move
+     * @param present the cluster in which the component runs now
      */
     public static double percent(Candidate offer, Candidate present) {
         double sum = 0;
@@ -48,7 +51,13 @@ public final class RelativeGainCalculator {
                 + (percent < SMALL ? AmountFormatter.number(percent) + " %" : AmountFormatter.percent(percent));
     }
 
-    /** Returns by how much {@code ownTerm} is better than {@code current}, from -1 to 1. */
+    /**
+     * Returns how much better one cluster is than another for one objective, from -1 to 1. For example, a price of 8
+     * has an advantage of 0.2 over a price of 10.
+     *
+     * @param ownTerm the value and score of the cluster to which the component would move
+     * @param current the value and score of the cluster in which the component runs now
+     */
     public static double advantage(ScoreTerm ownTerm, ScoreTerm current) {
         Double a = ownTerm.raw();
         Double b = current.raw();
@@ -58,7 +67,8 @@ public final class RelativeGainCalculator {
         double lead = ownTerm.unit().isEmpty() && !ownTerm.objective().isMetric()
                 ? meanRelativeDifference(ownTerm.parts(), current.parts())
                 : share(a, b, Math.min(ownTerm.negligible(), current.negligible()));
-        // for a custom metric, the scores show whether higher or lower is better
+        // It is not known here whether higher or lower is better for a custom metric. Its advantage therefore takes its
+        // sign from the normalised scores, where higher is always better.
         return Objectives.higherIsBetter(ownTerm.objective())
                 .map(higher -> higher ? lead : -lead)
                 .orElseGet(() -> Math.abs(lead) * Math.signum(ownTerm.normalized() - current.normalized()));

@@ -41,7 +41,10 @@ final class CapacityFilter implements Filter {
                 || !maxRequest.fitsIn(change.after().capacity());
     }
 
-    /** Returns why adding a node does not help; empty for clusters that do not scale. */
+    /**
+     * Returns the end of a rejection message, which explains why the cluster's autoscaler cannot add a node that fits
+     * the pod. Returns an empty string if the cluster has no autoscaler.
+     */
     private static String noNodeAdded(ComponentSpec component, Capacity capacity) {
         if (capacity.growth() == null) {
             return "";
@@ -58,7 +61,10 @@ final class CapacityFilter implements Filter {
                 c.name() + " has no room for " + c.component().name() + ": " + what + ".");
     }
 
-    /** Returns the first resource that does not fit, as {@code cpu 2 of 0.5}; null when all fit. */
+    /**
+     * Describes the first resource of which more is needed than is free, such as {@code pods 5 of 3}. Returns null if
+     * all resources fit.
+     */
     private static @Nullable String shortage(Resources need, Resources free) {
         if (exceeds(need.cpuMillis(), free.cpuMillis())) {
             return "cpu " + amounts(need.cpuMillis(), free.cpuMillis(), "m");

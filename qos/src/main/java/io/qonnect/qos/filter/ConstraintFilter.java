@@ -11,9 +11,12 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Rejects clusters that violate a Required constraint, or whose value for the constrained metric is stale or unknown.
- * An externally published value that oscillates around the limit, or whose source is lost, blocks new placements but
- * does not evict running components.
+ * Rejects clusters that violate a Required constraint, such as a maximum price. A cluster is also rejected if its value
+ * for the constrained metric is stale or unknown.
+ *
+ * <p>Values from the topic {@code readings} change often, so their recent range is checked. A component is placed in a
+ * cluster only if the whole range meets the constraint. A component that already runs there may stay if either end of
+ * the range meets the constraint, even after the value has become stale.
  */
 public final class ConstraintFilter implements Filter {
     @Override

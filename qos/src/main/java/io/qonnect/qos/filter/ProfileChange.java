@@ -17,11 +17,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares two versions of a cluster's profile, to find the applications that must be scored again. An application is
- * affected if the filter result of one of its components changes. It is also affected if a value that it weights
- * changes in a cluster that can take one of its components. Most changes affect few applications: free capacity changes
- * with every pod that starts but rarely changes a filter result, and a price matters only to applications that weight
- * or limit it.
+ * Compares two versions of a {@link ClusterProfile} to find the applications that must be scored again.
+ *
+ * <p>An application is affected if the filters now give a different result for one of its components. It is also
+ * affected if the cluster can take one of its components and a value that the application ranks clusters by has
+ * changed. Most changes affect few applications. For example, free capacity changes with every pod that starts, but
+ * rarely decides whether a component fits.
  */
 public final class ProfileChange {
     private final ClusterProfile before;
@@ -59,7 +60,11 @@ public final class ProfileChange {
         return metrics.contains(metric);
     }
 
-    /** Returns this change without the updates of live metrics, which are those with a {@code course} over time. */
+    /**
+     * Returns a copy of this change that ignores updated values from the topic {@code readings}, such as a new
+     * electricity price. Callers use it to tell these frequent updates, whose rescoring is throttled, from all other
+     * changes. Values from that topic are recognised by their {@link ValueTrend}.
+     */
     public ProfileChange withoutReadings() {
         Map<String, Fact> facts = new TreeMap<>(after.facts());
         facts.replaceAll((metric, fact) ->
@@ -76,14 +81,17 @@ public final class ProfileChange {
                 .toList();
     }
 
-    /** Whether the cluster profiles are equal apart from times of observation and report sequences. */
+    /**
+     * Whether the old and the new {@link ClusterProfile} are equal for the purpose of scoring. Timestamps and the
+     * sequence numbers of the agent's reports are ignored.
+     */
     public boolean isUnchanged() {
         return !staticAttributesDiffer && metrics.isEmpty() && before.capacity().equals(after.capacity());
     }
 
     /**
-     * Whether only the capacity differs, and the request fits both before and after. Such a change concerns no
-     * application that requests at most that much.
+     * Whether only the cluster's capacity has changed, and {@code request} fits into both the old and the new capacity.
+     * If so, applications that request at most that much need not be scored again.
      */
     public boolean onlyChangesSpareCapacity(MaxResourceRequest request) {
         return !staticAttributesDiffer
@@ -93,8 +101,11 @@ public final class ProfileChange {
     }
 
     /**
-     * Whether the change can affect the score sheet of an application. This method runs for every application on every
-     * change, so it must be fast in the common case that the application fits as before.
+     * Whether an application must be scored again because of this change. This method may run for every application on
+     * every change, so it runs the filters only if cheaper checks cannot rule out an effect.
+     *
+     * @param maxRequest the largest resource request among the application's components
+     * @param present the clusters that host each component, by component name
      */
     public boolean affects(ApplicationSpec spec, MaxResourceRequest maxRequest, Map<String, Set<String>> present) {
         boolean weighed = before.tier() != after.tier() || affectsRanking(spec.qos());

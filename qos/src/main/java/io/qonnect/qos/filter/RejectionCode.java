@@ -44,8 +44,7 @@ public enum RejectionCode {
     /**
      * Creates a code.
      *
-     * @param passing whether the rejection is transient. Later score sheets show when a transient rejection ends, so
-     *     the leader need not ask for other clusters
+     * @param passing whether the rejection is temporary, like a cordon; see {@link #isTransient}
      */
     RejectionCode(String text, Scope scope, boolean passing) {
         this.text = text;
@@ -69,8 +68,8 @@ public enum RejectionCode {
     }
 
     /**
-     * Whether a rejection is transient: it can end without a change of the application, and a later score sheet then
-     * shows that.
+     * Whether a rejection code stands for a temporary state of the cluster: not registered, cordoned or not ready. When
+     * that state ends, the application is scored again without a request from the leader.
      */
     public static boolean isTransient(String text) {
         return of(text).filter(code -> code.passing).isPresent();

@@ -12,9 +12,10 @@ public interface RankingMethod {
     double[] scores(double[] values, int unknown);
 
     /**
-     * Returns this ranking method adapted to one objective.
+     * Returns this ranking method adapted to one objective. By default, a method is the same for all objectives.
      *
-     * @param negligible magnitude below which the objective's values count as negligible
+     * @param negligible lower bound for the divisor of a relative difference, so that a tiny difference between two
+     *     values near zero does not count as a large one
      */
     default RankingMethod forObjective(boolean higherIsBetter, double negligible) {
         return this;

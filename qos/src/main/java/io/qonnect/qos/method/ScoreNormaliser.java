@@ -6,9 +6,10 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Normalises the values of one objective among competing clusters. Clusters compete if they are feasible for a
- * component and their tiers are equally preferred. An unknown value scores 0 with Penalize, and just below the worst
- * known value with Ignore. Of two otherwise equal clusters, the cluster with more known values therefore ranks first.
+ * Converts the values that competing clusters have for one objective, such as their prices, into scores from 0 to 1.
+ *
+ * <p>The application's {@link UnknownValuePolicy} sets the score of a cluster without a value. With {@code Penalize},
+ * the cluster scores 0. With {@code Ignore}, it scores just below the worst cluster that has a value.
  */
 public final class ScoreNormaliser {
     /** How far below the worst known score an unknown value scores with {@code whenUnknown: Ignore}. */

@@ -1,4 +1,4 @@
-/** Ranking methods that convert raw values into scores: Borda, WeightedSum and TOPSIS. */
+/** Ranking methods that convert raw values into scores: Borda, WeightedSum, TOPSIS and Proportional. */
 @NullMarked
 package io.qonnect.qos.method;
 

@@ -7,13 +7,12 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Values of the carbon objective: a node's emissions in gCO2eq/h, computed as the node's power times the carbon
- * intensity of its electricity.
+ * Computes the carbon objective: emissions in gCO2eq/h, which are a node's power times the carbon intensity of its
+ * electricity. If none of the compared clusters has both values, only the intensities are compared, in gCO2eq/kWh.
  *
- * <p>If no competing cluster reports both power and intensity, only the intensities are compared, in gCO2eq/kWh.
- * Otherwise a cluster's missing power is estimated in two cases: when a component's share of a node is compared, and
- * when any intensity comes from readings. In all other cases, a missing power makes the cluster's value Unknown (or
- * Stale).
+ * <p>If only some clusters lack the power, {@link NodePowerEstimator} estimates it in two cases: the emissions are
+ * computed for a component's resource request, or some cluster's intensity comes from the topic {@code readings}.
+ * Otherwise, the value of a cluster without a power is Unknown (or Stale).
  */
 final class CarbonObjectiveCalculator implements ObjectiveCalculator {
 

@@ -26,7 +26,10 @@ final class CompositeValueBuilder {
     private boolean live;
     private boolean comparable = true;
 
-    /** Whether a metric value may be compared: it is Fresh, or is the last value from a source of readings. */
+    /**
+     * Whether a metric value may be used to compare clusters. A Fresh value may always be used. A value from the topic
+     * {@code readings} may be used even when Stale, so that an outage of its publisher does not change the ranking.
+     */
     static boolean isUsable(Fact fact) {
         return fact.value() != null && (fact.state() == FactState.Fresh || fact.course() != null);
     }
@@ -65,9 +68,10 @@ final class CompositeValueBuilder {
     }
 
     /**
-     * Returns the combined value.
+     * Computes the objective's value from the metric values that were added.
      *
-     * @param formula NaN = the value cannot be computed
+     * @param formula computes the value from the metric values, or returns NaN if it cannot
+     * @param negligible magnitude below which the result is practically zero
      * @param withParts whether the result also lists the metric values that it combines
      */
     RawObjectiveValue value(ObjectiveFormula formula, String unit, double negligible, boolean withParts) {

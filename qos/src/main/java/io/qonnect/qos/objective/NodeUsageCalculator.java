@@ -10,7 +10,10 @@ import java.util.Objects;
 /** The share of a node that a component uses. */
 public final class NodeUsageCalculator {
 
-    /** The resources that Kubernetes' scheduler counts for pods that request nothing. */
+    /**
+     * The requests that are assumed for a component that requests neither CPU nor memory: 100m CPU and 200 MiB, as in
+     * the Kubernetes scheduler.
+     */
     private static final Resources DEFAULT_REQUESTS = new Resources(100, 200L << 20, 0, 1);
 
     private NodeUsageCalculator() {}

@@ -3,7 +3,10 @@ package io.qonnect.qos.objective;
 import io.qonnect.kb.cluster.ClusterProfile;
 import java.util.List;
 
-/** Computes the raw values that an objective compares. */
+/**
+ * Computes the values by which clusters are compared for one optimisation goal (objective), such as the hourly price
+ * for the goal {@code cost}.
+ */
 public interface ObjectiveCalculator {
     /** Returns the raw values of competing clusters, in the order of the clusters. */
     List<RawObjectiveValue> of(List<ClusterProfile> competitors, ScoredResourceDemand demand);
@@ -22,7 +25,10 @@ public interface ObjectiveCalculator {
     /** Returns the ids of the metrics that the values depend on. */
     List<String> metrics();
 
-    /** Returns the metrics that a cluster must have in order to get a value for this objective. */
+    /**
+     * Returns the ids of the metrics that this objective requires of a cluster. With {@code whenUnknown: Exclude}, the
+     * cluster is rejected unless all of them have a fresh value.
+     */
     default List<String> needed(ClusterProfile cluster) {
         return metrics();
     }

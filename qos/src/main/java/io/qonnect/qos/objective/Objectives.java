@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Maps each objective to the {@code ObjectiveCalculator} that compute its raw values. Energy, latency and objectives named
- * by a metric id each compare one metric; the other objectives combine several metrics.
+ * Maps each objective to the {@code ObjectiveCalculator} that computes its raw values. Energy, latency and objectives
+ * named by a metric id each compare one metric; the other objectives combine several metrics.
  */
 public final class Objectives {
     private static final Map<Objective, ObjectiveCalculator> ALL = Map.of(
@@ -48,7 +48,10 @@ public final class Objectives {
                 .toList();
     }
 
-    /** Values of an objective that only a newer version knows: Unknown for every cluster. */
+    /**
+     * Calculator for an objective that was added in a newer release of QONNECT. It returns Unknown for every cluster,
+     * so the objective does not affect the ranking.
+     */
     private static final class UnknownObjectiveCalculator implements ObjectiveCalculator {
         @Override
         public List<RawObjectiveValue> of(List<ClusterProfile> competitors, ScoredResourceDemand demand) {

@@ -10,15 +10,16 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The value of one cluster for one objective.
+ * The value of one cluster for one objective before it is converted into a score, such as a cost in EUR/h.
  *
  * @param value value in {@link #unit}; null when nothing is known, the last known value when Stale
- * @param state only Fresh values and the last value of a reading are compared
+ * @param state whether the value is Fresh, Stale or Unknown; see {@link #comparable}
  * @param source origin of the value
- * @param observedAt time of observation; for a composite, that of its oldest part; null when declared or unknown
- * @param parts values of a composite's parts, by metric id; otherwise empty
- * @param negligible magnitude below which such values count as negligible
- * @param live the readings that the value is computed from; null = there are none, or the value cannot be compared
+ * @param observedAt when the oldest of the input metrics was observed; null when declared or unknown
+ * @param parts the input metrics by id, if the value is computed from several; otherwise empty
+ * @param negligible magnitude below which such values are practically zero
+ * @param live how to recompute the value for another time; null = no input comes from the topic {@code readings}, or
+ *     the value cannot be compared
  */
 public record RawObjectiveValue(
         @Nullable Double value,
@@ -34,9 +35,11 @@ public record RawObjectiveValue(
             new RawObjectiveValue(null, "", FactState.Unknown, "none", null, Map.of(), 0, null);
 
     /**
-     * How a value depends on time-varying readings, such as electricity prices.
+     * What is needed to recompute a value whose inputs vary over time, such as a cost based on hourly electricity
+     * prices.
      *
-     * @param changes the future times at which one of the readings changes
+     * @param formula computes the value from its input metrics
+     * @param changes the future times at which an input is expected to change
      */
     public record LiveInputs(ObjectiveFormula formula, List<Instant> changes) {}
 
@@ -45,8 +48,9 @@ public record RawObjectiveValue(
     }
 
     /**
-     * Returns the value to compare; NaN = there is none. A reading keeps its last value when its source is lost, so
-     * that losing a source does not change the ranking.
+     * Returns the value by which the cluster is ranked, or NaN if the value is unknown or stale. As an exception, a
+     * stale value from the topic {@code readings} is still returned, so that an outage of its publisher does not change
+     * the ranking.
      */
     public double comparable() {
         return value != null && (state == FactState.Fresh || live != null) ? value : Double.NaN;

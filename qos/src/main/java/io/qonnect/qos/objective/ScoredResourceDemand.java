@@ -22,7 +22,10 @@ public record ScoredResourceDemand(@Nullable Resources request) {
                 : NODE;
     }
 
-    /** Returns how many nodes of a cluster are used; NaN = not known. */
+    /**
+     * Returns how many of the cluster's nodes the demand amounts to, such as 0.25 for a quarter of a node. Returns NaN
+     * if this depends on the size of the nodes and that size is unknown.
+     */
     double nodes(ClusterProfile cluster) {
         return request == null ? 1 : NodeUsageCalculator.share(request, cluster);
     }

@@ -22,7 +22,10 @@ final class HourlyForecaster {
     private static final int DAYS = 7;
     private static final long HOUR_SECONDS = 3600;
 
-    /** Fraction of the current deviation that remains after each hour. */
+    /**
+     * Rate at which the forecast returns to the usual value for the time of day. A value that is 10 above its usual
+     * level now is forecast to be 9 above it in an hour.
+     */
     private static final double HOURLY_DECAY = 0.9;
 
     /** The newest value of each hour, keyed by hours since the Unix epoch. */

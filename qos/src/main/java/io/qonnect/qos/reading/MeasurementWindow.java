@@ -11,15 +11,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest measurements of one series. A measurement that is several times larger or smaller than the previous
- * measurement is held back as a possible outlier. The outlier is accepted once a second measurement confirms it, or
- * once nothing has contradicted it for much longer than the source's usual interval.
+ * Holds the latest measurements of one metric from one source, and filters out single outliers.
+ *
+ * <p>A measurement that is several times larger or smaller than the previous one is held back. It is accepted when the
+ * next measurement confirms it. If no further measurement arrives, {@link #acceptIfUncontradicted} accepts it after a
+ * delay.
  */
 final class MeasurementWindow {
 
     /**
-     * Minimum time for which a new value of a frequently measuring source must persist before the value can move a
-     * component. The value must also be confirmed by the next measurement.
+     * Minimum time for which a replaced value stays in the range that {@link #recent} returns, so that a short spike
+     * does not move a component. Does not apply to {@link #SLOW} sources. Also the minimum time for which an outlier
+     * waits for confirmation.
      */
     private static final Duration SETTLE = Duration.ofMinutes(1);
 
@@ -29,13 +32,19 @@ final class MeasurementWindow {
      */
     private static final Duration SLOW = Duration.ofMinutes(3);
 
-    /** How long a limit must be violated before a component leaves its cluster. */
+    /**
+     * How far back measurements are checked against a constraint, such as a maximum price. A running component leaves
+     * its cluster only if all values of this period violate the constraint.
+     */
     private static final Duration RECENT_WINDOW = Duration.ofMinutes(5);
 
     /** A series counts as oscillating if it has changed direction three times within this time. */
     private static final Duration OSCILLATION_WINDOW = Duration.ofMinutes(15);
 
-    /** A difference of more than this multiple of the smaller value counts as a jump. */
+    /**
+     * Threshold for outliers. A measurement needs confirmation if it differs from the previous one by more than this
+     * multiple of the smaller of the two, as in a change from 100 to over 400.
+     */
     private static final double JUMP = 3;
 
     /**
@@ -69,8 +78,8 @@ final class MeasurementWindow {
     }
 
     /**
-     * Returns the latest accepted measurement; null = there is none. If a newer measurement awaits confirmation, the
-     * result stays valid for as long as that newer measurement.
+     * Returns the latest accepted measurement, or null if there is none. While a newer measurement is held back as an
+     * outlier, the result takes the outlier's expiry time, so that the metric does not become stale in the meantime.
      */
     @Nullable
     Interval current() {
@@ -80,7 +89,11 @@ final class MeasurementWindow {
                 : new Interval(last.from(), unconfirmed.until(), last.value());
     }
 
-    /** Adds a measurement. Returns the measurements that are accepted as a result. */
+    /**
+     * Adds a measurement, and returns the measurements that this call accepts. The result is empty if the measurement
+     * is out of order or is held back as an outlier. It has two elements if the measurement confirms an earlier
+     * outlier.
+     */
     List<Interval> add(Interval next) {
         Interval last = current();
         Interval pendingInterval = unconfirmed;
@@ -97,7 +110,13 @@ final class MeasurementWindow {
         return accept(isJump(pendingInterval.value(), next.value()) ? List.of(next) : List.of(pendingInterval, next));
     }
 
-    /** Accepts and returns an unconfirmed measurement once it has remained uncontradicted for long enough. */
+    /**
+     * Accepts the outlier that is held back, if no further measurement has arrived in time to confirm or refute it. The
+     * wait is four times the gap between the last two measurements, and at least {@link #SETTLE}. An outlier that
+     * expires during the wait is not accepted.
+     *
+     * @return the accepted outlier, or an empty list
+     */
     List<Interval> acceptIfUncontradicted(Instant now) {
         Interval last = current();
         Interval pendingInterval = unconfirmed;
@@ -127,8 +146,8 @@ final class MeasurementWindow {
     }
 
     /**
-     * Drops one of the last four measurements that is neither their minimum nor their maximum, if the four are close
-     * together in time.
+     * Thins out the measurements of a fast source without losing their minimum and maximum. If the last four lie within
+     * {@link #DENSE}, the median of the older three is dropped.
      */
     private void downsample() {
         int size = accepted.size();
@@ -150,7 +169,10 @@ final class MeasurementWindow {
         return Math.abs(a - b) > JUMP * Math.max(Math.min(Math.abs(a), Math.abs(b)), 10 * negligible);
     }
 
-    /** Returns the range of recent values that is used to evaluate a move. */
+    /**
+     * Returns the lowest and highest recent value. The gain of a move is computed from the less favourable of the two,
+     * so that a short spike moves no component. The range covers a longer period while the values oscillate.
+     */
     Range recent(Instant now) {
         int size = accepted.size();
         if (isOscillating(now)) {
@@ -164,8 +186,9 @@ final class MeasurementWindow {
     }
 
     /**
-     * Returns the range of values that is used to check a limit. For a slow source, the range also includes the
-     * previous measurement, if the previous measurement is recent and close to the newest value.
+     * Returns the lowest and highest value of the last minutes, against which constraints such as a maximum price are
+     * checked. A slow source may have only one measurement in that period. The previous measurement is therefore
+     * included too, if it is recent and differs so little that the change may be noise.
      */
     Range recentRange(Instant now) {
         Range range = since(now.minus(isOscillating(now) ? OSCILLATION_WINDOW : RECENT_WINDOW));

@@ -23,21 +23,24 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All readings of one source for one metric of one subject, such as a cluster. Values announced for future times (the
- * calendar) are trusted as they are; measurements may need confirmation in {@link MeasurementWindow}. When the source
- * stops sending, the {@link Fact} becomes Stale and keeps its last value. Not thread safe.
+ * The time series that one source publishes for one metric of one subject, such as the electricity price of a cluster.
+ * Not thread safe.
+ *
+ * <p>The series holds two kinds of values. Values announced in advance, such as day-ahead prices, form its calendar and
+ * are used unchecked. Measured values pass through the outlier filter of {@link MeasurementWindow}. When the last value
+ * expires, {@link #fact} still returns it, marked as Stale.
  */
 public final class ReadingSeries {
 
-    /** How far ahead values announced in advance and forecasts are used. */
+    /** How far into the future announced and forecast values are considered when a move is evaluated. */
     public static final Duration HORIZON = Duration.ofHours(12);
 
     private static final int MAX_STEPS = 48;
     private static final int MAX_INTERVALS = 2_500;
 
     /**
-     * Interval at which a series' ranges of recent values are recomputed, for as long as the ranges may still narrow
-     * because old values expire.
+     * Interval at which a series is evaluated again while its recent measurements differ or an outlier is held back. In
+     * both cases the result of {@link #fact} can change without new input, merely because time passes.
      */
     private static final Duration NARROWING = Duration.ofSeconds(2);
 
@@ -127,7 +130,10 @@ public final class ReadingSeries {
         return calendar.isEmpty() && measurements.current() == null;
     }
 
-    /** Whether a reading continues this series. A reading in another unit or currency begins a new series. */
+    /**
+     * Whether a {@link Reading} can be added to this series. Returns false if its values are in another unit or
+     * currency; the caller must then start a new series.
+     */
     public boolean accepts(Reading reading) {
         return reading.intervals().isEmpty() || reading.unit().equals(unit);
     }
@@ -163,7 +169,10 @@ public final class ReadingSeries {
         calendar.put(next.from(), next);
     }
 
-    /** Passes newly accepted measurements and superseded calendar intervals to the forecaster. */
+    /**
+     * Brings the series up to the given time. Accepts an outlier that has waited long enough, and removes announced
+     * values that a later one has replaced. Both are added to the history from which forecasts are made.
+     */
     private void advance(Instant now) {
         measurements.acceptIfUncontradicted(now).forEach(counted -> forecaster.add(counted, now));
         Instant present = calendar.floorKey(now);

@@ -18,13 +18,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Ranks feasible clusters. Clusters are grouped by the component's preference for their tier and by the number of
- * violated limits, and scores are compared only within a group. A better group always ranks first, whatever the scores.
+ * Ranks the clusters that can take a component. Clusters in a tier (cloud, fog or edge) that the component prefers rank
+ * first. Within equally preferred tiers, clusters that violate fewer Preferred constraints rank first. Scores are
+ * computed and compared only among clusters that are equal in both respects.
  */
 final class ClusterRanker {
     private ClusterRanker() {}
 
-    /** Groups the clusters that compete with each other. */
+    /**
+     * Groups the clusters by tier preference and by the number of violated Preferred constraints. Clusters are scored
+     * only against the others in their group.
+     */
     static Collection<List<FeasibleCluster>> groups(List<FeasibleCluster> feasible) {
         Map<List<Integer>, List<FeasibleCluster>> byRank = new HashMap<>();
         for (FeasibleCluster competitor : feasible) {

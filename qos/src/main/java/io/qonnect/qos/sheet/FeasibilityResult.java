@@ -29,8 +29,11 @@ import java.util.Set;
  */
 record FeasibilityResult(List<FeasibleCluster> feasible, List<Rejected> rejected) {
     /**
-     * A feasible cluster, with the position of its tier in the component's order of preference and the number of
-     * Preferred limits that the cluster violates.
+     * A cluster that can take the component.
+     *
+     * @param tierRank position of the cluster's tier (cloud, fog or edge) in the component's order of preference, from
+     *     0
+     * @param broken number of Preferred (soft) constraints that the cluster violates
      */
     record FeasibleCluster(ClusterProfile profile, int tierRank, int broken) {}
 

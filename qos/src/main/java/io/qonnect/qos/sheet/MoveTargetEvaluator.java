@@ -19,11 +19,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Evaluates the moves of a running component when values come from readings, or when total scores tie. A cluster is
- * offered as a move target if it meets three conditions. First, the cluster ranks above the current cluster. Second,
- * the move gains enough even when the cluster's worst recent values are compared with the current cluster's best recent
- * values. Third, the move {@link MoveSavingsEstimator saves more than it costs}. A gain that is announced for the next
- * hour also counts, because leaving before a price jump is cheaper than leaving afterwards.
+ * Finds the clusters to which a running component should move. The leader cannot tell this from the scores alone if
+ * values vary over time, as electricity prices do, or if total scores tie.
+ *
+ * <p>A better-ranked cluster is a target if the move gains at least the application's {@code minImprovementPercent}. To
+ * ignore short spikes, the gain compares the target's worst recent values with the current cluster's best. Any cluster
+ * may also qualify with values that are announced for the next hour, because leaving before a price jump is cheaper
+ * than leaving afterwards.
+ *
+ * <p>If values vary over time, the move must also {@link MoveSavingsEstimator save more than it costs}.
  */
 final class MoveTargetEvaluator {
 
@@ -43,8 +47,10 @@ final class MoveTargetEvaluator {
     }
 
     /**
-     * Returns the worthwhile moves to better clusters; null = the leader can evaluate moves from the score sheet's
-     * per-objective values and scores alone.
+     * Returns the clusters to which moving the component is worthwhile, best first. Returns null if no value varies
+     * over time and no tie needs breaking; the leader then decides from the scores alone.
+     *
+     * @param ranked the clusters that can take the component, best first
      */
     static @Nullable Offers offers(ScoreRequest request, String component, List<ScoredCluster> ranked) {
         boolean live =
@@ -145,9 +151,12 @@ final class MoveTargetEvaluator {
     }
 
     /**
-     * Returns a conservative estimate of the gain of a move, in per cent.
+     * Returns the gain of a move in per cent, comparing the target's worst recent values with the current cluster's
+     * best.
      *
-     * @param time a future time, for which announced values are used but forecasts are not; null = now
+     * @param offer the cluster to which the component would move
+     * @param time the time at which to compare; null = now. For a future time, values announced in advance are used,
+     *     but forecasts are not
      */
     private double gain(ScoredCluster offer, @Nullable Instant time) {
         double sum = 0;
@@ -176,7 +185,13 @@ final class MoveTargetEvaluator {
         return offer.raw().state() == FactState.Fresh ? lead : Math.min(0, lead);
     }
 
-    /** Computes a value from the highest or the lowest recent values of its readings. */
+    /**
+     * Recomputes an objective's value with each time-varying input at its recent maximum or minimum. This gives the
+     * best or worst case of the value.
+     *
+     * @param highest true to use the maximum of each input, false to use the minimum
+     * @param time a future time whose announced values replace the recent ones; null = now
+     */
     private static double recent(RawObjectiveValue raw, boolean highest, @Nullable Instant time) {
         RawObjectiveValue.LiveInputs readings = raw.live();
         return readings == null

@@ -28,11 +28,15 @@ import java.util.Optional;
 
 /**
  * Rules out move targets without ranking the clusters, which is much faster than ranking. The gain of a move depends on
- * only two clusters, so a cluster that gains too little cannot be a target, however the other clusters rank. Nothing is
- * ruled out if a compared metric is live, is unknown, or depends on the other clusters. Not thread safe.
+ * only two clusters, so a cluster that gains too little cannot be a target, however the other clusters rank. A cluster
+ * is kept as a possible target if a compared value varies over time, is unknown, or depends on the other clusters. Not
+ * thread safe.
  */
 public final class MoveTargetPrefilter {
-    /** Allowance for rounding, in per cent. */
+    /**
+     * Tolerance in percentage points, so that a rounding error does not rule out a cluster whose gain just reaches the
+     * required minimum.
+     */
     private static final double SLACK = 1e-6;
 
     private final List<ClusterProfile> profiles;
@@ -44,11 +48,15 @@ public final class MoveTargetPrefilter {
     /**
      * The values of all clusters for one objective.
      *
-     * @param terms each cluster's value, by cluster index; empty = the value is a reading, is unknown, or depends on
-     *     other clusters
+     * @param terms each cluster's value, by cluster index; empty = the value varies over time, is unknown, or depends
+     *     on other clusters
+     * @param leads cached results of {@link #advantagesOver}, by index of the current cluster
      */
     private record Values(List<Optional<ScoreTerm>> terms, Map<Integer, double[]> leads) {
-        /** Returns the advantage of every cluster over the current one; NaN = unknown. */
+        /**
+         * Returns how much better each cluster's value is than that of the cluster at index {@code present}, from -1 to
+         * 1. An element is NaN if the two values cannot be compared.
+         */
         double[] advantagesOver(int present) {
             return leads.computeIfAbsent(
                     present,

@@ -32,7 +32,10 @@ public record ScoreRequest(
         Map<String, Set<String>> full,
         ScoringTimeContext timing) {
 
-    /** Creates a request without a current time, which suffices for cluster profiles without readings. */
+    /**
+     * Creates a request without a current time. Use this only if no cluster has values that vary over time, such as
+     * hourly prices.
+     */
     public ScoreRequest(
             AppKey application,
             long generation,
@@ -52,8 +55,8 @@ public record ScoreRequest(
                 ScoringTimeContext.at(Instant.EPOCH));
     }
     /**
-     * Returns a copy of the request whose cluster profiles hold the metric values that were announced for the current
-     * time.
+     * Returns a copy of the request in which values that were announced in advance have taken effect. For example, a
+     * request at 14:00 uses the price announced for 14:00, even if the {@link ClusterProfile} was written earlier.
      */
     ScoreRequest withCurrentCalendarValues() {
         List<ClusterProfile> now =
@@ -66,10 +69,12 @@ public record ScoreRequest(
     }
 
     /**
-     * Returns the clusters that the score sheet must list for a component: normally the clusters that have a copy of
-     * the component. For a component without a copy, returns the clusters of all other components, because the
-     * component may take over their objects and the leader must know whether those clusters are allowed. A small
-     * federation needs no such addition, because its sheets list all candidates anyway.
+     * Returns the clusters that must stay in a component's list of candidates when {@link ScoreSheetTruncator} shortens
+     * that list. Normally, these are the clusters that host the component.
+     *
+     * <p>A component that runs nowhere yet may take over Kubernetes objects from another component of the application.
+     * The leader must then know whether it may run where those objects are, so the clusters of all components are
+     * returned. This is skipped if there are so few clusters that all can be listed.
      */
     Set<String> listedFor(String component) {
         Set<String> own = presentOf(component);

@@ -23,8 +23,8 @@ import java.util.List;
 record ScoredCluster(
         String cluster, int tierRank, int broken, double total, double byValues, List<ObjectiveScore> parts) {
     /**
-     * Orders candidates best first: by lower tier rank, then fewer violated limits, then higher total, then higher
-     * {@code byValues}, and finally by cluster name.
+     * Orders clusters best first. The criteria are, in turn: the more preferred tier, fewer violated Preferred
+     * constraints, the higher total score, the higher tie-break score {@code byValues}, and the cluster name.
      */
     static final Comparator<ScoredCluster> ORDER = Comparator.comparingInt(ScoredCluster::tierRank)
             .thenComparingInt(ScoredCluster::broken)

@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The time at which an application is scored, and the history that scoring needs.
+ * The time at which an application is scored, and the history that is needed to evaluate moves.
  *
- * @param moveTimes how long the component ran in two clusters during its last planned move, by component
- * @param changed the ids of the metrics whose value the Score stage has seen change, by cluster. When totals tie, a
- *     component moves only after such a change. This prevents moves after an upgrade from a version that broke ties by
- *     cluster name
+ * @param moveTimes how long each component ran in two clusters during its last planned move, by component name
+ * @param changed the ids of the metrics whose value has changed, by cluster. A component moves between clusters with
+ *     equal total scores only after such a change. Earlier releases broke ties by cluster name, so an upgrade alone
+ *     would otherwise move components
  */
 public record ScoringTimeContext(Instant now, Map<String, Duration> moveTimes, Map<String, Set<String>> changed) {
 

@@ -29,8 +29,8 @@ import org.apache.kafka.common.header.Headers;
  */
 final class DecisionLogReader implements Processor {
     /**
-     * Delay between reads on a standby replica. The delay collects records into batches, because each fetch costs more
-     * than a record does. The delay is harmless, because no request waits for a standby.
+     * Pause between polls while this replica is a standby, so that one fetch returns many records. The pause ends as
+     * soon as the replica acquires the leader's lease.
      */
     private static final long STANDBY_DELAY_MILLIS = 1_000;
 
@@ -55,10 +55,11 @@ final class DecisionLogReader implements Processor {
     }
 
     /**
-     * Handles a (re)start of the consumer: records that were not passed on will be read again. Returns the offset to
-     * continue from.
+     * Discards the partly collected batch when the Kafka consumer starts or reconnects, because its records will be
+     * read again.
      *
-     * @param logBegin returns the start offset of the log; called on the consumer's thread
+     * @param logBegin returns the start offset of {@code decisions}; called on the consumer's thread
+     * @return the offset to which the consumer must seek; -1 = the beginning of the topic
      */
     synchronized long restart(LongSupplier logBegin) {
         poll.clear();

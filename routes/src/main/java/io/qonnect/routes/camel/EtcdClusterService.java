@@ -82,8 +82,9 @@ public final class EtcdClusterService extends AbstractCamelClusterService<EtcdCl
     }
 
     /**
-     * Gives up the leadership after the lead's event loop has ended the leadership term of the given epoch. The call is
-     * ignored if this replica has since won a newer epoch.
+     * Tells the Camel routes that this replica no longer leads, after the main loop has given up the leadership.
+     *
+     * @param ofEpoch the leader epoch that has ended. The call is ignored if this replica has since been elected again
      */
     public synchronized void termEnded(long ofEpoch) {
         if (ofEpoch == epoch) {

@@ -6,7 +6,10 @@ import org.apache.camel.cluster.CamelClusterMember;
 import org.apache.camel.support.cluster.AbstractCamelClusterView;
 import org.jspecify.annotations.Nullable;
 
-/** A namespace of {@link EtcdClusterService}. All namespaces have the same leader. */
+/**
+ * Tells Camel's cluster API whether this replica is the leader. Camel asks for one view per namespace, which is
+ * unrelated to a Kubernetes namespace. All views reflect the same lease of {@link EtcdClusterService}.
+ */
 public final class EtcdClusterView extends AbstractCamelClusterView {
     private final EtcdClusterService service;
     private final CamelClusterMember self;
@@ -37,7 +40,7 @@ public final class EtcdClusterView extends AbstractCamelClusterView {
         fireLeadershipChangedEvent(leader);
     }
 
-    /** This replica as a cluster member. */
+    /** This replica as a participant in Camel's leader election API. */
     private record LocalMember(EtcdClusterService service, String name) implements CamelClusterMember {
         @Override
         public String getId() {

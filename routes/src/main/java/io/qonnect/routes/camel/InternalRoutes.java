@@ -9,9 +9,11 @@ import java.util.stream.Collectors;
 import org.apache.camel.builder.RouteBuilder;
 
 /**
- * The two internal routes that run on every replica: one reads {@code decisions}, and the other sends commands and
- * placements to their topics. The routes do not retry, because a redelivered list of records would lose the records'
- * target topics. Unsent records are found again by comparing the decisions with the output topics.
+ * The two built-in Camel routes of every replica. One reads the topic {@code decisions}. The other writes to the topics
+ * {@code commands.<cluster>} and {@code placements}.
+ *
+ * <p>The routes do not retry, because Camel's redelivery would lose each record's target topic. Instead, the main loop
+ * sends the records of a failed batch again.
  */
 final class InternalRoutes extends RouteBuilder {
     static final String OUT = "direct:carriage";
@@ -34,7 +36,10 @@ final class InternalRoutes extends RouteBuilder {
         from(OUT).routeId("carriage").to(sink());
     }
 
-    /** Returns the group id of the log's consumer. No offsets are committed for it. */
+    /**
+     * Returns the group id of the Kafka consumer that reads {@code decisions}. The id only distinguishes that consumer
+     * from those of users' routes; no offsets are committed for it.
+     */
     static String group(KafkaSettings settings) {
         return "qonnect-" + settings.name();
     }
@@ -78,7 +83,7 @@ final class InternalRoutes extends RouteBuilder {
         options.put("maxBlockMs", 1_000);
         options.put("keySerializer", BYTES_OUT);
         options.put("valueSerializer", BYTES_OUT);
-        // every record sets its own topic; a topic with this name does not exist
+        // The endpoint needs a topic name, but this one is a placeholder: each message overrides it in a header.
         return uri("qonnect.no-topic", options);
     }
 

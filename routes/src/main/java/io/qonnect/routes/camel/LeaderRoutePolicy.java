@@ -20,11 +20,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs routes only on the leader. Routes are started and stopped, never suspended, because a suspended Kafka route
- * still processes a record. One policy may serve several routes.
+ * A Camel route policy that starts routes when this replica becomes the leader, and stops them when it no longer leads.
+ * One policy may serve several routes. A route that fails to start is retried while this replica leads.
  *
- * <p>A stopping route still processes the records that it has polled. If the route refused those records, its consumer
- * would skip them for good. A route that fails to start is retried while this replica leads.
+ * <p>Routes are stopped rather than suspended, because a suspended Kafka route still processes a record. A stopping
+ * route may finish the records that it has already polled, because its Kafka consumer would otherwise skip them for
+ * good.
  */
 public final class LeaderRoutePolicy extends RoutePolicySupport {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderRoutePolicy.class);
@@ -107,7 +108,7 @@ public final class LeaderRoutePolicy extends RoutePolicySupport {
         }
     }
 
-    /** Schedules one retry for all routes. */
+    /** Schedules another attempt to start or stop all routes, unless an attempt is already scheduled. */
     private void scheduleRetry() {
         if (!retryScheduled) {
             retryScheduled = true;

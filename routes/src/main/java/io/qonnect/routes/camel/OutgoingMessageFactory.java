@@ -23,8 +23,8 @@ final class OutgoingMessageFactory {
         byte[] value = outgoing.value();
         message.setBody(value);
         String cluster = outgoing.cluster();
-        // a random suffix keeps the id unique: one decision produces records for several topics, and the record of a
-        // cross-cluster link may return to an earlier content
+        // The CloudEvents id must be unique, but outgoing.id() can repeat: one decision produces records for several
+        // topics, and the same content may be sent again later.
         String id = outgoing.id() + "/" + UUID.randomUUID();
         RecordHeaders.of(outgoing.type(), source, id, Instant.now(), outgoing.trace())
                 .forEach((name, text) -> message.setHeader(name, text.getBytes(StandardCharsets.UTF_8)));

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param etcd addresses and credentials of etcd
  * @param settings timeouts, limits and names
  * @param profile determines how often Kafka is polled while the replica is idle
- * @param partitions number of {@link io.qonnect.kb.topic.ApplicationTopicPartitionCount} if the federation is new
+ * @param partitions partition count of the topics that are partitioned by application; used only in a new installation
  * @param readyFile file to create when the replica is a hot standby; null = none
  * @param routesFolder folder with users' Camel routes; null = none
  */

@@ -22,8 +22,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The lease of one replica in etcd. While no replica leads, this replica campaigns for leadership. While this replica
- * leads, it renews the lease every ttl/5. The leader key is watched, and also read once per ttl. A standby reads the
- * key every ttl/4 while it has no watch or etcd does not answer.
+ * leads, it renews the lease five times per time to live (TTL).
+ *
+ * <p>The etcd key that names the leader is watched, and also read once per TTL. A standby reads the key four times per
+ * TTL while it has no watch or etcd does not answer.
  *
  * <p>Correctness does not depend on callbacks, watches or the wall clock; a watch only wakes the lease thread earlier.
  * All work happens on that thread; the public methods may be called from any thread.
@@ -48,12 +50,21 @@ public final class EtcdLease implements AutoCloseable {
     private @Nullable ScheduledFuture<?> next;
     private boolean closed;
 
-    /** Whether the last step found another leader, and a watch will report the deletion of its etcd key. */
+    /**
+     * Whether another replica leads and a watch will report the deletion of its etcd key. While this is true, the key
+     * is polled less often.
+     */
     private boolean awaitsDeletion;
 
     private String lastWarning = "";
 
-    /** The lease while this replica holds it. Times are monotonic nanoseconds. */
+    /**
+     * The etcd lease that this replica holds as the leader.
+     *
+     * @param lease id of the lease in etcd
+     * @param renewAt the {@link System#nanoTime} at which to renew the lease
+     * @param readAt the {@link System#nanoTime} at which to check that the leader key still belongs to this lease
+     */
     private record HeldLease(long lease, long epoch, LeaseGuard guard, long renewAt, long readAt) {
 
         HeldLease withReadAt(long nanos) {
@@ -78,7 +89,10 @@ public final class EtcdLease implements AutoCloseable {
         standby = new StandbyVersionPublisher(calls, keys.standby(name), ttl);
     }
 
-    /** Connects and loads the classes for the first campaign, without campaigning. Failures are only logged. */
+    /**
+     * Makes a few trial calls to etcd, so that connecting and class loading do not slow down the first election. Does
+     * not try to become the leader. Failures are only logged.
+     */
     public void warmUp() {
         thread.execute(() -> {
             try {
@@ -90,22 +104,24 @@ public final class EtcdLease implements AutoCloseable {
         });
     }
 
-    /** Starts to campaign while no replica leads. */
+    /** Joins the leader election. From now on, this replica tries to acquire the lease whenever there is no leader. */
     public void start() {
         thread.execute(this::step);
     }
 
     /**
-     * Returns a future that completes when the first campaign has a result, or when etcd has returned the current
-     * leader.
+     * Returns a future that completes once this replica has taken part in the leader election: it has either tried to
+     * become the leader, or found that there already is one.
      */
     public CompletableFuture<Boolean> contended() {
         return contended;
     }
 
     /**
-     * Ends the leadership term of the given epoch by revoking its lease, and does not campaign for
-     * {@code campaignBackoff}. Does nothing if the lease belongs to another term.
+     * Resigns as the leader by revoking the lease.
+     *
+     * @param epoch the leader epoch to end. The call is ignored if this replica now holds the lease for another epoch
+     * @param campaignBackoff how long to stay out of the election, so that another replica can win
      */
     public void giveUp(long epoch, Duration campaignBackoff) {
         thread.execute(() -> {
@@ -280,7 +296,11 @@ public final class EtcdLease implements AutoCloseable {
         }
     }
 
-    /** Reads the leader key to find out whether a campaign with unknown outcome was won. */
+    /**
+     * Finds out whether this replica became the leader although its request to create the leader key failed or timed
+     * out. Such a request may still have taken effect. Returns the new leader epoch if the key is bound to
+     * {@code lease}, and empty otherwise.
+     */
     private Optional<Long> readBack(long lease, EtcdUnavailable unknown) throws EtcdUnavailable {
         warnOnce(unknown.getMessage());
         long until = System.nanoTime() + ttl.toNanos();
@@ -309,7 +329,12 @@ public final class EtcdLease implements AutoCloseable {
         }
     }
 
-    /** Wakes the lease thread. Called from an event loop, so it must not block. */
+    /**
+     * Passes an event of the watch on the leader key to the lease thread. Called from the etcd client's event loop, so
+     * it must not block.
+     *
+     * @param watchEnded true if the watch has ended and must be set up again; false if the key was deleted
+     */
     private void wake(boolean watchEnded) {
         if (thread.isShutdown()) {
             return;

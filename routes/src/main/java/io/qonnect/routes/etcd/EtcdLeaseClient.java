@@ -108,7 +108,10 @@ final class EtcdLeaseClient implements AutoCloseable {
         await("put", client().getKVClient().put(key, EtcdKeys.bytes(value), bound));
     }
 
-    /** Creates a key bound to a lease unless the key exists. The same transaction reads another key. */
+    /**
+     * Creates a key that is bound to a lease, unless the key exists. If the key is created, {@code alsoRead} is read in
+     * the same transaction and returned in the result.
+     */
     CreateResult create(ByteSequence key, String value, long lease, ByteSequence alsoRead) throws EtcdUnavailable {
         Txn txn = client().getKVClient()
                 .txn()
@@ -135,7 +138,7 @@ final class EtcdLeaseClient implements AutoCloseable {
      *
      * @param created false = the key existed
      * @param createRevision create revision of the key; 0 = not created
-     * @param read value of the other key
+     * @param read the entry of the key {@code alsoRead}; empty = it does not exist, or nothing was created
      */
     record CreateResult(boolean created, long createRevision, Optional<KeyValue> read) {}
 
@@ -192,7 +195,10 @@ final class EtcdLeaseClient implements AutoCloseable {
         return current;
     }
 
-    /** Reads the files of {@link #access} again, because they may have been renewed since the last connection. */
+    /**
+     * Returns a client builder with the endpoints and credentials of etcd. Certificate, key and password files are read
+     * on every call, because they may have been rotated since the last connection.
+     */
     private ClientBuilder builder() throws EtcdUnavailable {
         ClientBuilder builder = Client.builder().endpoints(access.endpoints().toArray(String[]::new));
         try {

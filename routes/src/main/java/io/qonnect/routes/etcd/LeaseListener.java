@@ -5,12 +5,17 @@ public interface LeaseListener {
     /**
      * Called when this replica has won the leader election.
      *
-     * @param epoch create revision of the leader key, plus the base epoch that is stored in etcd
-     * @param mayActUntilNanos monotonic time at which the leadership term pauses unless the lease is renewed
+     * @param epoch the leader epoch, which grows with every election. It is the create revision of the leader key plus
+     *     a base value that is stored in etcd
+     * @param mayActUntilNanos the {@link System#nanoTime} until which this replica may act as the leader without
+     *     renewing the lease
      */
     void granted(long epoch, long mayActUntilNanos);
 
-    /** The lease was renewed. A paused leadership term resumes. */
+    /**
+     * Called when the lease was renewed. This replica may act as the leader until {@code mayActUntilNanos}, even if it
+     * had paused because the previous deadline had passed.
+     */
     void renewed(long mayActUntilNanos);
 
     /**

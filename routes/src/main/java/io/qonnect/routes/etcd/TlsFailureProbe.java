@@ -31,7 +31,10 @@ final class TlsFailureProbe {
         this.access = access;
     }
 
-    /** Connects to each member and logs the first error. Runs on a separate thread, because the lease cannot wait. */
+    /**
+     * Tries a TLS handshake with the etcd endpoints, and logs the first TLS error. Runs on a separate thread, so that
+     * it does not delay the renewal of the lease.
+     */
     void explain() {
         if (access.isSecured() && last.isDone()) {
             last = CompletableFuture.runAsync(() -> access.endpoints().stream()

@@ -10,8 +10,10 @@ import org.apache.kafka.common.Cluster;
 import org.apache.kafka.common.utils.Utils;
 
 /**
- * Sends a placement to the partition of its application, although the key also names the component. The partition is
- * the one that Kafka's default partitioner chooses for the application's key. Command topics have a single partition.
+ * Partitions the topic {@code placements} by application, although its keys are {@code namespace/name/component}. A
+ * record goes to the partition that Kafka's default partitioner chooses for {@code namespace/name}. The topic is thus
+ * co-partitioned with {@code applications}, as scoring requires. Records for the single-partition command topics go to
+ * partition 0.
  */
 public final class ApplicationPartitioner implements Partitioner {
     @Override

@@ -22,7 +22,10 @@ final class CatchUpTracker<G> {
     private final Map<TopicPartition, G> groups = new HashMap<>();
     private final Set<TopicPartition> requested = new HashSet<>();
 
-    /** Adds partitions whose end offset must be requested. */
+    /**
+     * Starts to track partitions, each as a member of the group that it is mapped to. Their end offsets must be
+     * supplied later through {@link #end}.
+     */
     void expect(Map<TopicPartition, G> partitions) {
         partitions.forEach((partition, group) -> {
             groups.put(partition, group);
@@ -66,8 +69,8 @@ final class CatchUpTracker<G> {
     }
 
     /**
-     * Whether a record lies before the requested end offset of its partition. While that end offset is unknown, the
-     * result is true for every record of a tracked partition.
+     * Whether the record at an offset belongs to the backlog that must be read to catch up, that is, lies before its
+     * partition's end offset. Until that end offset is known, every record of a tracked partition counts as backlog.
      */
     boolean isAwaited(TopicPartition partition, long offset) {
         Long end = ends.get(partition);

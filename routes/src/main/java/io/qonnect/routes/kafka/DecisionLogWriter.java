@@ -24,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes and trims {@code decisions}. Each leadership term uses a new producer that has not sent any record. That
- * producer is connected in advance, before its term begins. A single thread encodes and sends the decisions in the
+ * Appends the leader's decisions to the topic {@code decisions}, and deletes old records from it. Each time this
+ * replica becomes the leader, it uses a new Kafka producer, so that no unsent record or error carries over. The
+ * producer is connected in advance to speed up the takeover. A single thread encodes and sends the decisions in the
  * order of the calls.
  */
 public final class DecisionLogWriter implements LeadLoopAdapters.Log, AutoCloseable {
@@ -33,8 +34,9 @@ public final class DecisionLogWriter implements LeadLoopAdapters.Log, AutoClosea
     private static final TopicPartition LOG_PARTITION = new TopicPartition(Topics.DECISIONS, 0);
 
     /**
-     * How many times in a row the query for the start offset is skipped while the decision log does not grow. Only a
-     * wrong retention setting moves the start of such a log.
+     * How many times in a row {@link #requestLogOffsets} skips the query for the start offset while no new decision has
+     * been read. The query is rarely needed then: the start offset of an idle {@code decisions} topic changes only if
+     * its retention is misconfigured.
      */
     private static final int MAX_SKIPPED_START_REQUESTS = 7;
 

@@ -47,9 +47,9 @@ final class InputPartitionSelector {
     }
 
     /**
-     * Maps each partition to the given group, except for the partition of {@code orders}, whose records expire. Waiting
-     * for the end of that partition could block forever: once all records have expired, the end offset is above 0 but
-     * no record arrives.
+     * Returns the partitions that a starting replica must read to their end, each mapped to {@code group} for a
+     * {@link CatchUpTracker}. The topic {@code orders} is left out, because its records expire. Once all have expired,
+     * its end offset is above 0 but no record arrives, so the wait would never end.
      */
     static <G> Map<TopicPartition, G> nonExpiring(Collection<TopicPartition> partitions, G group) {
         Map<TopicPartition, G> kept = new HashMap<>();

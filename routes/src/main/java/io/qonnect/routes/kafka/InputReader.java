@@ -55,7 +55,10 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
          * this replica wrote them.
          */
         MEMBERS(40),
-        /** All other topics, which need a low latency. The short delay only combines records of a burst. */
+        /**
+         * The remaining input topics, such as {@code applications} and {@code score-sheets}. Decisions wait for their
+         * records, so the pause between fetches is only 2 ms, enough to batch a burst.
+         */
         REST(2);
 
         private final long delayMillis;
@@ -169,7 +172,12 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
         }
     }
 
-    /** Receives the ids of all existing topics by name. Thread safe. */
+    /**
+     * Updates the Kafka consumer's assignment, so that it reads newly created topics and drops deleted ones. Thread
+     * safe.
+     *
+     * @param all the ids of all existing topics, by topic name
+     */
     void onTopicsListed(Map<String, Uuid> all) {
         Map<String, Uuid> ids = new HashMap<>(all);
         ids.keySet().removeIf(topic -> !share.has(topic));
@@ -181,7 +189,7 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
         Set<TopicPartition> added = assigned.update(ids);
         Map<TopicPartition, String> kept = InputPartitionSelector.nonExpiring(added, "hot");
         if (first && kept.isEmpty()) {
-            // no records existed at the start
+            // there is no partition to catch up on, so the initial catch-up is already complete
             hot.complete(true);
         }
         if (!assigned.changed()) {
@@ -263,9 +271,9 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
     }
 
     /**
-     * Delays the next poll after records have arrived, so that the following records are fetched together. The first
-     * record after an idle period is thus delivered at once, and the next ones slightly later. A standby replica uses a
-     * longer delay, because no request depends on a standby.
+     * Pauses after a poll that returned few records, so that the next fetch returns a larger batch. There is no pause
+     * after an empty poll or while a backlog is read. A standby pauses longer than the leader, because it makes no
+     * decisions. A submitted task ends the pause.
      */
     private void waitForMore() throws InterruptedException {
         if (!receivedFewRecords || !hot.isDone() || isCatchingUp()) {
@@ -287,7 +295,8 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
         for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
             task.run();
         }
-        // one request for all clusters that became silent together
+        // The tasks may have come from readToEnd() for several clusters whose heartbeats are missing. Query the end
+        // offsets of all their report topics in one request.
         requestEndOffsets(silences);
     }
 

@@ -23,16 +23,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends events and rescore requests. While Kafka does not answer, the first 10,000 records are queued and the others
- * are dropped.
+ * Writes events for operators to the topic {@code events}, and requests to score an application again to the topic
+ * {@code rescore}. Never blocks the caller: up to 10,000 records are queued, and further records are dropped.
  */
 public final class KafkaOutbox implements LeadLoopAdapters.Outbox, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KafkaOutbox.class);
     private static final int MAX_WAITING = 10_000;
 
     /**
-     * Linger time, which lets the producer combine records into one request. No decision waits for an event. A single
-     * rescore request is flushed at once.
+     * The producer's {@code linger.ms}. It can be long, because events are not urgent, and {@link #rescore} flushes its
+     * requests explicitly.
      */
     private static final int LINGER_MILLIS = 200;
 
@@ -98,7 +98,12 @@ public final class KafkaOutbox implements LeadLoopAdapters.Outbox, AutoCloseable
         thread.execute(() -> flushIfNewest(request));
     }
 
-    /** Sends the collected records, unless a newer request to Score is queued. A burst is thus flushed only once. */
+    /**
+     * Flushes the producer, so that a {@link RescoreRequest} does not wait for {@code linger.ms}. Does nothing if a
+     * newer request is queued, so that a burst of requests is flushed only once.
+     *
+     * @param request sequence number of the request that scheduled this flush
+     */
     private void flushIfNewest(long request) {
         if (request == newestRequest.get()) {
             try {

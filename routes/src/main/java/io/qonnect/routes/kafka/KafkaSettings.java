@@ -44,14 +44,15 @@ public record KafkaSettings(KafkaConnectionSettings access, String name, Duratio
     public static final int CONNECT_TIMEOUT_MILLIS = 2_000;
 
     /**
-     * Time for which a broker holds an empty fetch of a consumer with a single partition. No other partition can move
-     * to that broker and queue behind the fetch, so the time is longer than {@link TimeoutProfile#fetchWait}.
+     * The {@code fetch.max.wait.ms} of consumers that read a single partition. Other consumers use the shorter
+     * {@link TimeoutProfile#fetchWait}, because a partition that moves to another broker must wait until the pending
+     * fetch to that broker returns. With a single partition there is no such fetch.
      */
     public static final int LONG_FETCH_WAIT_MILLIS = 5_000;
 
     /**
-     * Request timeout of a consumer that uses {@link #LONG_FETCH_WAIT_MILLIS}. It is below the 9 s that Kafka needs to
-     * replace a broker.
+     * The {@code request.timeout.ms} of consumers that use {@link #LONG_FETCH_WAIT_MILLIS}. It is longer than that
+     * wait, but shorter than the 9 s after which Kafka moves the partitions of a dead broker.
      */
     public static final int LONG_FETCH_TIMEOUT_MILLIS = 8_000;
 

@@ -108,8 +108,9 @@ final class RecordDecoder {
     }
 
     /**
-     * Parses a registration with the same reader as the Assess stage, so that the lead and Assess accept the same
-     * registrations. Errors are not reported here, because Assess reports them.
+     * Parses a record of the topic {@code clusters}. Uses the same {@link ClusterReader} as the Streams process, so
+     * that both agree on which registrations are valid. Validation errors are not reported here, because that process
+     * already writes them to a dead letter topic.
      */
     private static LeadInput registration(String cluster, byte[] value) throws UnreadableRecordException {
         if (!DnsLabel.is(cluster)) {

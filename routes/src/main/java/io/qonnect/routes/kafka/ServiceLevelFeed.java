@@ -30,7 +30,9 @@ public final class ServiceLevelFeed implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration RETRY = Duration.ofSeconds(5);
 
-    /** Pause between fetches, so that many readings cost one request and one planning pass. */
+    /**
+     * Pause between polls, so that many measurements arrive in one fetch and the main loop handles them as one batch.
+     */
     private static final Duration PAUSE = Duration.ofMillis(250);
 
     private final Consumer<byte[], byte[]> consumer;
@@ -76,7 +78,10 @@ public final class ServiceLevelFeed implements AutoCloseable {
         }
     }
 
-    /** Reads what has arrived. Returns how long to wait before the next call. */
+    /**
+     * Polls the topic once and passes its records to the main loop. Returns how long to wait before the next call,
+     * which is longer if the topic is missing or cannot be read.
+     */
     Duration read() throws InterruptedException {
         try {
             if (consumer.assignment().isEmpty()) {

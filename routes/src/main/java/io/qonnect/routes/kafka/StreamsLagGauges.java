@@ -18,12 +18,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Measures the consumer lag of each stage of Streams. The measurement runs in the leads, because the lag matters most
- * when no instance of Streams is running.
+ * Publishes the consumer lag of the three stages of the Kafka Streams process (Intake, Assess and Score) as gauges. The
+ * lag is measured here instead of in that process, because it matters most when that process is down.
  */
 public final class StreamsLagGauges implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StreamsLagGauges.class);
-    /** Shortest time between two measurements. Assess commits its offsets only every five seconds. */
+    /**
+     * Shortest time between two measurements of the lag. The lag is computed from committed offsets, and one of the
+     * measured consumer groups commits only every five seconds.
+     */
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final Admin admin;
@@ -60,7 +63,8 @@ public final class StreamsLagGauges implements AutoCloseable {
             if (waiting == 0 || nowRead != read) {
                 advanced = now;
             } else if (lag == 0) {
-                // the previous scrape may be hours ago, and no record waited then
+                // The lag is new since the previous measurement, which may be hours old. Report a stall of one interval
+                // instead of all that time.
                 advanced = now - INTERVAL_NANOS;
             }
             read = nowRead;

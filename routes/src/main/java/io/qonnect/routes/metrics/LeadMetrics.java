@@ -35,7 +35,10 @@ import org.jspecify.annotations.Nullable;
 public final class LeadMetrics {
     private static final long GAUGE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Greatest age of the gauges, which a scrape gets if the main loop is too busy to refresh them in time. */
+    /**
+     * Age at which the gauges are recomputed even without a scrape. A scrape gets these older values if the main loop
+     * is too busy to recompute them in time.
+     */
     private static final long MAX_GAUGE_AGE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final LeadCore core;
@@ -53,7 +56,10 @@ public final class LeadMetrics {
                     .toArray(Duration[]::new))
             .register(Metrics.globalRegistry);
 
-    /** Arrival times of the application versions that are not serving yet. */
+    /**
+     * The {@link System#nanoTime} at which each application's newest spec arrived, kept until all components run as
+     * that spec demands. The elapsed time is then recorded in {@link #served}.
+     */
     private final Map<AppKey, Long> waiting = new HashMap<>();
 
     private final Map<String, Long> lastReports = new HashMap<>();
@@ -80,7 +86,10 @@ public final class LeadMetrics {
                                 .register(Metrics.globalRegistry)));
     }
 
-    /** Updates the metrics before {@link LeadCore} handles an input. */
+    /**
+     * Notes when a cluster's report or a new application spec arrived, for the metrics of report age and rollout time.
+     * Must be called before {@link LeadCore} handles the input, or the spec would no longer be recognised as new.
+     */
     public void before(InputArrival arrival, LeadInput input) {
         if (input instanceof LeadInput.ReportRead read && !read.old()) {
             lastReports.put(read.cluster(), arrival.nanos());
@@ -92,7 +101,10 @@ public final class LeadMetrics {
         }
     }
 
-    /** Updates the metrics after {@link LeadCore} has handled an input. */
+    /**
+     * Records an application's rollout time if the input has completed the rollout, so that all components run as the
+     * newest spec demands. Must be called after {@link LeadCore} has handled the input.
+     */
     public void after(InputArrival arrival, LeadInput input) {
         AppKey application = subject(input);
         if (application == null || !waiting.containsKey(application)) {
@@ -142,7 +154,10 @@ public final class LeadMetrics {
                 .increment();
     }
 
-    /** Makes the next {@link #update} compute the gauges, which visits every application. Thread safe. */
+    /**
+     * Asks the main loop to recompute the gauges, and returns a future that the next {@link #update} completes. The
+     * gauges are not kept current all the time, because computing them visits every application. Thread safe.
+     */
     public synchronized CompletableFuture<Boolean> requestRefresh() {
         if (refresh.isDone()) {
             refresh = new CompletableFuture<>();

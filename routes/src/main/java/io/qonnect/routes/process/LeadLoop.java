@@ -26,13 +26,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The main loop of a replica: delivers inputs to {@link LeadCore}, carries out the requested actions, and passes on
- * commands and placements to send. Runs on one thread and blocks only on the mailbox.
+ * The main loop of a replica. It takes inputs from the {@link Mailbox}, passes them to the decision logic in
+ * {@link LeadCore}, and executes each resulting {@link LeadEffect}. It also sends the records that follow from
+ * decisions to the topics {@code commands.<cluster>} and {@code placements}. Runs on one thread and blocks only on the
+ * mailbox.
  */
 public final class LeadLoop {
     private static final Logger LOG = LoggerFactory.getLogger(LeadLoop.class);
 
-    /** Maximum number of batches that are handled before {@link LeadCore} may decide. */
+    /**
+     * Maximum number of batches that one iteration takes from the mailbox. {@link LeadCore} decides at the end of an
+     * iteration, so the limit keeps a steady flow of records from postponing decisions forever.
+     */
     private static final int MAX_BATCHES = 256;
 
     /**
@@ -123,15 +128,18 @@ public final class LeadLoop {
         return folded;
     }
 
-    /** Marks the replica as a hot standby. A hot replica has read all topics, so its metrics are up to date. */
+    /**
+     * Records that the replica has finished its initial read of the topics. From now on, the loop updates the gauges,
+     * and {@link #isStuck} monitors it.
+     */
     public void markHotStandby() {
         lastRound = System.nanoTime();
         hot = true;
     }
 
     /**
-     * Returns whether the replica is a hot standby or leader whose loop has not finished an iteration for
-     * {@link #STUCK_AFTER}.
+     * Whether the loop has not finished an iteration for {@link #STUCK_AFTER}, which fails the liveness check. Always
+     * false during the initial read of the topics.
      */
     public boolean isStuck() {
         return hot && System.nanoTime() - lastRound > STUCK_AFTER.toNanos();
@@ -174,8 +182,9 @@ public final class LeadLoop {
     }
 
     /**
-     * Whether this replica leads and the input is an updated score sheet for an application version that was already
-     * scored. Only such updates are batched, so that the first placement of a version is not delayed.
+     * Whether the input should wait in the {@link ScoreSheetBatcher}. This is the case if this replica leads and the
+     * input updates the scores of an application version that already has scores. The first scores of a version bypass
+     * the batcher, so that its deployment is not delayed.
      */
     private boolean isRescored(LeadInput input) {
         return input instanceof LeadInput.SheetRead read
@@ -203,8 +212,9 @@ public final class LeadLoop {
     }
 
     /**
-     * Passes a decision to {@link LeadCore} and, if the decision takes effect, to the senders of commands and
-     * cross-cluster links.
+     * Applies a record of the topic {@code decisions} to {@link LeadCore}. The core may ignore the record, for example
+     * if a former leader wrote it. Otherwise the decision is also passed to the reconcilers, which derive the records
+     * to send to the clusters.
      */
     private List<LeadEffect> fold(InputArrival arrival, LeadInput.DecisionRead read) {
         Decision decision = read.decision();

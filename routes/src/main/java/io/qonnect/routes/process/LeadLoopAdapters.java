@@ -22,16 +22,27 @@ import org.jspecify.annotations.Nullable;
 public record LeadLoopAdapters(Log log, Inputs inputs, Lease lease, Outbox outbox, Output output) {
     /** Access of the leader to the topic {@code decisions}. */
     public interface Log {
-        /** Starts a leadership term with a new producer that has not sent any record. */
+        /** Switches to a new Kafka producer for the given leader epoch. Called when this replica becomes the leader. */
         void beginTerm(long epoch);
 
-        /** Appends a decision with the leadership term's producer, after all earlier ones. */
+        /**
+         * Appends a decision to the topic, in the order of the calls. The result reaches the main loop as
+         * {@link LeadInput.AppendAcked} or {@link LeadInput.AppendFailed}.
+         */
         void append(Decision decision, @Nullable String trace);
 
-        /** Closes the leadership term's producer without flushing. */
+        /**
+         * Closes the Kafka producer and discards its unsent decisions. Called when this replica stops being the leader.
+         */
         void endTerm();
 
-        /** Requests the start and end offsets of the log. */
+        /**
+         * Queries the start and end offsets of the topic. They reach the main loop as {@link LeadInput.LogStart} and
+         * {@link LeadInput.LogEnd}.
+         *
+         * @param folded offset of the next record that this replica will apply; returned with the end offset, so that
+         *     the two can be compared
+         */
         void requestLogOffsets(long folded);
 
         /** Deletes the records before the given offset. */
@@ -41,8 +52,10 @@ public record LeadLoopAdapters(Log log, Inputs inputs, Lease lease, Outbox outbo
     /** The readers of all input topics except {@code decisions}. */
     public interface Inputs {
         /**
-         * Starts to read all input topics up to their current end offsets. For each topic that reaches its end, the
-         * decision logic receives one notification, as described in {@link LeadInput}.
+         * Queries the current end offsets of the input topics, and notifies the main loop as the readers reach them. A
+         * new leader calls this so that it does not decide on outdated input.
+         *
+         * @param epoch the current leader epoch. Notifications that arrive after it has ended are dropped
          */
         void catchUp(long epoch);
 
@@ -58,18 +71,22 @@ public record LeadLoopAdapters(Log log, Inputs inputs, Lease lease, Outbox outbo
 
     /** The leader's lease in etcd. */
     public interface Lease {
-        /** Revokes the lease of the given epoch, and does not campaign for the duration {@code campaignBackoff}. */
+        /**
+         * Resigns as the leader of the given epoch, and stays out of the leader election for {@code campaignBackoff}.
+         */
         void giveUp(long epoch, Duration campaignBackoff);
     }
 
-    /** Sends records whose delivery is not awaited. */
+    /** Writes to the topics {@code events} and {@code rescore}. The main loop is not told whether a write succeeded. */
     public interface Outbox {
         void event(Event event);
 
         void rescore(RescoreRequest rescore);
     }
 
-    /** Sends commands and placements. */
+    /**
+     * Writes the records that follow from decisions to the topics {@code commands.<cluster>} and {@code placements}.
+     */
     public interface Output {
         /**
          * Sends a list of records; several lists may be in flight. The result reaches the main loop as

@@ -14,23 +14,30 @@ public sealed interface LeadLoopMessage {
     record CoreInput(InputArrival arrival, LeadInput input) implements LeadLoopMessage {}
 
     /**
-     * An input for the decision logic that is valid only during the leadership term of the given epoch. The main loop
-     * drops the input if that term has ended.
+     * Reports that topics have been read up to the end offsets that the leader asked for. The main loop passes
+     * {@code input} to the decision logic only if {@code epoch} is still this replica's leader epoch.
      */
     record CaughtUp(long epoch, LeadInput input) implements LeadLoopMessage {}
 
-    /** The newest record of a key of {@code commands.<cluster>}; null = tombstone. */
+    /**
+     * A component's command as read back from the topic {@code commands.<cluster>}. The leader compares it with its
+     * decisions to find the commands that it still has to send. A null value is a tombstone.
+     */
     @SuppressWarnings("ArrayRecordComponent") // equals() is never called on this record
     record CommandTail(String cluster, ComponentKey key, byte @Nullable [] value) implements LeadLoopMessage {}
 
     /**
-     * An application's newest cross-cluster links, or the newest peers to probe, in {@code commands.<cluster>}; null =
-     * tombstone.
+     * A networking record as read back from the topic {@code commands.<cluster>}, which shows the leader what has
+     * already been sent. It holds either an application's connections to Services in other clusters, or the addresses
+     * that the agent must probe. A null value is a tombstone.
      */
     @SuppressWarnings("ArrayRecordComponent") // equals() is never called on this record
     record LinkTail(String cluster, String key, byte @Nullable [] value) implements LeadLoopMessage {}
 
-    /** The newest record of a key of {@code placements}; null = tombstone. */
+    /**
+     * A component's record as read back from the topic {@code placements}. The leader compares it with its decisions to
+     * find the records that it still has to write. A null value is a tombstone.
+     */
     @SuppressWarnings("ArrayRecordComponent") // equals() is never called on this record
     record PlacementTail(ComponentKey key, byte @Nullable [] value) implements LeadLoopMessage {}
 

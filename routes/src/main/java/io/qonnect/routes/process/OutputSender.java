@@ -24,7 +24,10 @@ final class OutputSender {
     /** Maximum number of records in a batch. */
     private static final int MAX_BATCH_SIZE = 500;
 
-    /** Number of record keys that a standby replica checks for needed writes in one iteration of the main loop. */
+    /**
+     * Maximum number of record keys for which a standby compares the decisions with the output topics in one iteration
+     * of the main loop. A standby sends nothing, but comparing in advance leaves less to do when it becomes the leader.
+     */
     private static final int STANDBY_CHECKS = 200;
 
     /** Maximum number of batches in flight. */
@@ -121,7 +124,8 @@ final class OutputSender {
         }
         sending = true;
         while (now >= notBefore && listsInFlight < MAX_BATCHES_IN_FLIGHT) {
-            // cross-cluster links go first, so that pods find the Services that they call when they start
+            // Send the records that connect Services across clusters before the commands that start workloads, so that
+            // a starting pod finds the Services that it calls.
             List<OutputRecord> next = new ArrayList<>(links.next(MAX_BATCH_SIZE));
             next.addAll(reconciler.next(MAX_BATCH_SIZE));
             if (next.isEmpty()) {

@@ -11,7 +11,8 @@ import java.util.List;
  */
 final class ScoreSheetBatcher {
     /**
-     * A batch ends when no score sheet has arrived for this time, which covers two ticks of the Score stage's timers.
+     * A batch ends when no new scores have arrived for this time. The scoring tasks work off their backlog every 100
+     * ms, so a gap of more than two such intervals suggests that they have finished.
      */
     static final Duration QUIET = Duration.ofMillis(250);
 

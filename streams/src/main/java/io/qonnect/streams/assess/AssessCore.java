@@ -32,9 +32,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Aggregates cluster registrations and agent reports into cluster profiles. A profile is published whenever it differs
- * enough from the last published one. Times are {@link System#nanoTime} values. Heartbeats from before a restart count
- * as received at the restart. Does no I/O; not thread safe.
+ * The logic of the Assess stage, which summarises each cluster's readiness, capacity and metric values in a
+ * {@link ClusterProfile}. Its inputs are cluster registrations, agent reports and the topic {@code readings}. A profile
+ * is published whenever it differs enough from the last published one.
+ *
+ * <p>Parameters named {@code now} are {@link System#nanoTime} values. Heartbeats from before a restart count as
+ * received at the restart. Does no I/O; not thread safe.
  */
 public final class AssessCore {
 
@@ -42,9 +45,9 @@ public final class AssessCore {
     static final int MAX_NODES = 5_000;
 
     /**
-     * A cluster with more nodes than this is assessed once per tick instead of after every node report. A starting
-     * agent reports all its nodes, and each assessment reads all nodes. Assessing after every report would therefore
-     * delay the other clusters.
+     * Node count above which a cluster's {@link ClusterProfile} is rebuilt once per {@link #tick} instead of after
+     * every node report. A starting agent reports all its nodes, and each rebuild reads all nodes. Rebuilding after
+     * every report would take quadratic time and delay the other clusters.
      */
     static final int MANY_NODES = 100;
 
@@ -69,7 +72,10 @@ public final class AssessCore {
     private final ReadingStore readings = new ReadingStore();
     private final ServiceReadingSampler serviceReadings = new ServiceReadingSampler();
 
-    /** Wall-clock time of the last call of {@link #readings}. The intervals of readings use wall-clock time. */
+    /**
+     * Wall-clock time of the last call of {@link #readings}. It determines which time-limited values, such as hourly
+     * prices, are currently valid.
+     */
     private Instant wallTime = Instant.EPOCH;
 
     public AssessCore(AssessSettings settings) {
@@ -119,7 +125,11 @@ public final class AssessCore {
         }
     }
 
-    /** Handles a record of {@code clusters}. A tombstone removes the cluster from the registry. */
+    /**
+     * Registers or updates a cluster from a record of the topic {@code clusters}, and publishes its
+     * {@link ClusterProfile} if that has changed. A tombstone unregisters the cluster. An invalid record goes to the
+     * dead letter topic.
+     */
     public List<Effect> registration(IncomingRecord record, long now) {
         byte[] value = record.value();
         String key = record.keyText();
@@ -174,7 +184,11 @@ public final class AssessCore {
         return effects;
     }
 
-    /** Handles a record of a cluster's report topic. */
+    /**
+     * Applies an agent's heartbeat or node report to the state of its cluster, which may publish a new
+     * {@link ClusterProfile}. A tombstone for a node removes that node. An invalid report goes to the dead letter
+     * topic.
+     */
     public List<Effect> report(String cluster, IncomingRecord record, long now) {
         byte[] value = record.value();
         String key = record.keyText();
@@ -245,8 +259,9 @@ public final class AssessCore {
     }
 
     /**
-     * Applies new readings, and updates pre-announced values and expired readings for the given time. Called before
-     * each {@link #tick}.
+     * Applies new records of the topic {@code readings}, and marks the clusters whose metric values may have changed.
+     * The next {@link #tick} rebuilds their profiles. Must be called even without new records, because values expire
+     * and announced values take effect as time passes.
      */
     public List<Effect> readings(List<ReadingValidator.CheckedReading> records, Instant time) {
         wallTime = time;
@@ -276,8 +291,9 @@ public final class AssessCore {
     }
 
     /**
-     * Returns, for each pair of source and metric, whether the source is silent. A source is silent if it has no valid
-     * value for at least one of its subjects, such as a cluster.
+     * Returns which publishers of the topic {@code readings} have stopped delivering values. Each key is the list
+     * {@code [source, metric]}. Its value is true if at least one time series of that source and metric has no
+     * currently valid value.
      */
     public Map<List<String>, Boolean> silentSources() {
         return readings.all().stream()
@@ -291,7 +307,11 @@ public final class AssessCore {
         return ReadingMerger.of(ClusterProfileAssembler.of(state, settings, now), readings.all(), wallTime);
     }
 
-    /** Detects silent clusters and stale values, and forgets clusters that are long gone. Called periodically. */
+    /**
+     * Applies the timeouts and publishes the cluster profiles that have changed; called periodically. Clusters without
+     * recent heartbeats become not ready, and old measurements become stale. A cluster's state is deleted once it has
+     * been unregistered and without heartbeats for {@link #FORGOTTEN_AFTER}.
+     */
     public List<Effect> tick(long now) {
         Set<ClusterState> changed = new LinkedHashSet<>(silence.tick(now, clusters.values()));
         for (ClusterState state : clusters.values()) {
@@ -331,7 +351,8 @@ public final class AssessCore {
     }
 
     /**
-     * Assesses a cluster after a node report. The assessment of a cluster with many nodes is deferred to the next tick.
+     * Rebuilds a cluster's {@link ClusterProfile} after one of its nodes has changed. For a cluster with more than
+     * {@link #MANY_NODES} nodes, this is left to the next {@link #tick}.
      */
     private List<Effect> assessNode(ClusterState state, long now) {
         if (state.nodeCount() > MANY_NODES) {

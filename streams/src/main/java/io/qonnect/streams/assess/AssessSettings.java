@@ -14,12 +14,18 @@ import java.time.Duration;
 public record AssessSettings(Duration silentAfter, Duration staleAfter, double band) {
     private static final double BAND = 0.02;
 
-    /** Settings of profile {@code default}, for clusters connected over a wide area network. */
+    /**
+     * Returns the settings for {@code QONNECT_PROFILE=default}, whose timeouts suit clusters connected over a wide area
+     * network.
+     */
     public static AssessSettings defaults() {
         return new AssessSettings(Duration.ofSeconds(30), Duration.ofMinutes(5), BAND);
     }
 
-    /** Settings of profile {@code fast}, for a single site and for benchmarks. */
+    /**
+     * Returns the settings for {@code QONNECT_PROFILE=fast}, whose short heartbeat timeout suits a single site and
+     * benchmarks.
+     */
     public static AssessSettings fast() {
         return new AssessSettings(Duration.ofSeconds(5), Duration.ofMinutes(5), BAND);
     }

@@ -22,9 +22,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the metric values ({@link Fact}) of a cluster. A declared value takes precedence; otherwise a fact is the
- * mean over the usable nodes. If a node's value is invalid, or only some nodes report a value, the fact is Unknown and
- * names the offending node.
+ * Computes one value ({@link Fact}) per metric for a whole cluster. A value that the operator declared in the cluster's
+ * registration takes precedence. Otherwise, the value is the mean over the usable nodes. If a node's value is invalid,
+ * or only some nodes report a value, the result is Unknown and names the offending node.
  */
 final class ClusterMetricAggregator {
     static final String MEASURED = "measured";
@@ -39,7 +39,7 @@ final class ClusterMetricAggregator {
     /**
      * Creates an aggregator over the usable nodes of a cluster.
      *
-     * @param stale whether measured readings have expired
+     * @param stale whether the nodes' measurements are too old, so that values computed from them are marked as Stale
      */
     ClusterMetricAggregator(
             @Nullable ClusterRegistration registration, List<NodeReport> nodes, Capacity capacity, boolean stale) {
@@ -84,15 +84,17 @@ final class ClusterMetricAggregator {
 
     private @Nullable Fact latency(List<NodeReport> nodeReports) {
         if (nodeReports.isEmpty() && !nodes.isEmpty()) {
-            // a starting agent reports its nodes before its first latency measurement
+            // A starting agent reports its nodes before it has measured the latency. Marking the metric as unreported
+            // keeps its last known value in use for a while.
             unreportedMetrics.add(Metric.LATENCY.id());
         }
         return read(Metric.LATENCY, nodeReports);
     }
 
     /**
-     * Returns the node with the latest reading of a cluster-wide metric. Such a value is repeated in every node report,
-     * so after a change the nodes disagree until each has been reported again.
+     * Returns the node report with the newest measurement of a cluster-wide metric, such as latency, or an empty list
+     * if no node has the metric. The agent repeats such a value in every node report, so older reports may hold an
+     * outdated value.
      */
     private List<NodeReport> newest(Metric metric) {
         return nodes.stream()
@@ -161,7 +163,7 @@ final class ClusterMetricAggregator {
         return new Fact(mean(sum, reportingNodes), metric.unit(), state, source, oldest, problem);
     }
 
-    /** Returns why a reading is invalid; empty = the reading is valid. */
+    /** Returns why the value that a node reports for a metric is invalid, or an empty string if it is valid. */
     private static String problem(Metric metric, NodeReading reading) {
         return reading.value().isEmpty() || reading.unit().isEmpty()
                 ? "has no value or no unit"

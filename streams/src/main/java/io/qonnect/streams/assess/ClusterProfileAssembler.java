@@ -19,7 +19,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the profile of a cluster from its registration and node reports. Declared values win over reported ones. */
+/**
+ * Builds a {@link ClusterProfile}, the summary of a cluster's readiness, capacity, labels and metric values. Values
+ * that the operator set in the cluster's registration override those that its nodes report.
+ */
 final class ClusterProfileAssembler {
 
     private static final String NO_NODE =
@@ -98,8 +101,12 @@ final class ClusterProfileAssembler {
     }
 
     /**
-     * Returns the last published metric values that came from nodes, for a cluster that has no usable node now. Values
-     * without a time of observation, such as node sizes, do not expire.
+     * Returns the metric values to keep while a cluster has no usable node: those in its last published profile that
+     * came from nodes.
+     *
+     * @param sent the last published profile
+     * @param measuredAreStale whether to drop measurements because they are too old. Values without a timestamp, such
+     *     as node sizes, are kept regardless
      */
     private static Map<String, Fact> retainedNodeFacts(ClusterProfile sent, boolean measuredAreStale) {
         Map<String, Fact> known = new TreeMap<>(sent.facts());
@@ -112,7 +119,10 @@ final class ClusterProfileAssembler {
         return known;
     }
 
-    /** Returns the last valid values of the metrics that some node does not report now. */
+    /**
+     * Returns the last published values of the metrics that some node does not report now, so that
+     * {@link RetainedNodeValues} can bridge the gap. Only fresh values that came from nodes are returned.
+     */
     private static Map<String, Fact> lastFacts(@Nullable ClusterProfile sent, Set<String> unreportedMetrics) {
         Map<String, Fact> last = new TreeMap<>();
         if (sent != null) {
@@ -127,8 +137,8 @@ final class ClusterProfileAssembler {
     }
 
     /**
-     * Returns the previously published labels that some nodes lack now. A label is left out if any node has a different
-     * value for that label.
+     * Returns the previously published labels that some nodes lack now, so that {@link RetainedNodeValues} can keep
+     * them while a new node is being labelled. A label for which any node has a different value is left out.
      */
     private static Map<String, String> lastLabels(
             Map<String, String> before, List<NodeReport> counted, Map<String, String> common) {

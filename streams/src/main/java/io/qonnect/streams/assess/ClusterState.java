@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The state of one cluster in the Assess stage. Times are {@link System#nanoTime} values of this process. */
+/**
+ * What {@link AssessCore} knows about one cluster: its registration, nodes, last heartbeat and last published
+ * {@link ClusterProfile}. Times are {@link System#nanoTime} values of this process.
+ */
 final class ClusterState {
     /** A node report with its time of arrival. */
     private record ReceivedNodeReport(Report report, NodeReport node, long at) {}
@@ -35,7 +38,10 @@ final class ClusterState {
     /** Why the cluster was not ready before a restart; null = it was ready, or has sent a heartbeat since. */
     private @Nullable String restoredReason;
 
-    /** Time since which the cluster has been both unregistered and silent; null = it is registered or live. */
+    /**
+     * Time since which the cluster has been unregistered and has sent no heartbeats; null = it is registered or sends
+     * heartbeats.
+     */
     private @Nullable Long goneSince;
 
     private boolean stale;
@@ -48,12 +54,12 @@ final class ClusterState {
     private @Nullable ClusterProfile lastPublished;
     private Map<String, String> publishedNodeLabels = Map.of();
 
-    /** Whether node reports arrived after the last assessment. */
+    /** Whether nodes or metric values may have changed since the cluster's {@link ClusterProfile} was last built. */
     private boolean needsAssessment;
 
     /**
-     * Time since which the cluster has had more free capacity than its last published profile shows; null = it has no
-     * more than the profile shows.
+     * When the cluster's free capacity rose above the amount in {@link #lastPublished}; null = it is not above that
+     * amount. Used to publish a small increase only after it has persisted.
      */
     private @Nullable Long moreFreeSince;
 
@@ -93,7 +99,11 @@ final class ClusterState {
         return sequence;
     }
 
-    /** Records a heartbeat. Returns whether the heartbeat changed the cluster's state. */
+    /**
+     * Records a heartbeat, and returns whether the cluster's {@link ClusterProfile} must be rebuilt. This is the case
+     * for the first heartbeat, after a heartbeat timeout, after a restart of the agent, and when the API server has
+     * become reachable or unreachable.
+     */
     boolean recordHeartbeat(Report report, Heartbeat heartbeat, long now) {
         Report before = heartbeatReport;
         Heartbeat last = before == null ? null : before.heartbeat();
@@ -146,8 +156,8 @@ final class ClusterState {
     }
 
     /**
-     * Drops the nodes that were removed while no agent was running, and returns their names. The heartbeats of the new
-     * agent reveal these nodes, because that agent has not reported them.
+     * Drops the nodes that were deleted while the cluster's agent was down, and returns their names. A restarted agent
+     * reports all existing nodes, so a node that only its previous run reported no longer exists.
      */
     List<String> dropDeparted(Report heartbeat) {
         List<String> gone = departed.onHeartbeat(
@@ -172,7 +182,7 @@ final class ClusterState {
         return nodes.values().stream().map(ReceivedNodeReport::node).toList();
     }
 
-    /** Whether a heartbeat arrived and the cluster is not silent. */
+    /** Whether the cluster has sent a heartbeat, and has not been marked as timed out since. */
     boolean isLive() {
         return heartbeatReport != null && !silent;
     }
@@ -191,9 +201,9 @@ final class ClusterState {
     }
 
     /**
-     * Whether the cluster can be forgotten. This is so if the cluster has been unregistered and silent for longer than
-     * the limit, or if it left without ever sending a report. Must be called periodically, because the call also starts
-     * the timer for that limit.
+     * Whether the state of this cluster can be deleted. An unregistered cluster qualifies once it has sent no
+     * heartbeats for longer than {@code limit}. It qualifies at once if it was removed before its agent reported
+     * anything. Must be called periodically, because the call also starts the timer for {@code limit}.
      */
     boolean isGone(long now, Duration limit) {
         Long since = goneSince;
@@ -306,7 +316,7 @@ final class ClusterState {
         return since != null && hasElapsed(since, now, ProfileChangeFilter.SMALL_INCREASE_DELAY);
     }
 
-    /** Defers the assessment to the next tick. */
+    /** Makes the next {@link AssessCore#tick} rebuild the cluster's {@link ClusterProfile}. */
     void assessLater() {
         needsAssessment = true;
     }
@@ -316,8 +326,9 @@ final class ClusterState {
     }
 
     /**
-     * Whether the cluster must be assessed again because of new node reports, lasting free capacity, or expired metric
-     * values or labels. Stale measured values are checked separately.
+     * Whether the cluster's {@link ClusterProfile} must be rebuilt now. This is the case after {@link #assessLater},
+     * when a small increase of free capacity has persisted long enough to be published, and when one of the
+     * {@link RetainedNodeValues} has expired.
      */
     boolean isDue(long now) {
         return needsAssessment

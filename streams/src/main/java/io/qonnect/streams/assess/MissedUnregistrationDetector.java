@@ -5,9 +5,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Tracks the clusters that are known only from the restored state. If a cluster was removed while the Assess stage was
- * down, its tombstone may have been compacted away. The restored clusters are therefore compared once with the topic
- * {@code clusters} after each start.
+ * Finds clusters that were unregistered while this process was down. Their tombstones in the topic {@code clusters} may
+ * have been compacted away before they were read. After each start, the clusters in the state store are therefore
+ * compared once with the contents of that topic.
  */
 final class MissedUnregistrationDetector {
     /** State key for the offset of the last registration that was read. */
@@ -29,16 +29,16 @@ final class MissedUnregistrationDetector {
     }
 
     /**
-     * Whether a record is newer than all registrations that were read before this start. A record may be old, because
-     * the records since the last commit are read again after a restart.
+     * Whether the record at this offset of {@code clusters} is processed for the first time. After a restart, the
+     * records since the last commit are read again, and must not emit their events twice.
      */
     boolean isNew(long offset) {
         return offset > restored;
     }
 
     /**
-     * Records that a registration was read. Its cluster is thereby up to date, and is left out of the comparison with
-     * the topic after the start.
+     * Notes that a cluster's record in {@code clusters} was read, and returns the effect that stores its offset. The
+     * cluster's registration is now up to date, so {@link #takeUnregistered} will not return the cluster.
      */
     Effect read(String cluster, long offset) {
         names.remove(cluster);

@@ -15,12 +15,16 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a cluster profile differs enough from the last published one to be published. Sequence numbers and
- * times of observation are ignored. A measurement or reading must change by more than a relative threshold, the band.
- * Any other change counts.
+ * Decides whether a {@link ClusterProfile} has changed enough to be published, so that noise does not cause
+ * applications to be scored again.
  *
- * <p>For capacity, the band is a share of the allocatable amount, but at most {@link #SMALL}. A change from or to zero
- * free capacity always counts. An increase within the band counts once it has lasted for {@link #SMALL_INCREASE_DELAY}.
+ * <p>A value that nodes measure or that comes from the topic {@code readings} must change by more than the fraction
+ * {@code band}, such as 2 %. Capacity must change by more than that fraction of the allocatable amount, or by more than
+ * {@link #SMALL}. A change from or to zero free capacity always counts. Any other change counts too, except for new
+ * sequence numbers and timestamps.
+ *
+ * <p>{@link AssessCore} also publishes a smaller increase of free capacity once it has lasted for
+ * {@link #SMALL_INCREASE_DELAY}.
  */
 final class ProfileChangeFilter {
     /** Upper limit for an ignored capacity change: 50 millicores, 64 MiB of memory, 256 MiB of storage, 4 pods. */
@@ -32,7 +36,10 @@ final class ProfileChangeFilter {
      */
     static final Duration SMALL_INCREASE_DELAY = Duration.ofSeconds(5);
 
-    /** A reading whose value has not changed is published again after this time, so that users see its true age. */
+    /**
+     * An unchanged value from the topic {@code readings} is published again once its timestamp has advanced by more
+     * than this time. Otherwise, the value would look outdated to users.
+     */
     private static final Duration REPUBLISH_AFTER = Duration.ofMinutes(1);
 
     private final double band;
@@ -95,9 +102,9 @@ final class ProfileChangeFilter {
     }
 
     /**
-     * Whether the trend of a reading has changed enough to be published. For a forecast based on the past week, only
-     * the times of the steps are compared, because the values of the steps shift with every change of the current
-     * value.
+     * Whether a metric's recent range or expected future values have changed enough to be published. Forecast values
+     * shift with every change of the current value, so only their times are compared. Values that the source announced
+     * in advance are compared exactly.
      */
     private boolean hasTrendChanged(String metric, @Nullable ValueTrend before, @Nullable ValueTrend now) {
         if (before == null || now == null) {

@@ -12,9 +12,11 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
 /**
- * Adds readings to a cluster profile. A declared value takes precedence over a reading, and a reading takes precedence
- * over the values that nodes report. Several readings of one metric are ranked first by validity, then by the narrowest
- * subject, then by source name in alphabetical order.
+ * Adds the values from the topic {@code readings}, such as electricity prices, to a {@link ClusterProfile}. They
+ * override values that nodes report, but not values that the operator declared in the cluster's registration.
+ *
+ * <p>If several time series supply the same metric, a fresh value wins over a stale or unknown one. Next, the series
+ * that selects the cluster most specifically wins. The alphabetically first source name breaks any remaining tie.
  */
 final class ReadingMerger {
 

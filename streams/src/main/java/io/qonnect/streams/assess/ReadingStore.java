@@ -28,9 +28,12 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Holds the time series of all cluster readings. Changed series are stored every few seconds, together with the current
- * offset in {@code readings}. After a restart, the topic is read again from that offset. The state keys contain no
- * slash, so that older versions of Streams ignore them.
+ * Holds the time series of cluster metrics, such as electricity prices, that arrive in the topic {@code readings}.
+ * Changed series are written to the state store every few seconds, together with the offset from which to resume after
+ * a restart.
+ *
+ * <p>The state keys contain no slash. Earlier releases ignore such keys, so they can still read the store after a
+ * downgrade.
  */
 final class ReadingStore {
 
@@ -72,8 +75,12 @@ final class ReadingStore {
     }
 
     /**
-     * Applies a record to its series; returns an event if the record is refused. Readings of components are checked and
-     * passed to {@code ofComponent}, but not stored.
+     * Adds a record of the topic {@code readings} to its time series. The result is empty, except that a refused record
+     * may yield a warning event.
+     *
+     * @param isMember whether a cluster name is registered; values for other clusters are refused
+     * @param ofComponent receives the records that measure an application's component instead of a cluster; these are
+     *     not stored here
      */
     List<Effect> add(
             ReadingValidator.CheckedReading record, Predicate<String> isMember, Consumer<Reading> ofComponent) {
@@ -155,7 +162,7 @@ final class ReadingStore {
         }
     }
 
-    /** Removes the series whose subject is the given cluster. */
+    /** Removes the time series that refer to a cluster by name. Called when the cluster is unregistered. */
     void forget(String cluster) {
         series.entrySet().stream()
                 .filter(one -> cluster.equals(one.getValue().subject().cluster()))

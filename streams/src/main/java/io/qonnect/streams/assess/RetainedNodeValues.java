@@ -5,8 +5,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Keeps a cluster's last values valid for {@link #RETENTION} while some node does not report them. A new node can be
- * labelled only after it has joined, and its missing labels must not make components move away in the meantime.
+ * Keeps a cluster's previous labels or metric values for {@link #RETENTION} when one of its nodes lacks them. For
+ * example, a cluster has a label only if all its nodes have it, but a new node may be labelled only after it has
+ * joined. Without this grace period, components that require the label would move away.
  *
  * @param <V> type of the values
  */

@@ -13,8 +13,9 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Downsamples the service-level measurements of components for the leader. Only the best value of each interval is
- * sent, because the leader only needs to know whether a service level was met at any time.
+ * Reduces the service-level measurements of a component, such as its response time, to one per {@link #INTERVAL} before
+ * they are sent to the leader. Only the lowest (best) value is sent, because the leader only needs to know whether the
+ * target was met at any time.
  */
 final class ServiceReadingSampler {
 
@@ -24,9 +25,10 @@ final class ServiceReadingSampler {
     private record Key(ReadingSubject subject, String metric) {}
 
     /**
-     * The state of a series since its last reading was sent to the leader.
+     * The sampling state of one metric of one component.
      *
-     * @param best the lowest of the values that were skipped after that reading
+     * @param at when a value was last sent to the leader
+     * @param best the lowest value that has arrived since then; infinite if there is none
      */
     private record SeriesState(Instant at, double best) {}
 

@@ -20,7 +20,7 @@ final class SilentClusterDetector {
         this.limit = limit;
     }
 
-    /** Returns the clusters that became silent with this tick. */
+    /** Marks and returns the clusters whose heartbeats have timed out since the previous call. */
     List<ClusterState> tick(long now, Collection<ClusterState> clusters) {
         boolean wasPaused = ticked && now - lastTick > limit.toNanos() / 2;
         ticked = true;
@@ -30,8 +30,8 @@ final class SilentClusterDetector {
             live.forEach(state -> state.restartTimeout(now));
             return List.of();
         }
-        // accept "nearly overdue", because clusters send heartbeats at different times: in a common outage, one cluster
-        // becomes overdue shortly before the others
+        // If all clusters stop sending at once, the fault is probably on this side, so the timeout is extended. "Nearly
+        // overdue" is enough, because heartbeats are staggered and one cluster always times out first.
         boolean all = live.size() > 1 && live.stream().allMatch(state -> state.isNearlyOverdue(now, limit));
         Duration effectiveLimit = all ? limit.multipliedBy(ALL_SILENT_FACTOR) : limit;
         List<ClusterState> overdue = live.stream()

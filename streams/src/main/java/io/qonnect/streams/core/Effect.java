@@ -31,10 +31,11 @@ public sealed interface Effect {
     record Unpublish(String key) implements Effect {}
 
     /**
-     * Writes an application version to {@code versions}.
+     * Writes an accepted application spec to the compacted topic {@code versions}, which keeps the last few specs of
+     * each application.
      *
-     * @param key record key in that topic, reused for later versions
-     * @param wish the version; null = write a tombstone
+     * @param key record key, {@code namespace/name/slot}. A later version reuses the key of the oldest
+     * @param wish the spec to archive; null = write a tombstone
      */
     record Archive(String key, @Nullable Wish wish) implements Effect {}
 
@@ -47,7 +48,7 @@ public sealed interface Effect {
      */
     record ArchiveStored(String key, String kept) implements Effect {}
 
-    /** Writes a tenant to {@code tenants}. */
+    /** Writes the accepted limits of a namespace, such as its quota, to the topic {@code tenants}. */
     record PublishTenant(Tenant tenant) implements Effect {}
 
     /** Writes a dead letter to the dead letter topic of the record's source topic. */

@@ -64,7 +64,7 @@ public final class IncomingRecord {
         return change;
     }
 
-    /** Returns the record's timestamp, as its source node extracts it; null = not known. */
+    /** Returns the timestamp that the Kafka Streams timestamp extractor assigned to the record; null = not known. */
     public @Nullable Instant at() {
         return at;
     }

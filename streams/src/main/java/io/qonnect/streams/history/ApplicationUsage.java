@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The last known components of one application, and their consumption since the application's last total was written to
- * {@code history}.
+ * Accumulates the estimated cost, energy and carbon of one application's components until the total is written to the
+ * topic {@code history}.
  */
 final class ApplicationUsage {
     /**

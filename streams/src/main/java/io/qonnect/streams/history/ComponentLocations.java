@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param first the cluster in which the component was first placed, which is the baseline for savings
  * @param home the cluster in which the component runs; during a move, the cluster that it leaves
- * @param movingSince when the component got a second copy; null = there is no second copy
+ * @param movingSince since when the component has been in more than one cluster; null = it is in only one
  */
 record ComponentLocations(
         String first, String home, @Nullable Instant movingSince) {
@@ -19,7 +19,13 @@ record ComponentLocations(
         return new ComponentLocations(cluster, cluster, null);
     }
 
-    /** Returns the location updated to the clusters that now host the component. There must be at least one. */
+    /**
+     * Returns the location after a change of the clusters that host the component. {@code home} changes only once the
+     * component has left that cluster, which ends a move.
+     *
+     * @param clusters the clusters that host the component now; must not be empty
+     * @param at time of the change
+     */
     ComponentLocations with(Set<String> clusters, Instant at) {
         Instant since = movingSince == null ? at : movingSince;
         return new ComponentLocations(

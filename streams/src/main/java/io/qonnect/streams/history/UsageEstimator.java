@@ -26,9 +26,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Estimates what the applications of one Score task consume, and what they would have consumed if each component had
- * stayed where it was first placed. Cluster values, such as prices, are sampled; the times at which copies start and
- * end are exact. Does no I/O; not thread safe.
+ * Estimates the cost, energy and carbon of the applications of one stream task, for the topic {@code history}. To show
+ * savings, it also estimates what they would have consumed if each component had stayed in its first cluster. Cluster
+ * values, such as prices, are sampled periodically. A change of a component's clusters is counted as soon as it is
+ * read. Does no I/O; not thread safe.
  */
 public final class UsageEstimator {
     public static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(5);
@@ -36,8 +37,8 @@ public final class UsageEstimator {
     private static final Duration PERIOD = Duration.ofMinutes(5);
 
     /**
-     * Longest gap between samples, such as a restart, whose usage is still counted. The gap is counted with the values
-     * that are sampled after it.
+     * Longest gap between two samples, caused for example by a restart, for which consumption is still estimated. The
+     * estimate uses the prices and other values at the end of the gap. A longer gap is left out of the totals.
      */
     private static final Duration MAX_PAUSE = Duration.ofMinutes(15);
 
@@ -76,9 +77,9 @@ public final class UsageEstimator {
     }
 
     /**
-     * Starts to track the usage of all applications, after all stored values were restored. The stored locations are
-     * updated to the current placements, because an older release of Streams may have run in between. Such a release
-     * stores no locations, even when components move or are deleted.
+     * Starts to track all applications; call this after all stored values were restored. The restored component
+     * locations are first corrected to match {@link ScoreCore}. They can be outdated after a temporary downgrade to a
+     * release that did not maintain them.
      */
     public List<Effect> start(Instant now) {
         Instant from = isLongPause(written, now) ? now : written;
@@ -142,7 +143,11 @@ public final class UsageEstimator {
         return records(totals, until);
     }
 
-    /** Updates an application's usage record to match its spec and placements. Returns whether a move ended. */
+    /**
+     * Updates {@code account} with the application's current components and the clusters that host them. Adds the
+     * resulting state store writes, and a history record for each finished move, to {@code effects}. Returns whether a
+     * move has finished.
+     */
     private boolean updateUsage(
             AppKey application,
             ApplicationUsage account,
@@ -188,8 +193,8 @@ public final class UsageEstimator {
     }
 
     /**
-     * Returns the cluster that a moving component leaves. Needed when a component is already moving at the time the
-     * estimator first sees it.
+     * Guesses in which of its clusters a component ran first, because it may already be moving when the estimator first
+     * sees it. Returns a cluster in which the component is serving, or else the alphabetically first cluster.
      */
     private static String oldest(Set<String> clusters, @Nullable Placement placement) {
         return copies(placement)

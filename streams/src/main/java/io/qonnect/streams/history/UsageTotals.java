@@ -53,9 +53,12 @@ final class UsageTotals {
     }
 
     /**
-     * Makes an estimate comparable with {@code home}, the estimate for the component's current cluster. Money, energy
-     * and carbon are handled separately: a quantity is dropped if {@code home} lacks it, and is taken from
-     * {@code instead} if only {@code amounts} lacks it.
+     * Restricts an estimate to the quantities (money, energy, carbon) that are known for the component's current
+     * cluster, so that missing data does not appear as a saving or a loss.
+     *
+     * @param amounts the estimate for another cluster
+     * @param home the estimate for the current cluster; quantities that it lacks are dropped
+     * @param instead supplies the quantities that {@code home} has but {@code amounts} lacks
      */
     private static EstimatedConsumption comparable(
             EstimatedConsumption amounts, EstimatedConsumption home, EstimatedConsumption instead) {

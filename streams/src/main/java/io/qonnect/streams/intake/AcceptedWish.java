@@ -8,13 +8,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data that the Intake stage keeps in memory about an application's current version.
+ * A summary of an application's last accepted spec, kept in memory to check later updates against it.
  *
- * @param generation offset of the version in the topic {@code specs}
- * @param hash hash of the version
- * @param kept state key of the version
- * @param owner the application's only writer; null = there is no owner, or the version is a deletion
- * @param usage the version's share of its tenant's quota
+ * @param generation offset of the spec in the topic {@code specs}
+ * @param hash hash of the spec, used to detect updates that change nothing
+ * @param kept key of the full {@link Wish} in the state store
+ * @param owner the cluster that manages the application as a Kubernetes resource and alone may change it; null = there
+ *     is none, or the application is deleted
+ * @param usage how much of its namespace's quota the application uses
  */
 record AcceptedWish(
         long generation, String hash, String kept, @Nullable String owner, QuotaUsage usage) {

@@ -43,9 +43,9 @@ import org.jspecify.annotations.Nullable;
 public final class IntakeCore {
 
     /**
-     * Prefix of the state keys of application versions, followed by application and generation. The generation in the
-     * key keeps an old version from overwriting a newer one. A disconnected instance can still write an old version
-     * after its successor has written a newer one.
+     * Prefix of the state store keys of accepted application specs: {@code wish/namespace/name/generation}. An instance
+     * that has lost its task without noticing may still write an old spec to the changelog. The generation in the key
+     * keeps that write from overwriting a newer spec.
      */
     public static final String WISH = "wish/";
 
@@ -92,15 +92,19 @@ public final class IntakeCore {
     }
 
     /**
-     * Returns the application of a stored version, given its state key without {@link #WISH}. Keys written by earlier
-     * releases have no generation.
+     * Extracts {@code namespace/name} from a state store key whose prefix {@link #WISH} has been removed. For example,
+     * {@code shop/web/42} gives {@code shop/web}. Keys written by earlier releases lack the last segment, and are
+     * returned unchanged.
      */
     public static String applicationOf(String kept) {
         int end = kept.indexOf('/', kept.indexOf('/') + 1);
         return end < 0 ? kept : kept.substring(0, end);
     }
 
-    /** Handles a record of the topic {@code specs}. */
+    /**
+     * Validates a record of the topic {@code specs}, and returns the effects that accept or refuse it. The record holds
+     * an application, the deletion of an application, or the limits of a namespace ({@link Tenant}).
+     */
     public List<Effect> spec(IncomingRecord record) {
         byte[] value = record.value();
         if (value == null) {
@@ -131,12 +135,16 @@ public final class IntakeCore {
     }
 
     /**
-     * Handles an application that was parsed without errors. {@code problems} holds any other problems of its record.
+     * Accepts or refuses an application that was parsed without errors. Checks that it stays within its namespace's
+     * limits, and that none of its Kubernetes objects belongs to another application.
+     *
+     * @param problems problems already found in the record, such as a wrong key; any problem refuses the record
      */
     private List<Effect> application(IncomingRecord record, Application application, List<Problem> problems) {
         AppKey key = application.key();
         if (tenants.isSetSince(key.namespace(), record.offset())) {
-            // reprocessed after a restart: the record was already checked against the tenant limits that applied then
+            // The namespace's limits come from a later offset, so this record is being read again after a restart. It
+            // was already checked against the limits of its time.
             return List.of();
         }
         Optional<Tenant> tenant = tenants.of(key.namespace());
@@ -146,8 +154,8 @@ public final class IntakeCore {
                         .orElse(application)
                         .wish(record.offset()));
         if (isSuperseded(key, record.offset())) {
-            // reprocessed after a restart: skip the checks, as the owners of the application's Kubernetes objects may
-            // have changed since
+            // A later spec is already accepted, so this record is being read again after a restart. Do not check it
+            // again, because its Kubernetes objects may belong to other applications by now.
             return versions.rearchive(wish);
         }
         List<Problem> conflicts = new ArrayList<>(ownership.conflicts(key, application.spec()));
@@ -167,7 +175,8 @@ public final class IntakeCore {
             return effects;
         }
         if (refusals.has(key, record.offset())) {
-            // reprocessed after a restart: the record was refused the first time, because of another application
+            // This record is being read again after a restart, and was refused the first time. It must stay refused,
+            // even though the objects or the quota that it needs are free now.
             return List.of();
         }
         return accept(record, wish);
@@ -182,7 +191,10 @@ public final class IntakeCore {
                 .reduce(QuotaUsage.NONE, QuotaUsage::plus);
     }
 
-    /** Publishes every tenant again. Called at the start and periodically. */
+    /**
+     * Writes the limits of every namespace to the topic {@code tenants} again, in case an earlier write was lost.
+     * Called at the start and periodically.
+     */
     public List<Effect> publishTenants() {
         return tenants.publishAll();
     }
@@ -253,8 +265,8 @@ public final class IntakeCore {
             String what = wish.deleted() ? " is deleted already." : " is unchanged.";
             return List.of(newEvent(Severity.Normal, EventReasons.SPEC_UNCHANGED, key, key + what));
         }
-        // check the generation last, so that an update with an expected generation that is sent twice counts as
-        // unchanged, not as a conflict
+        // Check the expected generation (the optimistic lock) last. A client that retries a successful update then gets
+        // "unchanged" from the check above instead of a conflict.
         Optional<Problem> unmet = GenerationCheck.problem(record.change().expected(), key, before);
         if (unmet.isPresent()) {
             return RejectedRecordReporter.of(record, key, List.of(unmet.get()));
@@ -279,15 +291,17 @@ public final class IntakeCore {
                 now, key -> !accepted.containsKey(key) || accepted.get(key).deleted());
     }
 
-    /** Returns the highest accepted generation; -1 = none. */
+    /** Returns the offset in the topic {@code specs} of the newest accepted record; -1 = none was accepted. */
     public long newest() {
         return Math.max(newest, tenants.newest());
     }
 
     /**
-     * Returns a warning if the topic {@code specs} ends before a generation that was already accepted. Generations are
-     * offsets, so such a topic was recreated or truncated, and its new records would be mistaken for old ones.
-     * {@code generation} is the newest generation at the time when the end offset was requested.
+     * Returns a warning event if the topic {@code specs} was recreated or truncated. Offsets in that topic serve as
+     * version numbers, so new specs would then be ignored as outdated.
+     *
+     * @param offset the end offset of the topic
+     * @param generation the highest accepted offset at the time when the end offset was requested
      */
     public List<Effect> checkInboxEnd(long offset, long generation) {
         return offset > generation

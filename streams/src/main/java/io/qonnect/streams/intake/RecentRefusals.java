@@ -8,9 +8,9 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * The latest application versions that were refused because other applications owned their objects or used up the
- * quota. After a crash, such a version may be reprocessed when the objects or the quota are free again, and must still
- * be refused.
+ * Remembers the latest records of {@code specs} that were refused because they exceeded their namespace's limits or
+ * claimed another application's Kubernetes objects. After a crash, such a record may be read again when the quota or
+ * the objects are free. It must still be refused, because its author has been told so.
  */
 final class RecentRefusals {
     /** Prefix of the state keys of refusals, followed by the offset. The value is the application. */

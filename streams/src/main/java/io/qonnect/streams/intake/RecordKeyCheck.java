@@ -26,8 +26,8 @@ final class RecordKeyCheck {
     }
 
     /**
-     * Whether the application's name equals its namespace. Only such an application may use its bare name as the key of
-     * a record, including a tombstone.
+     * Whether the application's name equals its namespace. Only then may the record key omit the namespace: the key
+     * {@code shop} stands for {@code shop/shop}.
      */
     private static boolean isNamedAsItsNamespace(AppKey application) {
         return application.namespace().equals(application.name());

@@ -12,17 +12,23 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The tenants that the Intake stage has accepted. */
+/**
+ * Holds the current {@link Tenant} of each namespace, which limits the clusters, host names and resources that its
+ * applications may use.
+ */
 final class TenantDirectory {
     /**
-     * Prefix of the state keys of tenants, followed by namespace and generation. The generation in the key keeps a
-     * disconnected instance from overwriting a newer tenant with an old one, as for {@link IntakeCore#WISH}.
+     * Prefix of the state store keys of tenants: {@code tenant/namespace/generation}. The generation in the key keeps a
+     * late write by the task's previous owner from overwriting newer limits, as for {@link IntakeCore#WISH}.
      */
     static final String KEY = "tenant/";
 
     private final Map<String, Tenant> tenants = new TreeMap<>();
 
-    /** Restores a tenant. Returns the state key of an older version that is no longer needed. */
+    /**
+     * Adds a tenant to the directory, unless a newer version of it is already there. If there are two versions, returns
+     * the state store key of the older one, which the caller should delete.
+     */
     Optional<String> restore(Tenant tenant) {
         Tenant other = tenants.get(tenant.namespace());
         if (other != null && other.generation() > tenant.generation()) {
@@ -40,13 +46,16 @@ final class TenantDirectory {
         return Optional.ofNullable(tenants.get(namespace)).filter(tenant -> !tenant.deleted());
     }
 
-    /** Whether the tenant of a namespace was set by a record at or after an offset. */
+    /**
+     * Whether a namespace's current limits come from the given offset of {@code specs} or a later one. If so, the
+     * record at that offset has been processed before.
+     */
     boolean isSetSince(String namespace, long offset) {
         Tenant tenant = tenants.get(namespace);
         return tenant != null && tenant.generation() >= offset;
     }
 
-    /** Returns the highest generation; -1 = none. */
+    /** Returns the offset in the topic {@code specs} of the newest accepted tenant; -1 = there is none. */
     long newest() {
         return tenants.values().stream().mapToLong(Tenant::generation).max().orElse(-1);
     }

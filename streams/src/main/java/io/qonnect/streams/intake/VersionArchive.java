@@ -17,11 +17,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Assigns the versions of each application to slots: reusable {@link VersionTopicKeys} in the topic {@code versions}.
- * This class keeps only the generation in each slot; the contents are only in the topic.
+ * Keeps the last few specs of each application in the compacted topic {@code versions}. Each application has a fixed
+ * number of record keys, called slots (see {@link VersionTopicKeys}). When all are in use, a new spec takes the slot of
+ * the oldest, which compaction then removes. This class remembers only which version is in which slot.
  */
 final class VersionArchive {
-    /** Prefix of the state keys, followed by the application. */
+    /**
+     * Prefix of the state store keys under which each application's {@link Slots} are stored:
+     * {@code versions/namespace/name}.
+     */
     static final String KEY = "versions/";
 
     /**
@@ -34,7 +38,10 @@ final class VersionArchive {
 
     private final Map<AppKey, Slots> applications = new HashMap<>();
 
-    /** Applications whose archived versions were cleared by the last {@link #expire}. */
+    /**
+     * Applications for which the last call of {@link #expire} wrote tombstones. The next call removes them from the
+     * state store.
+     */
     private final Set<AppKey> cleared = new HashSet<>();
 
     void restore(String key, Slots slots) {
@@ -93,8 +100,8 @@ final class VersionArchive {
     }
 
     /**
-     * Writes tombstones for the archived versions of applications that were deleted long ago. Their slots stay in the
-     * state store until the next call, so that the tombstones are written again if a crash loses them.
+     * Writes tombstones to the topic {@code versions} for applications that were deleted long ago. Their {@link Slots}
+     * stay in the state store until the next call, so that the tombstones are written again if a crash loses them.
      */
     List<Effect> expire(Instant now, Predicate<AppKey> deleted) {
         List<Effect> effects = new ArrayList<>();

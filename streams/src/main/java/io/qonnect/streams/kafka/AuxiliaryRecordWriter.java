@@ -38,8 +38,8 @@ final class AuxiliaryRecordWriter implements AutoCloseable {
     private static final Duration DELAY = Duration.ofMillis(50);
 
     /**
-     * Number of the attempt at which the writer first creates the topic. Creating the topic earlier would be needless:
-     * if the producer merely lacks the metadata of an existing topic, the second attempt succeeds.
+     * The send attempt before which the writer creates the record's topic, in case it is missing. The first attempt may
+     * fail merely because the producer has no metadata for the topic yet, so the writer retries once before that.
      */
     private static final int ATTEMPTS_BEFORE_TOPIC_CREATION = 3;
 
@@ -47,7 +47,10 @@ final class AuxiliaryRecordWriter implements AutoCloseable {
 
     private static final Duration REFUSAL_REPEATED_AFTER = Duration.ofHours(1);
 
-    /** How long a commit waits until the auxiliary records caused by the committed records are written. */
+    /**
+     * Longest time for which an offset commit waits in {@link #awaitPending} for this writer's records to be
+     * acknowledged.
+     */
     private static final Duration SETTLE_TIMEOUT = Duration.ofMillis(500);
 
     private final Producer<byte[], byte[]> producer;
@@ -71,7 +74,10 @@ final class AuxiliaryRecordWriter implements AutoCloseable {
     private long pendingRecords;
     private long waitingBytes;
 
-    /** Whether a commit has timed out waiting for auxiliary records. Reset when none is pending any more. */
+    /**
+     * Whether {@link #awaitPending} has timed out. While this is set, offset commits do not wait for this writer. Reset
+     * when no record is pending any more.
+     */
     private boolean stuck;
 
     /**

@@ -28,7 +28,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Executes each {@link Effect} that a stage requests, within one stream task. */
+/**
+ * Performs the writes that the I/O-free logic of a Kafka Streams task requests. Each {@link Effect} becomes a write to
+ * the task's state store or a record forwarded to a sink node.
+ */
 public final class EffectRunner {
     private static final Logger LOG = LoggerFactory.getLogger(EffectRunner.class);
 
@@ -104,12 +107,18 @@ public final class EffectRunner {
                 Instant.ofEpochMilli(record.timestamp()));
     }
 
-    /** Executes the effects of a record. An exception in {@code core} skips only this record and writes an event. */
+    /**
+     * Calls {@code core} to process a record, and executes the effects that it returns. If {@code core} throws, the
+     * record is skipped and a warning event is written, so that one record cannot stop the task.
+     */
     public void run(IncomingRecord record, @Nullable String trace, Supplier<List<Effect>> core) {
         run(guarded("The record in " + record.place(), core), trace);
     }
 
-    /** Like {@link #run(IncomingRecord, String, Supplier)}, with a span for a record that has an effect. */
+    /**
+     * Like {@link #run(IncomingRecord, String, Supplier)}, but also records a tracing span named {@code span}. No span
+     * is recorded if {@code core} returns no effects.
+     */
     public void runInSpan(String span, IncomingRecord record, @Nullable String trace, Supplier<List<Effect>> core) {
         Instant startedAt = Instant.now();
         List<Effect> effects = guarded("The record in " + record.place(), core);
@@ -118,7 +127,10 @@ public final class EffectRunner {
         }
     }
 
-    /** Executes the effects of a timer. An exception in {@code core} skips only this run and writes an event. */
+    /**
+     * Calls {@code core} for work that has no input record, such as a punctuation, and executes the effects that it
+     * returns. If {@code core} throws, a warning event is written and the task continues.
+     */
     public void runTimed(Supplier<List<Effect>> core) {
         run(guarded("What is due by now", core), null);
     }

@@ -9,10 +9,7 @@ import java.util.function.LongSupplier;
  * costs CPU time.
  */
 public final class PollTimeoutPolicy {
-    /**
-     * Number of ticks for which polls stay short after a task has reported pending work. A task that still has work
-     * reports it again at its next tick.
-     */
+    /** Number of {@link #tick()} intervals for which polls stay short after a call of {@link #markWorkPending}. */
     private static final int TICKS = 10;
 
     private final Duration tick;
@@ -35,7 +32,7 @@ public final class PollTimeoutPolicy {
         return tick;
     }
 
-    /** Records that a task has work left. */
+    /** Shortens the next polls to {@link #tick()}, so that the timer of a task with unfinished work runs on time. */
     public void markWorkPending() {
         shortUntil = nanos.getAsLong() + TICKS * tick.toNanos();
     }

@@ -25,9 +25,10 @@ final class RepeatedCommitFilter {
     }
 
     /**
-     * Runs the commit unless the broker has these offsets.
+     * Runs the commit, unless the same offsets were committed within the last minute and in the same group generation.
      *
-     * @param generation generation of the consumer group. After a rebalance, another instance may have committed
+     * @param generation generation of the consumer group. After a rebalance the commit always runs, because another
+     *     instance may have committed other offsets in between
      */
     void commit(Map<TopicPartition, OffsetAndMetadata> offsets, int generation, Runnable commit) {
         if (offsets.equals(committed)
@@ -35,7 +36,8 @@ final class RepeatedCommitFilter {
                 && nanos.getAsLong() - committedAt < REPEAT_NANOS) {
             return;
         }
-        // a failed commit may have reached the broker
+        // Forget the previous offsets first: if this commit throws, it is unknown which offsets the broker has, and the
+        // next commit must not be skipped.
         committed = Map.of();
         commit.run();
         committed = Map.copyOf(offsets);

@@ -37,12 +37,11 @@ public final class StateStoreFactory {
     }
 
     /**
-     * Returns the optional settings for changelog topics. These settings keep a changelog short, because every start
-     * reads it completely, and let it survive one failed disk. Some hosted Kafka services refuse such settings, and the
-     * application would then not start. A setting is therefore used only if Kafka has accepted it for another compacted
-     * topic.
+     * Returns the compaction and durability settings for changelog topics, as Kafka Streams properties. Some hosted
+     * Kafka services refuse these settings, which would keep the application from starting. They are therefore copied
+     * from an existing compacted topic, where the brokers have already accepted them.
      *
-     * @param taken the settings that Kafka accepted for the other compacted topic
+     * @param taken the configuration overrides of that existing topic
      */
     static Map<String, String> changelogs(Map<String, String> taken) {
         Map<String, String> settings = new TreeMap<>();

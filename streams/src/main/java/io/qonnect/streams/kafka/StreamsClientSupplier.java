@@ -57,7 +57,7 @@ final class StreamsClientSupplier implements KafkaClientSupplier {
         own.put(ProducerConfig.CLIENT_ID_CONFIG, config.get(ProducerConfig.CLIENT_ID_CONFIG) + "-notes");
         own.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, 0);
 
-        // history records are retained for weeks and are repetitive, so they compress well
+        // this producer also writes the topic "history", whose records are kept for weeks and compress well
         own.put(ProducerConfig.COMPRESSION_TYPE_CONFIG, "gzip");
         AuxiliaryRecordWriter auxiliaryWriter = new AuxiliaryRecordWriter(
                 new KafkaProducer<>(own, new ByteArraySerializer(), new ByteArraySerializer()), topicCreator, source);

@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The two Kafka Streams applications of one process: {@code qonnect-assess}, and {@code qonnect-score} with the Intake
- * stage.
+ * Runs the two Kafka Streams applications of one process. {@code qonnect-assess} summarises the state of each cluster.
+ * {@code qonnect-score} validates submitted applications and rates the clusters for their components.
  */
 public final class StreamsProcess implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StreamsProcess.class);
@@ -122,7 +122,7 @@ public final class StreamsProcess implements AutoCloseable {
      *
      * @param replication replication factor of internal topics, the same as that of the other topics
      * @param shortestSession shortest session timeout that the brokers allow
-     * @param leftOut report topics that the Assess stage cannot read
+     * @param leftOut report topics that are ignored because they have more than one partition
      * @param changelogs settings for internal topics
      */
     private record TopicSetup(

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param kafka QONNECT_BOOTSTRAP_SERVERS, required, and QONNECT_KAFKA_CONFIG
  * @param name QONNECT_NAME, unique among the instances; default {@code streams-1}
  * @param profile QONNECT_PROFILE
- * @param partitions number of {@link ApplicationTopicPartitionCount} if the federation is new
+ * @param partitions partition count for the topics of a new installation; see {@link ApplicationTopicPartitionCount}
  * @param stateDir QONNECT_STATE_DIR, a directory that no other instance uses
  * @param readyFile QONNECT_READY_FILE, a file that exists while both applications run; null = no file
  */
@@ -93,25 +93,29 @@ public record StreamsSettings(
         return profile.choose(Duration.ofSeconds(5), Duration.ofSeconds(1));
     }
 
-    /** Interval at which the Assess stage checks for silent clusters. */
+    /** Returns the interval of the punctuation that detects missing cluster heartbeats and expired metric values. */
     Duration assessTick() {
         return profile.choose(Duration.ofSeconds(1), Duration.ofMillis(100));
     }
 
     /**
-     * Returns how long the broker may delay a fetch of the Assess stage in order to batch reports. Most reports are
-     * heartbeats, which can wait.
+     * Returns the {@code fetch.max.wait.ms} of the consumer that reads the agents' reports. The wait lets the broker
+     * batch them; most are heartbeats, which are not urgent.
      */
     Duration reportBatchTime() {
         return profile.choose(Duration.ofSeconds(1), Duration.ofMillis(100));
     }
 
-    /** Returns the interval of commits. After a crash, the records since the last commit are processed again. */
+    /**
+     * Returns the interval of offset commits. After a crash, the records since the last commit are processed again.
+     *
+     * @param followsReports true for the Kafka Streams application that reads the agents' report topics
+     */
     Duration commitInterval(boolean followsReports) {
         return followsReports ? profile.choose(Duration.ofSeconds(5), Duration.ofSeconds(1)) : Duration.ofSeconds(1);
     }
 
-    /** Interval at which Score and Intake process pending work. */
+    /** Returns the interval of the punctuations that rescore and republish queued applications. */
     Duration scoreTick() {
         return Duration.ofMillis(100);
     }

@@ -16,9 +16,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles records that cannot be written. After a retriable error, processing restarts at the last commit. After any
- * other error, an event replaces the record, so that no record blocks a task. Events and dead letters are handled by
- * {@link AuxiliaryRecordWriter}. Kafka Streams creates the instance.
+ * Decides how Kafka Streams continues when its producer fails to write a record. After a retriable error, the process
+ * exits and resumes from the last commit when it is restarted. After any other error, the record is dropped and a
+ * warning event is written, so that the record cannot block its task forever. {@link AuxiliaryRecordWriter} deals with
+ * its own failures.
  */
 public final class WriteFailureHandler implements ProductionExceptionHandler {
     /** Setting with the name of the process, used as source of its events. */

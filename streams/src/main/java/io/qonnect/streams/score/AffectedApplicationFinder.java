@@ -28,7 +28,10 @@ final class AffectedApplicationFinder {
     private final Map<AppKey, ScoredApplication> applications;
     private final ComponentLocationTracker copyLocations;
 
-    /** The applications for which the leader may have found clusters full. */
+    /**
+     * The applications for which the leader has reported candidate clusters as full. When such a cluster gains free
+     * capacity, {@link #reopen} makes it a candidate again.
+     */
     private final Set<AppKey> withFullClusters = new TreeSet<>();
 
     /**
@@ -47,7 +50,7 @@ final class AffectedApplicationFinder {
      */
     record AffectedApplications(Set<AppKey> soon, List<AppKey> atOnce, List<AppKey> byReadings) {}
 
-    /** Creates a matcher on live views of the task's applications and the locations of their components. */
+    /** Creates a finder. The arguments are not copied, so the finder sees the caller's later changes to them. */
     AffectedApplicationFinder(Map<AppKey, ScoredApplication> applications, ComponentLocationTracker copyLocations) {
         this.applications = applications;
         this.copyLocations = copyLocations;
@@ -62,10 +65,11 @@ final class AffectedApplicationFinder {
     }
 
     /**
-     * Returns the applications that a new profile affects.
+     * Returns the applications that must be scored again because a {@link ClusterProfile} has changed.
      *
-     * @param before null = the cluster is new, which affects every application
-     * @param awaitsSweep selects the applications that are scored for changed readings anyway
+     * @param before the previous profile; null = the cluster is new, which affects every application
+     * @param awaitsSweep whether an application is already queued in the {@link RescoreThrottle}; if so, it is left out
+     *     of {@code byReadings}
      */
     AffectedApplications match(@Nullable ClusterProfile before, ClusterProfile after, Predicate<AppKey> awaitsSweep) {
         AffectedApplications affected = new AffectedApplications(new TreeSet<>(), new ArrayList<>(), new ArrayList<>());

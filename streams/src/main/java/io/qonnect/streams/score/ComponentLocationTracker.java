@@ -12,15 +12,18 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Tracks the clusters that host each component, according to {@code placements}. Clusters from which a component is
- * being removed (state Retired) are left out.
+ * Tracks the clusters that host each component, according to the topic {@code placements}. Clusters from which a
+ * component is being removed (state Retired) are left out.
  */
 final class ComponentLocationTracker {
     private final Map<AppKey, Map<String, Set<String>>> clusters = new HashMap<>();
 
     private final Map<AppKey, Map<String, Duration>> moveTimes = new HashMap<>();
 
-    /** Records a placement. Returns whether any location or the duration of a move changed. */
+    /**
+     * Records the clusters that host a component, and how long its last move took. Returns whether either has changed,
+     * in which case the application must be scored again.
+     */
     boolean put(Placement placement) {
         Set<String> now = placement.copies().stream()
                 .filter(copy -> copy.state() != CopyState.Retired)

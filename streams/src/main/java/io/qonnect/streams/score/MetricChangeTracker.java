@@ -11,18 +11,25 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks, by cluster, the metrics whose value has changed while this software version was running. A component moves
- * between clusters with equal scores only after such a change.
+ * Tracks which metrics of each cluster have changed their value. A component moves between clusters with equal total
+ * scores only after such a change. Earlier releases broke ties differently, so an upgrade alone would otherwise move
+ * components.
  *
- * <p>A Streams instance that starts without state in a running federation replays all earlier values from the topics.
- * Replayed values do not count as changes.
+ * <p>A task that starts with an empty state store in an existing installation reads all earlier values from the topics.
+ * These replayed values do not count as changes.
  */
 final class MetricChangeTracker {
 
-    /** For this time after a start without stored state, a new value may come from the replay of old records. */
+    /**
+     * How long changes of metrics are ignored after a start with an empty state store, if {@link #revealsReplay} finds
+     * that old records are being read.
+     */
     private static final Duration REPLAY = Duration.ofMinutes(10);
 
-    /** How far a leader's clock may be behind the clock of this process. */
+    /**
+     * Allowance for clock skew between the leader and this process. A decision counts as replayed only if its timestamp
+     * precedes this task's start by more than this time.
+     */
     private static final Duration SKEW = Duration.ofMinutes(1);
 
     private final Map<String, Set<String>> changed = new HashMap<>();
@@ -33,7 +40,9 @@ final class MetricChangeTracker {
         changed.put(cluster, new TreeSet<>(metrics == null ? Set.of() : metrics));
     }
 
-    /** Notes that the task has no stored cluster profile at its start. */
+    /**
+     * Records when the task started with an empty state store, for {@link #revealsReplay}. Only the first call counts.
+     */
     void startsWithoutState(Instant now) {
         if (startWithoutState == null) {
             startWithoutState = now;
@@ -41,9 +50,11 @@ final class MetricChangeTracker {
     }
 
     /**
-     * Detects from the time of a decision that old records are being replayed. This is so if the task started without
-     * state and the decision is older than that start. The method then discards all changes tracked so far and returns
-     * true.
+     * Checks whether the task is replaying old records: it started with an empty state store, and now reads a decision
+     * that was made before that start. If so, discards the tracked changes, because they came from old records too.
+     *
+     * @param decidedAt when the leader made the decision that was just read
+     * @return true only for the call that first detects the replay
      */
     boolean revealsReplay(Instant decidedAt) {
         Instant start = startWithoutState;

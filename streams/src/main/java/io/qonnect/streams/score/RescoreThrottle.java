@@ -8,15 +8,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Paces the scoring of applications whose readings have changed. Readings may change constantly, and each reading
- * affects many applications. These applications are therefore scored in rounds (sweeps), with a pause that grows with
- * the size of the sweep.
+ * Limits how often applications are scored again because of new values in the topic {@code readings}, such as
+ * electricity prices. These values may change constantly, and each affects many applications. The applications are
+ * therefore collected and scored in rounds. The more applications a round has, the later the next round starts.
  */
 final class RescoreThrottle {
 
     /**
-     * Pause between two rounds of rescoring, per application in the round. Scoring one application takes well under a
-     * hundredth of this time.
+     * Time that each application in a round adds to the wait for the next round. For example, a round of 100
+     * applications is followed by the next after 15 s at the earliest.
      */
     private static final Duration PAUSE_EACH = Duration.ofMillis(150);
 

@@ -27,9 +27,12 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Scores the applications of one task against all clusters. A new application version is scored at once. When a profile
- * changes, the affected applications are marked, and {@link #next} scores them one by one. If a cluster becomes
- * infeasible, the applications with a component in that cluster are scored at once. Does no I/O; not thread safe.
+ * Rates all clusters for the applications of one stream task, and publishes a {@link ScoreSheet} per application. Does
+ * no I/O; not thread safe.
+ *
+ * <p>A new application version is scored at once. When a {@link ClusterProfile} changes, the affected applications are
+ * queued, and {@link #next} scores them one by one. An application skips the queue if a cluster that hosts one of its
+ * components no longer passes the filters.
  */
 public final class ScoreCore {
     private static final String WISH = "wish/";
@@ -37,8 +40,8 @@ public final class ScoreCore {
     private static final String PLACEMENT = "placement/";
 
     /**
-     * State key of the highest profile offset seen. Every score sheet contains this offset, so the offset is stored to
-     * keep sheets written after a restart from seeming older than earlier sheets.
+     * State store key of the highest offset read from the topic {@code cluster-profiles}. Every {@link ScoreSheet}
+     * carries this offset to show how recent its input is, so the offset must not go back after a restart.
      */
     private static final String PROFILE_OFFSET = "profile-offset";
 
@@ -46,8 +49,8 @@ public final class ScoreCore {
     private final Map<AppKey, ScoredApplication> applications = new TreeMap<>();
 
     /**
-     * The generation of each deleted application. Nothing else is kept about deleted applications, because they are
-     * never removed from this map.
+     * The version number (generation) at which each application was deleted, so that an older spec that is read again
+     * does not revive it. Entries do not expire, so only this number is kept.
      */
     private final Map<AppKey, Long> deleted = new TreeMap<>();
 
@@ -79,8 +82,8 @@ public final class ScoreCore {
     }
 
     /**
-     * Sets the wall-clock time, which selects the pre-announced metric values and paces the rescoring for changed
-     * readings. Must be called before records are handled.
+     * Sets the current wall-clock time; call this before each record. The time determines which announced values apply,
+     * such as the price for this hour, and when the {@link RescoreThrottle} starts its next round.
      */
     public void advance(Instant time) {
         if (profileOffset < 0) {
@@ -90,7 +93,10 @@ public final class ScoreCore {
         rescoreThrottle.advance(time);
     }
 
-    /** Handles an application version. A version whose generation is not newer than the known generation is ignored. */
+    /**
+     * Stores a new version of an application, scores it, and publishes its {@link ScoreSheet}. Does nothing if the same
+     * or a newer version is already known.
+     */
     public List<Effect> wish(Wish wish) {
         ScoredApplication scored = applications.get(wish.application());
         long known = scored == null
@@ -120,7 +126,12 @@ public final class ScoreCore {
         }
     }
 
-    /** Handles a cluster profile, given its offset in the task's own partition. */
+    /**
+     * Stores a cluster's new {@link ClusterProfile}, and queues the affected applications to be scored again. An
+     * application is scored at once if the cluster hosts one of its components and no longer passes the filters.
+     *
+     * @param offset offset of the record in this task's partition of {@code cluster-profiles}
+     */
     public List<Effect> profile(ClusterProfile profile, long offset) {
         profileOffset = Math.max(profileOffset, offset);
         ClusterProfile before = profiles.put(profile.cluster(), profile);
@@ -145,14 +156,17 @@ public final class ScoreCore {
                 PROFILE + profile.cluster(), new StoredProfile(offset, profile, changes.of(profile.cluster())));
     }
 
-    /** Handles the tombstone of a profile: the cluster is forgotten. */
+    /**
+     * Removes a cluster after its tombstone in the topic {@code cluster-profiles}, and queues all applications to be
+     * scored again.
+     */
     public List<Effect> profileGone(String cluster, long offset) {
         if (profiles.remove(cluster) == null) {
             return List.of();
         }
         profileOffset = Math.max(profileOffset, offset);
         changes.forget(cluster);
-        // rescore all applications: their score sheets still count the cluster as infeasible
+        // every application's published scores still count the removed cluster among the rejected ones
         marked.addAll(applications.keySet());
         return List.of(
                 new Effect.StoreValue(PROFILE_OFFSET, profileOffset), new Effect.StoreValue(PROFILE + cluster, null));
@@ -175,7 +189,10 @@ public final class ScoreCore {
         return effects;
     }
 
-    /** Handles the tombstone of a placement. */
+    /**
+     * Forgets where a component runs after its tombstone in the topic {@code placements}, and queues its application to
+     * be scored again.
+     */
     public List<Effect> placementGone(ComponentKey component) {
         if (!copyLocations.remove(component)) {
             return List.of();
@@ -185,8 +202,9 @@ public final class ScoreCore {
     }
 
     /**
-     * Scores an application at once because the leader found that candidates on its score sheet are full. A request for
-     * another generation is ignored.
+     * Publishes a new {@link ScoreSheet} whose candidates leave out the clusters that the leader found full. A sheet
+     * lists only the best candidates, so this makes room for others. A request for another version of the application
+     * is ignored.
      */
     public List<Effect> rescore(RescoreRequest rescore) {
         ScoredApplication scored = applications.get(rescore.application());
@@ -264,8 +282,8 @@ public final class ScoreCore {
     }
 
     /**
-     * Scores an application whose readings have changed. The score sheet is published only if it could change the
-     * leader's choice.
+     * Scores an application after a value from the topic {@code readings}, such as a price, has changed. Such changes
+     * are frequent, so the result is published only if it could make the leader choose another cluster.
      */
     private List<Effect> scoreForReadings(AppKey key) {
         rescoreThrottle.remove(key);

@@ -18,7 +18,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** State of one application in the Score stage. */
+/**
+ * What {@link ScoreCore} keeps about one application: its spec, the clusters that the leader found full, and the last
+ * published {@link ScoreSheet}.
+ */
 final class ScoredApplication {
     private final Wish wish;
     private final MaxResourceRequest largestRequest;
@@ -91,8 +94,9 @@ final class ScoredApplication {
     }
 
     /**
-     * Records a score sheet before it is published. Returns whether the sheet differs from the previous one. The
-     * profile offset and the times of observation are ignored in this comparison.
+     * Remembers a {@link ScoreSheet}, and returns whether it differs from the previous one and so needs publishing.
+     * Timestamps and the offset in {@code cluster-profiles} are ignored, because they change even when the scores do
+     * not.
      */
     boolean recordSheet(ScoreSheet sheet) {
         ScoreSheet bare = bare(sheet);
@@ -111,11 +115,12 @@ final class ScoredApplication {
     }
 
     /**
-     * The parts of a component's scores that can change which cluster the leader chooses. The order of the candidates
-     * is left out, except for the preferred cluster.
+     * The parts of a component's scores that can change which cluster the leader chooses. Exact scores are left out, so
+     * that a small change of a price gives an equal summary.
      *
-     * @param ranks the tier rank and the number of broken limits of each candidate
-     * @param wanted the cluster to which the component should go, if any
+     * @param ranks each candidate's tier preference and number of violated Preferred constraints, by cluster
+     * @param reasons the number of rejected clusters, by rejection code
+     * @param wanted the best cluster to place the component in or move it to; empty = there is none
      */
     private record RankingSummary(Map<String, List<Integer>> ranks, Map<String, Integer> reasons, List<String> wanted) {
 

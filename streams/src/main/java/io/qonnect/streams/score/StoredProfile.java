@@ -5,11 +5,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stored profile with its offset.
+ * A {@link ClusterProfile} as kept in the state store of a scoring task.
  *
  * @param offset offset in the task's own partition of {@code cluster-profiles}
- * @param profile the profile
- * @param changed ids of the metrics whose value has changed since this software version first saw the profile
+ * @param changed ids of the cluster's metrics that {@link MetricChangeTracker} has seen change; null = the entry was
+ *     written by a release that did not track them
  */
 record StoredProfile(
         long offset, ClusterProfile profile, @Nullable Set<String> changed) {}

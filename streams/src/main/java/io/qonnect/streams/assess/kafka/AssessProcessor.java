@@ -45,7 +45,8 @@ final class AssessProcessor extends ContextualProcessor<byte[], byte[], byte[], 
     private EffectRunner runner;
 
     /**
-     * The read of {@code clusters} that was started with the task and is still pending; null = the read has finished.
+     * The background read of the topic {@code clusters} that reveals which clusters were unregistered while this task
+     * was down; null = its result has been applied.
      */
     private @Nullable CompletableFuture<RegisteredClusters> members;
 
@@ -77,7 +78,7 @@ final class AssessProcessor extends ContextualProcessor<byte[], byte[], byte[], 
         core = new AssessCore(settings);
         runner = new EffectRunner(context, outputs, source);
         runner.restoreAll((key, value) -> core.restore(key, value, nanoClock.getAsLong()));
-        // each EffectRunner numbers its records independently, so each needs a source name of its own
+        // Each EffectRunner generates its own CloudEvents ids. A distinct source keeps (source, id) unique.
         serviceLevels = new EffectRunner(context, AssessTopology.SERVICE_LEVELS, source + "-service-levels");
         runner.runTimed(() -> core.readings(List.of(), wallTime()));
         readings = opener.from(core.nextReading());

@@ -6,7 +6,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.streams.processor.StreamPartitioner;
 
-/** Sends a record to every partition, so that every task of the Score stage knows every cluster profile. */
+/**
+ * Sends a record to every partition of {@code cluster-profiles}. Each scoring task reads only one partition, but needs
+ * the data of all clusters.
+ */
 final class BroadcastPartitioner implements StreamPartitioner<byte[], byte[]> {
     @Override
     public Optional<Set<Integer>> partitions(String topic, byte[] key, byte[] value, int count) {

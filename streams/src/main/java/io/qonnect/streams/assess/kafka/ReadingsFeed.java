@@ -4,9 +4,10 @@ import io.qonnect.streams.assess.ReadingValidator;
 import java.util.List;
 
 /**
- * Supplies the checked records of {@code readings}. That topic is not a source of the topology, for two reasons.
- * Instances of different versions cannot share a task if its sources differ between the versions. Also, a flood of
- * readings would delay heartbeats.
+ * Supplies the validated records of the topic {@code readings}, such as electricity prices. The topic is read outside
+ * the Kafka Streams topology for two reasons. First, adding a source topic would break rolling upgrades, because all
+ * instances must agree on a task's sources. Second, a flood of these records would delay the heartbeats that the same
+ * task processes.
  */
 public interface ReadingsFeed extends AutoCloseable {
 

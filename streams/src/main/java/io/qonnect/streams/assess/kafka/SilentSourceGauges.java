@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Gauges that show which sources of readings are silent. Only the instance that runs the Assess stage has these gauges.
+ * Gauges that show which publishers of the topic {@code readings}, such as a price feed, have stopped delivering valid
+ * values. Only the instance that runs the {@link AssessProcessor} task reports them.
  */
 final class SilentSourceGauges {
 

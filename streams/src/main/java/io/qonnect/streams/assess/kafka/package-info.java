@@ -1,4 +1,4 @@
-/** Assess as a Kafka Streams processor. */
+/** The Kafka Streams topology and processor of the Assess stage, which summarises each cluster's state. */
 @NullMarked
 package io.qonnect.streams.assess.kafka;
 

@@ -24,8 +24,8 @@ final class IntakeProcessor extends ContextualProcessor<byte[], byte[], byte[], 
     private static final Duration REPUBLISH_INTERVAL = Duration.ofMinutes(10);
 
     /**
-     * Number of application versions republished per tick. The number is small, because republishing is not urgent and
-     * every consumer has to read the records.
+     * Number of stored specs that one punctuation writes to the topic {@code applications} again. The number is small,
+     * because this periodic rewrite is not urgent and causes work for every reader of the topic.
      */
     private static final int REPUBLISH_BATCH = 10;
 
@@ -37,7 +37,10 @@ final class IntakeProcessor extends ContextualProcessor<byte[], byte[], byte[], 
     private SpecsTopicTruncationCheck inbox;
     private EffectRunner runner;
 
-    /** State key, without its prefix, of the last republished application version; null = republishing is done. */
+    /**
+     * Progress of the periodic rewrite of all stored specs to the topic {@code applications}: the state store key,
+     * without its prefix, of the spec written last. Empty = none is written yet; null = no rewrite is running.
+     */
     private @Nullable String republishCursor;
 
     /**

@@ -8,16 +8,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the end offset of the topic {@code specs} with the newest accepted generation, without blocking. Used only
- * by the task's thread.
+ * Detects that the topic {@code specs} was recreated or truncated, by comparing its end offset with the offset of the
+ * newest accepted record. Does not block. Used only by the task's thread.
  */
 final class SpecsTopicTruncationCheck {
     private final IntakeCore core;
     private final Supplier<CompletableFuture<Long>> end;
 
     /**
-     * Newest accepted generation at the time when the end offset was requested. The end offset of an intact
-     * {@code specs} topic is greater than this generation.
+     * Offset of the newest accepted record at the time when the end offset was requested. The end offset of an intact
+     * {@code specs} topic is greater.
      */
     private long newest;
 
@@ -34,8 +34,8 @@ final class SpecsTopicTruncationCheck {
     }
 
     /**
-     * Returns the effects of the comparison once the end offset has arrived; until then, returns an empty list. A
-     * failed query is repeated with the next periodic check.
+     * Returns a warning event if the end offset has arrived and shows that {@code specs} has lost records. Otherwise
+     * returns an empty list. A failed query is ignored, because {@link #startQuery} is called periodically.
      */
     List<Effect> pollResult() {
         CompletableFuture<Long> now = answer;

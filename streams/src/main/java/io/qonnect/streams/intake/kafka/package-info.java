@@ -1,4 +1,4 @@
-/** Intake as a Kafka Streams processor. */
+/** The Kafka Streams topology and processor of the Intake stage, which validates submitted applications. */
 @NullMarked
 package io.qonnect.streams.intake.kafka;
 

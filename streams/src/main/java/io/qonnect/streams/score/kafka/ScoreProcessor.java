@@ -157,9 +157,9 @@ final class ScoreProcessor extends ContextualProcessor<byte[], byte[], byte[], b
     }
 
     /**
-     * Spends up to {@link #SLICE} scoring the applications whose inputs changed. When there are none, at most one
-     * unchanged score sheet is republished per slice, because republishing is not urgent and every consumer has to read
-     * the sheet.
+     * Scores queued applications for up to {@link #SLICE}, then frees the stream thread for new records. If no
+     * application has changed inputs, publishes at most one application's unchanged scores again. That periodic rewrite
+     * is slow on purpose, because it causes work for every reader of the topic.
      */
     private void slice() {
         long startNanos = System.nanoTime();

@@ -35,7 +35,7 @@ final class UsageEstimatorRunner {
      */
     UsageEstimatorRunner(ProcessorContext<byte[], byte[]> context, String source, ScoreCore score) {
         this.context = context;
-        // use a distinct source name, because each runner numbers its records independently
+        // Each EffectRunner generates its own CloudEvents ids. A distinct source keeps (source, id) unique.
         this.runner = new EffectRunner(context, ScoreTopology.HISTORY, source + "-history");
         Instant now = Instant.ofEpochMilli(context.currentSystemTimeMs());
         this.estimator = new UsageEstimator(score, now);

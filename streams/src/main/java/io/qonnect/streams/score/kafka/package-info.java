@@ -1,4 +1,4 @@
-/** Score as a Kafka Streams processor. */
+/** The Kafka Streams topology and processor of the Score stage, which rates the clusters for each component. */
 @NullMarked
 package io.qonnect.streams.score.kafka;
 
